@@ -188,8 +188,8 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Access and audit",
         about: "Restricted cases, the audit log, subject access requests, holds and redactions.",
-        operations: "setCaseRestriction getCaseRestriction grantCaseAccess takeEmergencyAccess listCaseAccess
-            revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
+        operations: "setCaseRestriction getCaseRestriction listRestrictedCases grantCaseAccess takeEmergencyAccess
+            listCaseAccess revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
             exportCasePage createHold listHolds releaseHold createRedaction listRedactions getRedaction
             decideRedaction",
     },

@@ -9,6 +9,7 @@ import { CaseAccess } from "./screens/access/CaseAccess";
 import { EndAccess } from "./screens/access/EndAccess";
 import { GiveAccess } from "./screens/access/GiveAccess";
 import { Restrict } from "./screens/access/Restrict";
+import { RestrictedCases } from "./screens/access/RestrictedCases";
 import { TakeEmergencyAccess } from "./screens/access/TakeEmergencyAccess";
 import { Booking } from "./screens/bookings/Booking";
 import { CorrectPaper } from "./screens/bookings/CorrectPaper";
@@ -118,6 +119,7 @@ export default function App(): ReactElement {
           <Route path="members/new" element={<AppointMember />} />
           <Route path="members/:id" element={<ChangeMember />} />
           <Route path="access" element={<AccessList />} />
+          <Route path="access/restricted" element={<RestrictedCases />} />
           <Route path="access/:id" element={<CaseAccess />} />
           <Route path="access/:id/restriction" element={<Restrict />} />
           <Route path="access/:id/person" element={<GiveAccess />} />

@@ -260,7 +260,7 @@ async function visitAccess({ call, signIn }) {
   await name("Lend the case to someone else, for reading", "panel_member");
   await save(head, /access is given/);
   assert.equal(await sees("panel_member"), true);
-  await visitAll(head, "", [access, "/access"]);
+  await visitAll(head, "", [access, "/access/restricted", "/access"]);
   await head.follow(reference);
   await saveAll(head, access, { "/restriction": /is lifted/ });
   assert.deepEqual(await Promise.all(["head_of_service", ADMINISTRATOR].map(sees)), [true, false]);

@@ -14,7 +14,7 @@ use uuid::Uuid;
 use super::readers::readers;
 use super::record::{AccessFilter, CaseAccess, LoanKind};
 use super::service::NewAccess;
-use super::views::{CaseAccessView, CaseRestriction, shown};
+use super::views::{CaseAccessView, CaseRestriction, RestrictedCase, shown};
 use super::{emergency, service};
 use crate::routes_path::CasePath;
 
@@ -22,6 +22,7 @@ pub fn configure(routes: &mut Routes) {
     routes
         .add(get_case_restriction)
         .add(set_case_restriction)
+        .add(list_restricted_cases)
         .add(grant_case_access)
         .add(list_case_access)
         .add(revoke_case_access)
@@ -34,6 +35,10 @@ pub struct CaseAccessPath {
     /// Id of the access.
     pub access_id: Uuid,
 }
+
+/// A page of restricted cases.
+#[dto(query, paged)]
+pub struct ListRestrictedCases {}
 
 /// Filters of a list of accesses.
 #[dto(query, paged)]
@@ -184,6 +189,25 @@ async fn grant_case_access(
     let (once, created) = once(&key, &caller, answer);
     let made = service::grant(who.services(), &caller, id, new, once).await?;
     created(made)
+}
+
+/// List restricted cases
+///
+/// Returns the reference of each restricted or sealed case, oldest first, also if no one was given access to it. Use it to find
+/// a case that an import, a sync or the server has restricted. This gives no access to the cases, and leaves out those from
+/// which the caller is excluded.
+#[op(get "/v1/councils/{council}/restricted-cases", tag = "Cases")]
+async fn list_restricted_cases(
+    who: Authz<scope::AccessManage>,
+    query: Query<ListRestrictedCases>,
+    listing: Listing,
+) -> Reply<Page<RestrictedCase>> {
+    let after = listing.after(&query.0)?;
+    let (found, next) =
+        service::list_restricted(who.services(), &who.caller(), after, query.limit).await?;
+    let items =
+        found.into_iter().map(|(id, reference)| RestrictedCase { case_id: id.into(), reference });
+    listing.page(items, next)
 }
 
 /// List access to restricted cases

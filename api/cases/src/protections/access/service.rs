@@ -12,7 +12,7 @@ use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
 
 use super::record::{AccessFilter, CaseAccess, Grant, Loan};
-use super::store::{case_access_get, case_access_list};
+use super::store::{case_access_get, case_access_list, restricted_case_list};
 use crate::merged::unmerged_in_txn;
 use crate::protections::service::logged;
 use crate::record::Case;
@@ -189,6 +189,20 @@ pub async fn list(
         case_access_list(conn, &caller.council, &filter, after, one_more(limit)).await
     });
     Ok(whole_page(found.await?, limit, |access| access.id))
+}
+
+/// The ids and references of the restricted cases from which the caller is not excluded.
+pub(super) async fn list_restricted(
+    services: &Services,
+    caller: &Caller,
+    after: Option<CaseId>,
+    limit: u16,
+) -> Result<(Vec<(CaseId, String)>, Option<CaseId>), ServiceError> {
+    let found = services.work(caller).list(async move |conn, caller| {
+        restricted_case_list(conn, &caller.council, &caller.scope.hidden, after, one_more(limit))
+            .await
+    });
+    Ok(whole_page(found.await?, limit, |(id, _)| *id))
 }
 
 pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseAccess {

@@ -4,8 +4,8 @@
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
-use permanence_store::ids::CaseAccessId;
-use permanence_store::schema::case_access;
+use permanence_store::ids::{CaseAccessId, CaseId};
+use permanence_store::schema::{case_access, cases};
 use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id};
 
 use super::record::{AccessFilter, CaseAccess};
@@ -32,5 +32,27 @@ pub async fn case_access_list(
             .filter_some(filter.emergency, |it| dsl::emergency.eq(it))
             .filter_some(filter.excluded, |it| dsl::excluded.eq(it))
             .filter_if(!filter.hidden.is_empty(), dsl::case_id.ne_all(&filter.hidden))
+    )
+}
+
+/// Lists the ids and references of the restricted cases that are not hidden, oldest first.
+pub(super) async fn restricted_case_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    hidden: &[CaseId],
+    after: Option<CaseId>,
+    limit: i64,
+) -> Result<Vec<(CaseId, String)>, StoreError> {
+    load!(
+        conn,
+        cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(cases::restricted.eq(true))
+            .order(cases::id.asc())
+            .select((cases::id, cases::reference))
+            .limit(limit)
+            .into_boxed::<Db>()
+            .filter_some(after, |after| cases::id.gt(after))
+            .filter_if(!hidden.is_empty(), cases::id.ne_all(hidden))
     )
 }

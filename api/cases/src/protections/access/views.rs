@@ -12,6 +12,17 @@ use super::record::{CaseAccess, LoanKind, ReadingBasis};
 use super::service::Restriction;
 use crate::users::unknown_person;
 
+/// A restricted case, for those who manage access.
+#[dto]
+pub struct RestrictedCase {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+}
+
 /// Access of a person to a restricted case, a loan of a case, or their exclusion from a case.
 #[dto(from(access: &CaseAccess))]
 pub struct CaseAccessView {

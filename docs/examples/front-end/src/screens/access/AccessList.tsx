@@ -19,6 +19,10 @@ export function AccessList(): ReactElement {
   return (
     <Page title="Access to cases">
       <p>
+        To find a case that the case system has restricted, or an adopted child's, choose{" "}
+        <Link to="restricted">Restricted and sealed cases</Link>.
+      </p>
+      <p>
         On these cases, someone was given access or was excluded. The latest is first. To restrict or lend another case,{" "}
         <Link to="/children">find the child</Link>, and choose “Who can see this child”.
       </p>
