@@ -3,6 +3,7 @@
 //! This crate is internal to the server, and any release may change its public items. Only the paths of
 //! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
+mod alerts;
 pub mod cli;
 mod examples;
 pub mod jobs;

@@ -3,10 +3,12 @@
 use std::net::TcpListener;
 
 use actix_web::dev::Server;
+use actix_web::web::Data;
 use permanence_http::Configure;
-use permanence_http::app::AppState;
-use permanence_http::server::build_server_with;
+use permanence_http::app::{AppState, LatestState};
+use permanence_http::server::{Extras, build_extended_server};
 
+use crate::alerts;
 use crate::jobs::background;
 
 /// Builds the server for this listener, ready to be awaited. It stops on SIGTERM and lets open requests finish.
@@ -20,5 +22,6 @@ pub(crate) fn build_with_routes(
     routes: Configure,
 ) -> std::io::Result<Server> {
     background::start(&state.config, &state.services)?;
-    build_server_with(state, listener, routes)
+    let extras = Extras { metrics: Some(alerts::metrics), ..Extras::default() };
+    build_extended_server(Data::new(LatestState::new(Data::new(state))), listener, routes, extras)
 }

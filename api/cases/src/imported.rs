@@ -97,6 +97,9 @@ pub struct Imported {
     pub open_in_source: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub absence: Option<Absence>,
+    /// Whether the last list of restricted records had the child.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_listed_as_restricted: bool,
 }
 
 /// The day of the first complete file that lacked a child, and that of the last which had them.

@@ -1,17 +1,15 @@
 //! Metrics of how the server is set up and looked after: its clock, its backups and its destruction log.
 
-use chrono::{DateTime, Utc};
 use permanence_service::config::Config;
 use permanence_service::destruction_log::state::Alerts;
 
 /// The metrics in the Prometheus text format.
 pub(crate) fn render(config: &Config, log: Alerts) -> String {
-    let backed_up = config.last_backup_file().metadata().and_then(|file| file.modified());
     let gauges = [
         (
             "permanence_backup_last_success_timestamp_seconds",
             "When the newest backup was complete; 0 if none is known.",
-            backed_up.map_or(0, |at| DateTime::<Utc>::from(at).timestamp()),
+            config.last_backup().map_or(0, |at| at.timestamp()),
         ),
         (
             "permanence_clock_fixed",

@@ -74,6 +74,9 @@ pub async fn edge(
         if let Some(metrics) = metrics {
             metrics.record(method.as_str(), &pattern, status, micros);
         }
+        if let Some(state) = &state {
+            state.services.failures().note_response(status);
+        }
         tracing::info!(target: LOG_TARGET, method = %method, pattern, status, micros, "answered");
         let finish = |response: &mut HttpResponse| {
             stamp(response.headers_mut(), &id, path);

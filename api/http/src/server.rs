@@ -8,10 +8,11 @@ use actix_web::dev::Server;
 use actix_web::middleware::{Condition, from_fn};
 use actix_web::web::Data;
 use actix_web::{App, HttpResponse, HttpServer, web};
+use futures_util::future::LocalBoxFuture;
 use permanence_service::Services;
 use permanence_service::outbound::is_local;
 
-use crate::app::{AppState, LatestState};
+use crate::app::{AppState, LatestState, State};
 use crate::description::Description;
 use crate::metrics::Metrics;
 use crate::router::{Router, dispatch};
@@ -33,6 +34,16 @@ pub struct Extras<T> {
     pub data: T,
     /// Whether web pages on this machine can use the server, from any port.
     pub allows_local_origins: bool,
+    /// Further metrics, in the Prometheus text format.
+    pub metrics: Option<MoreMetrics>,
+}
+
+pub type MoreMetrics = fn(State) -> LocalBoxFuture<'static, String>;
+
+impl Default for Extras<()> {
+    fn default() -> Self {
+        Self { routes: |_| (), data: (), allows_local_origins: false, metrics: None }
+    }
 }
 
 /// Builds a server with these routes, ready to be awaited. It stops on SIGTERM and lets open requests finish.
@@ -41,8 +52,8 @@ pub fn build_server_with(
     listener: TcpListener,
     routes: Configure,
 ) -> std::io::Result<Server> {
-    let none = Extras { routes: |_| (), data: (), allows_local_origins: false };
-    build_extended_server(Data::new(LatestState::new(Data::new(state))), listener, routes, none)
+    let latest = Data::new(LatestState::new(Data::new(state)));
+    build_extended_server(latest, listener, routes, Extras::default())
 }
 
 /// The same with extras, and with a state that the caller can replace.
@@ -63,7 +74,7 @@ pub fn build_extended_server<T: Clone + Send + 'static>(
     let metrics = Data::new(Metrics::default());
     if settings.metrics_port != 0 {
         let address = (settings.host, settings.metrics_port);
-        serve_metrics(metrics.clone(), state.clone(), address)?;
+        serve_metrics(metrics.clone(), state.clone(), extras.metrics, address)?;
     }
     // Each server thread builds its own application from these shared data.
     let application = move || {
@@ -121,6 +132,7 @@ fn cors(origins: &[String], allows_local: bool) -> Cors {
 fn serve_metrics(
     metrics: Data<Metrics>,
     state: Data<AppState>,
+    more: Option<MoreMetrics>,
     address: (String, u16),
 ) -> std::io::Result<()> {
     let services = Data::new(state.services.clone());
@@ -129,6 +141,7 @@ fn serve_metrics(
             .app_data(metrics.clone())
             .app_data(services.clone())
             .app_data(state.clone())
+            .app_data(Data::new(more))
             .route("/metrics", web::get().to(render_metrics))
     });
     let server = server.workers(1).disable_signals().bind(address)?.run();
@@ -140,6 +153,7 @@ async fn render_metrics(
     metrics: Data<Metrics>,
     services: Data<Services>,
     state: Data<AppState>,
+    more: Data<Option<MoreMetrics>>,
 ) -> HttpResponse {
     let Services { councils, last_success, reloads, .. } = services.latest();
     let mut text =
@@ -151,5 +165,8 @@ async fn render_metrics(
     }
     text += &source_metrics::render(&services.latest()).await;
     text += &installation_metrics::render(&state.config, services.logs().alerts());
+    if let Some(more) = **more {
+        text += &more(state).await;
+    }
     HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
 }

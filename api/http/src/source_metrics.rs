@@ -13,7 +13,7 @@ pub(crate) async fn render(services: &Services) -> String {
     let mut text = format!("# HELP {NAME} {ABOUT}\n# TYPE {NAME} gauge\n");
     for council in services.councils.iter().map(|it| it.code()) {
         let read = services.store.read(async |conn| source_days(conn, council).await);
-        let Ok(SourceDays { files, systems }) = read.await else { continue };
+        let Ok(SourceDays { files, systems, .. }) = read.await else { continue };
         let syncs = systems.iter().map(|(system, day)| ("sync", system.as_str(), *day));
         for (source, system, day) in syncs.chain([("files", "", files)]) {
             let Some(day) = day else { continue };

@@ -7,7 +7,7 @@ pub mod conflicts;
 pub(crate) mod content;
 mod edits;
 pub mod folders;
-mod folders_expiry;
+pub mod latest;
 pub(crate) mod progress;
 pub(crate) mod queue;
 pub mod record;

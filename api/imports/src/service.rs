@@ -239,6 +239,20 @@ pub async fn list_issues(
     after: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<ImportIssue>, Option<i64>), ServiceError> {
+    let is_sender = caller.rights.has(Right::ImportsWrite);
+    list_issues_for(services, caller, is_sender, id, filter, after, limit).await
+}
+
+/// The same. Those who send the files also get the reference of a child who has no case.
+pub(crate) async fn list_issues_for(
+    services: &Services,
+    caller: &Caller,
+    is_sender: bool,
+    id: ImportId,
+    filter: IssueFilter,
+    after: Option<i64>,
+    limit: u16,
+) -> Result<(Vec<ImportIssue>, Option<i64>), ServiceError> {
     let issues = services.work(caller).list(async move |conn, caller| {
         import_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
         let found = import_issue_list(conn, &caller.council, id, &filter, after, one_more(limit));
@@ -252,9 +266,7 @@ pub async fn list_issues(
         };
         let known: HashSet<String> = cases.iter().map(|it| index_key(&it.reference)).collect();
         for issue in &mut found {
-            issue.reference.take_if(|it| {
-                !caller.rights.has(Right::ImportsWrite) || known.contains(&index_key(it))
-            });
+            issue.reference.take_if(|it| !is_sender || known.contains(&index_key(it)));
         }
         Ok::<_, ServiceError>(found)
     });

@@ -12,6 +12,8 @@ use permanence_service::Services;
 use permanence_store::ids::PersonId;
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 
+use crate::tables::staff::REGISTER;
+
 pub(crate) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
 
 /// The people whom a source can name. Carers are not among them.
@@ -59,6 +61,25 @@ impl Staff {
         self.people.is_empty()
     }
 
+    /// Whether a case system's id gives a child to no one. An id with letters may be the user id of a worker who has no record,
+    /// unless the council keeps registration numbers.
+    pub(crate) fn lacks(&self, id: &str) -> bool {
+        let has_number = |it: &Person| it.external_refs.iter().any(|it| it.system == REGISTER);
+        match self.find(id) {
+            Ok(person) => self.has_left(person),
+            Err(_) if self.is_empty() => false,
+            Err(_) => {
+                id.bytes().all(|it| it.is_ascii_digit())
+                    || !is_user_id(id)
+                    || self.people.values().any(has_number)
+            }
+        }
+    }
+
+    pub(crate) fn with_user_id(&self, user: &str) -> Option<&Person> {
+        self.with_key(user).into_iter().find(|it| it.reference.as_deref() == Some(user))
+    }
+
     /// The person with this id, email address or name. Of several, one who has not left takes precedence.
     pub(crate) fn find(&self, text: &str) -> Result<&Person, &'static str> {
         self.choose(self.with_key(text), text)
@@ -81,7 +102,7 @@ impl Staff {
         self.choose(found, text).ok()?.reference.as_deref()
     }
 
-    fn with_key(&self, text: &str) -> Vec<&Person> {
+    pub(crate) fn with_key(&self, text: &str) -> Vec<&Person> {
         let wanted = name_key(text);
         let known = self.named.get(&wanted).into_iter().flatten();
         let found = known.filter_map(|id| self.people.get(id));
@@ -105,6 +126,12 @@ impl Staff {
             _ => Err("Several people have this name. Write the user id or the email address."),
         }
     }
+}
+
+/// Whether a text can be a user id: it is not a name, and not a registration number as the return has it.
+pub(crate) fn is_user_id(text: &str) -> bool {
+    let number = text.strip_prefix("SW").or(text.strip_prefix("XX"));
+    !text.contains([' ', ',']) && !number.is_some_and(|it| it.chars().all(char::is_alphanumeric))
 }
 
 /// The council's people, except carers.

@@ -3,6 +3,7 @@
 //! Table `imports`. The content of the files is in `import_chunks` until the import has ended.
 //! See `import_work` for the assignment to workers and `import_issues` for the report.
 
+use chrono::{DateTime, Utc};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::coverage::{SUCCEEDED, is_not_undone};
@@ -95,4 +96,24 @@ pub(crate) async fn import_last_progress(
         .limit(1);
     let mut rows: Vec<Document> = load!(conn, last.select(imports::progress))?;
     Ok(rows.pop().map(|it| it.0))
+}
+
+/// The latest imports of files that have ended since a time, latest first, without dry runs and imports with a request to undo them.
+pub(crate) async fn import_list_ended(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    since: DateTime<Utc>,
+    limit: i64,
+) -> Result<Vec<Import>, StoreError> {
+    let ended = imports::table
+        .filter(imports::council.eq(council.as_str()))
+        .filter(imports::system.is_null())
+        .filter(imports::dry_run.eq(false))
+        .filter(is_not_undone())
+        .order(imports::id.desc())
+        .filter(imports::status.eq_any([SUCCEEDED, ImportStatus::Failed.as_str()]))
+        .limit(limit);
+    let mut imports: Vec<Import> = load!(conn, ended.select(Import::as_select()))?;
+    imports.retain(|it| it.finished_at >= Some(since));
+    Ok(imports)
 }

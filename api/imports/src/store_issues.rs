@@ -6,6 +6,7 @@
 use diesel::sql_types::{Array, BigInt, Nullable, Text};
 use diesel::{
     BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
+    TextExpressionMethods as _,
 };
 use permanence_core::CouncilCode;
 use permanence_store::bulk::{columns, insertion};
@@ -122,4 +123,56 @@ pub async fn import_issue_list(
             .filter_if(!filter.hidden.is_empty(), is_visible)
             .filter_some(after, |after| import_issues::seq.gt(after))
     )
+}
+
+/// The numbers of an import's errors and warnings, by severity and action.
+pub(crate) async fn import_issue_totals(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    import_id: ImportId,
+) -> Result<Vec<(String, String, i64)>, StoreError> {
+    let totals = import_issues::table
+        .filter(import_issues::council.eq(council.as_str()))
+        .filter(import_issues::import_id.eq(import_id))
+        .filter(import_issues::severity.ne("notice"))
+        .group_by((import_issues::severity, import_issues::action))
+        .select((import_issues::severity, import_issues::action, diesel::dsl::count_star()));
+    load!(conn, totals)
+}
+
+/// The errors and warnings about a whole import or its table of plans. They name no child.
+pub(crate) async fn import_issue_list_general(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    import_id: ImportId,
+    limit: i64,
+) -> Result<Vec<ImportIssue>, StoreError> {
+    load!(
+        conn,
+        import_issues::table
+            .filter(import_issues::council.eq(council.as_str()))
+            .filter(import_issues::import_id.eq(import_id))
+            .filter(import_issues::severity.ne("notice"))
+            .filter(import_issues::case_id.is_null().and(import_issues::reference.is_null()))
+            .filter(import_issues::file.is_null().or(import_issues::rule.like("plans%")))
+            .order(import_issues::seq.asc())
+            .limit(limit)
+            .select(ImportIssue::as_select())
+    )
+}
+
+/// The number of an import's issues with this rule that are about a case.
+pub(crate) async fn import_issue_count_of_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    import_id: ImportId,
+    rule: &str,
+) -> Result<i64, StoreError> {
+    let issues = import_issues::table
+        .filter(import_issues::council.eq(council.as_str()))
+        .filter(import_issues::import_id.eq(import_id))
+        .filter(import_issues::rule.eq(rule))
+        .filter(import_issues::case_id.is_not_null().and(import_issues::line.is_null()));
+    let counts: Vec<i64> = load!(conn, issues.count())?;
+    Ok(counts.into_iter().sum())
 }

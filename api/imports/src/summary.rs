@@ -10,8 +10,11 @@ use serde_json::Value;
 
 use crate::service::ImportResult;
 
-/// The rule of the notices that are printed with the errors and warnings.
-pub const PRINTED_NOTICE: &str = "legal_status_read";
+/// The rules of the notices that are printed with the errors and warnings.
+pub const PRINTED_NOTICES: [&str; 2] = ["legal_status_read", "cases_restricted"];
+
+/// The column of an issue about the whole list of restricted records.
+pub const RESTRICTED_COLUMN: &str = "restricted";
 
 /// Maximum number of tables listed; the others are only counted.
 const TABLES: usize = 50;
@@ -155,6 +158,46 @@ impl fmt::Display for TableSummary {
 impl TableSummary {
     fn is_plain(&self) -> bool {
         Table::PLAIN.iter().any(|table| self.table.as_deref() == Some(table.name()))
+    }
+}
+
+/// What an import that succeeded has left out.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Shortfall {
+    files: usize,
+    /// Rows not used because of an error.
+    rows: usize,
+    /// Changes that wait for a confirmation.
+    held: usize,
+}
+
+impl Shortfall {
+    /// Counts issues of one kind.
+    pub fn add(&mut self, severity: &str, action: &str, count: usize) {
+        match (severity, action) {
+            ("notice", _) => {}
+            (_, "file_not_used") => self.files += count,
+            ("error", "row_not_used" | "child_not_used") => self.rows += count,
+            (_, "held_back") => self.held += count,
+            _ => {}
+        }
+    }
+
+    #[must_use]
+    pub fn is_empty(self) -> bool {
+        self == Self::default()
+    }
+}
+
+impl fmt::Display for Shortfall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "{} and {} not used, {} held back",
+            counted(self.files, "file or sheet", "files or sheets"),
+            counted(self.rows, "row", "rows"),
+            counted(self.held, "change", "changes")
+        )
     }
 }
 

@@ -103,7 +103,9 @@ impl Child {
         self.row_ids.get(&table).zip(stored.id.as_ref()).is_some_and(|(ids, id)| ids.contains(id))
     }
 
-    pub(super) fn history_of(&self, source: Teller) -> Option<&CareHistory> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn history_of(&self, source: Teller) -> Option<&CareHistory> {
         if source == Teller::Ssda903 { Some(&self.history) } else { self.others.get(&source) }
     }
 

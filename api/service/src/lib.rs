@@ -21,6 +21,7 @@ pub mod destruction_log;
 pub mod error;
 pub mod external;
 pub mod fact_sheet;
+pub mod failures;
 mod idempotent;
 pub mod import_queue;
 pub mod judged_by;

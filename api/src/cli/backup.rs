@@ -72,6 +72,17 @@ pub fn back_up(
     config: &Config,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
+    let failed = config.failed_backup_file();
+    let done = copy(options, config, out);
+    // The alerts read this file. If it cannot be written, they still notice that the newest backup is old.
+    drop(fs::remove_file(&failed));
+    if done.is_err() && private::file().write(true).create_new(true).open(&failed).is_ok() {
+        drop(private::give_to_owner_of(&config.database.reads_folder(), &failed));
+    }
+    done
+}
+
+fn copy(options: &BackupOptions, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let database = file_of(config)?;
     let encryption = encryption(config, &options.encrypt_to, &options.recipients_file)?;
     if matches!(database.try_exists(), Ok(false)) {
@@ -81,7 +92,7 @@ pub fn back_up(
     let path = options.folder.components().collect::<PathBuf>();
     let Some(keep) = options.keep else {
         write_backup(&database, &path, encryption, config, out)?;
-        return note_success(&database, config);
+        return note_success(&database, &path, config);
     };
     if config.is_copy() {
         return Err(
@@ -94,7 +105,7 @@ pub fn back_up(
     let target = series.reserve(Clock::System.now(), encryption.is_some())?;
     write_backup(&database, &target, encryption, config, out)?;
     verify::before_pruning(config, out)?;
-    note_success(&database, config)?;
+    note_success(&database, &target, config)?;
     series.prune(keep, out)
 }
 
@@ -151,16 +162,23 @@ fn unfinished(backup: &Path) -> PathBuf {
     name.into()
 }
 
-/// Replaces the file from which the server reads the time of the newest backup.
-fn note_success(database: &Path, config: &Config) -> Result<(), Failure> {
+/// Replaces the file from which the server reads the time and the folder of the newest backup.
+fn note_success(database: &Path, backup: &Path, config: &Config) -> Result<(), Failure> {
     let (folder, file) = (config.database.reads_folder(), config.last_backup_file());
     let replace = || {
         permanence_service::data_files::create_folder(&folder)?;
-        tempfile::NamedTempFile::new_in(&folder)?.persist(&file)?;
+        let mut note = tempfile::NamedTempFile::new_in(&folder)?;
+        let backup = std::path::absolute(backup)?;
+        // On a full disk the time alone is kept.
+        drop(write!(note, "{}", backup.parent().unwrap_or(&backup).display()));
+        note.persist(&file)?;
         private::give_to_owner_of(database, &file)
     };
     if let Err(cause) = replace().map_err(at(&file)) {
-        writeln!(std::io::stderr(), "Warning: the metrics will not show this backup: {cause}")?;
+        writeln!(
+            std::io::stderr(),
+            "Warning: the alerts and the metrics will not show this backup: {cause}"
+        )?;
     }
     Ok(())
 }

@@ -17,6 +17,7 @@ use permanence_store::causes::with_causes;
 use permanence_store::{Store, StoreError};
 
 use super::{Failure, backup, hints, losses, rulebooks, runtime, secrets};
+use crate::alerts::{self, Alert};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -27,14 +28,16 @@ pub struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Check the settings, the rulebooks, the database, the folders and the mail server
+    /// Check the settings, the rulebooks, the database, the folders and the mail server, and list the alerts
     ///
     /// The command prints a line for each part: the configuration's keys, the identity providers, the rulebooks (as
     /// `plugins`), the database and the read journal. If they are configured, it also checks the folder
     /// `database.checkpoints`, the mail server, the secrets and the recipients of backups. It fails if a part cannot be
     /// used, or if the database may have lost an entry of the destruction log.
     ///
-    /// It warns of files that other users can open, of an identity provider's council that is not loaded, of a team
+    /// Each alert, such as a failed backup, is a warning, and does not make the command fail. docs/operations.md lists them.
+    ///
+    /// It also warns of files that other users can open, of an identity provider's council that is not loaded, of a team
     /// under `[auth.issuers.teams]` that no open case has, and of a rulebook that drops something which open records use.
     ///
     /// After a redaction, the server rebuilds SQLite's tables of records. That needs free space of 2.5 times their
@@ -47,15 +50,18 @@ enum Command {
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Check = options.command;
     let (mut loaded, mut warnings) = (None, secrets::open_files(config));
+    let mut alerts = alerts::of_installation(config);
     let parts = [
         ("configuration", settings(config)),
         ("identity providers", providers(config)),
         ("plugins", councils(config, &mut loaded)),
-        ("database", database(config, loaded.as_ref(), &mut warnings)),
+        ("database", database(config, loaded.as_ref(), &mut warnings, &mut alerts)),
         ("read journal", reads(config)),
     ];
     warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
-    warnings.extend(config.warnings().map(str::to_owned));
+    if !config.mail.operator.is_empty() && !config.mail.is_on() && !config.is_copy() {
+        warnings.push("`mail.operator` gets no alerts, because `mail.url` is not set".to_owned());
+    }
     let mut failed = 0;
     let mail = config.mail.is_on().then(|| ("mail", mail(config, &mut warnings)));
     let has_database = parts.iter().any(|(part, outcome)| *part == "database" && outcome.is_ok());
@@ -73,7 +79,10 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
             }
         }
     }
-    for warning in warnings {
+    if alerts.is_empty() && failed == 0 {
+        writeln!(out, "ok      alerts: none")?;
+    }
+    for warning in warnings.into_iter().chain(alerts.iter().map(Alert::to_string)) {
         writeln!(out, "warning {warning}")?;
     }
     match failed {
@@ -160,6 +169,7 @@ fn database(
     config: &Config,
     councils: Option<&Councils>,
     warnings: &mut Vec<String>,
+    alerts: &mut Vec<Alert>,
 ) -> Result<String, Failure> {
     runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
@@ -176,6 +186,7 @@ fn database(
                 warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
             }
             warnings.extend(unused_teams(config, councils, &store).await?);
+            alerts.extend(alerts::of_councils(config, &store, councils, config.clock()?).await);
         }
         losses::compare(config, &store, true, warnings).await?;
         Ok("it can be read and written".to_owned())

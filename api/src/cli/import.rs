@@ -7,7 +7,9 @@ use clap::Args;
 use indicatif::ProgressBar;
 use itertools::Itertools as _;
 use permanence_core::care::{CollectionYear, NoCollectionYear};
-use permanence_imports::summary::{PRINTED_NOTICE, Summary, counted, place};
+use permanence_imports::summary::{
+    PRINTED_NOTICES, RESTRICTED_COLUMN, Shortfall, Summary, counted, place,
+};
 use permanence_returns::format::Table;
 use permanence_returns::report::Rule;
 use serde_json::Value;
@@ -27,14 +29,9 @@ pub(super) const INCOMPLETE: u8 = 3;
 
 /// The import succeeded, but a file or rows of a child were not used.
 #[derive(Debug, thiserror::Error)]
-#[error(
-    "the import is incomplete: {} and {} not used, {} held back; see the report for the reasons",
-    counted(*files, "file or sheet", "files or sheets"), counted(*rows, "row", "rows"), counted(*held, "change", "changes")
-)]
+#[error("the import is incomplete: {shortfall}; see the report for the reasons")]
 pub struct Incomplete {
-    files: usize,
-    rows: usize,
-    held: usize,
+    shortfall: Shortfall,
 }
 
 /// Options of the command.
@@ -125,9 +122,10 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         let path = format!("/v1/councils/{}/imports/{id}/issues", options.council);
         let mut lines = Lines::default();
         let query = "limit=200&severity=error&severity=warning";
-        for query in [query, &format!("limit=200&rule={PRINTED_NOTICE}")] {
+        for query in [query, &format!("limit=200&rule={}", PRINTED_NOTICES.join("&rule="))] {
             remote.each(&path, query, |issue| lines.add(issue)).await?;
         }
+        lines.count_hidden(&import);
         for issue in &mut lines.shown {
             name_child(&remote, &options.council, issue).await;
         }
@@ -142,45 +140,58 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
                 },
             );
         }
-        match (lines.files, lines.rows, lines.held) {
-            (0, 0, 0) => Ok(()),
-            (files, rows, held) => Err(Incomplete { files, rows, held }.into()),
+        match lines.shortfall {
+            shortfall if shortfall.is_empty() => Ok(()),
+            shortfall => Err(Incomplete { shortfall }.into()),
         }
     })
 }
 
 #[derive(Debug, Default)]
 struct Lines {
+    /// The issues about a whole table or import. They explain many others, so they all come first.
+    general: Vec<Value>,
     shown: Vec<Value>,
     more: usize,
-    files: usize,
-    /// Number of rows not used because of an error.
-    rows: usize,
-    /// Number of changes that wait for a confirmation.
-    held: usize,
+    shortfall: Shortfall,
+    /// The numbers of errors and of warnings that the caller may see, and of the others.
+    listed: [usize; 2],
+    hidden: [usize; 2],
 }
 
 impl Lines {
     fn add(&mut self, issue: Value) {
-        let is = |name: &str, text: &str| issue.get(name).and_then(Value::as_str) == Some(text);
-        self.files += usize::from(is("action", "file_not_used"));
-        let not_used = is("action", "row_not_used") || is("action", "child_not_used");
-        self.rows += usize::from(is("severity", "error") && not_used);
-        self.held += usize::from(is("action", "held_back"));
-        let is_of_file = issue.get("file").is_some_and(Value::is_string);
-        let is_of_table = Table::ALL.iter().any(|table| is("column", table.name()))
-            && (issue.get("caseId").is_none_or(Value::is_null)
-                || is("rule", "episode_out_of_date"));
-        // An issue about a whole file or import explains many others, so it is always shown.
-        if self.shown.len() < MAX_SHOWN
+        let text = |name: &str| issue.get(name).and_then(Value::as_str).unwrap_or_default();
+        let is = |name: &str, wanted: &str| text(name) == wanted;
+        self.shortfall.add(text("severity"), text("action"), 1);
+        for (count, severity) in self.listed.iter_mut().zip(["error", "warning"]) {
+            *count += usize::from(is("severity", severity));
+        }
+        let has_row = issue.get("row").is_some_and(|it| !it.is_null());
+        let is_of_table = is("column", RESTRICTED_COLUMN)
+            || Table::ALL.iter().any(|table| is("column", table.name()));
+        if !has_row && is("caseId", "") && (is_of_table || is("rule", Rule::ManyAbsent.id())) {
+            self.general.push(issue);
+        } else if self.shown.len() < MAX_SHOWN
             || is("action", "file_not_used")
-            || is("rule", Rule::ManyAbsent.id())
-            || ((is_of_file || is_of_table) && issue.get("row").is_none_or(Value::is_null))
+            || (!has_row && (!is("file", "") || is("rule", "episode_out_of_date")))
         {
             self.shown.push(issue);
         } else {
             self.more += 1;
         }
+    }
+
+    /// The totals include the issues of restricted cases. Each such error counts as a refused row.
+    fn count_hidden(&mut self, import: &Value) {
+        let totals = ["errors", "warnings"].map(|name| {
+            let total = import.pointer(&format!("/result/{name}")).and_then(Value::as_u64);
+            total.and_then(|it| usize::try_from(it).ok()).unwrap_or_default()
+        });
+        let ([errors, warnings], [listed_errors, listed_warnings]) = (totals, self.listed);
+        self.hidden =
+            [errors.saturating_sub(listed_errors), warnings.saturating_sub(listed_warnings)];
+        self.shortfall.add("error", "row_not_used", self.hidden[0]);
     }
 }
 
@@ -278,11 +289,20 @@ fn is_return(path: &Path) -> bool {
 fn report(import: &Value, lines: &Lines, out: &mut impl Write) -> Result<(), Failure> {
     let result = import.get("result").cloned().unwrap_or_default();
     writeln!(out, "{}", Summary::of_response(result)?)?;
-    for issue in &lines.shown {
+    for issue in lines.general.iter().chain(&lines.shown) {
         writeln!(out, "  {}", issue_line(issue))?;
     }
     if lines.more > 0 {
         writeln!(out, "  and {} more; use listImportIssues to read them.", lines.more)?;
+    }
+    let [errors, warnings] = lines.hidden;
+    if errors + warnings > 0 {
+        writeln!(
+            out,
+            "  Not shown, because they are about restricted cases: {} and {}. A user with access to those cases can read them with listImportIssues.",
+            counted(errors, "error", "errors"),
+            counted(warnings, "warning", "warnings")
+        )?;
     }
     Ok(())
 }

@@ -13,7 +13,7 @@ use permanence_service::config::Config;
 use super::backup::explain;
 use super::rulebooks::compile;
 use super::{Failure, hints};
-use crate::jobs;
+use crate::{alerts, jobs};
 
 /// The most rounds of mail in one run.
 const MAIL_ROUNDS: usize = 4;
@@ -30,7 +30,8 @@ enum Command {
     /// Do the work that is due now, and send today's mail
     ///
     /// The command creates reminders and overdue notices, sends papers to the chair, removes bookings from agendas, and
-    /// deletes expired idempotency keys.
+    /// deletes expired idempotency keys. It seals adopted children's cases if the council has chosen that, and mails
+    /// the alerts to `mail.operator`.
     ///
     /// It fails if a council's rulebook could not be loaded, a part of the work failed, or mail cannot be sent. The
     /// other work is still done.
@@ -60,6 +61,15 @@ pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Re
         for code in codes.iter().filter(|_| state.config.mail.is_on()) {
             let sent = mail(&state, code, out).await;
             failures.extend(sent.err().map(|cause| explain(code.as_str(), cause.as_ref())));
+        }
+        if alerts::mail::is_on(&state.config) {
+            match alerts::mail::send(&state.config, &state.services).await {
+                Ok((0, _)) => writeln!(out, "alerts: none")?,
+                Ok((count, true)) => writeln!(out, "alerts: {count}, mailed to the operator")?,
+                Ok((count, false)) => writeln!(out, "alerts: {count}, already mailed today")?,
+                Err(cause) => failures
+                    .push(format!("the alerts cannot be mailed to `mail.operator`: {cause}")),
+            }
         }
         for code in state.councils.not_loaded().filter(wanted) {
             writeln!(out, "{code}: skipped, because its rulebook could not be loaded")?;

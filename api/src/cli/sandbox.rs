@@ -121,8 +121,12 @@ async fn serve(
         address.set_ip(Ipv4Addr::LOCALHOST.into());
     }
     let sandbox = Data::new(Sandbox::open(setup, snapshot, format!("http://{address}")).await?);
-    let extras =
-        Extras { routes: routes::configure, data: sandbox.clone(), allows_local_origins: true };
+    let extras = Extras {
+        routes: routes::configure,
+        data: sandbox.clone(),
+        allows_local_origins: true,
+        metrics: None,
+    };
     let server =
         build_extended_server(sandbox.state.clone(), listener, crate::routes::configure, extras)?;
     let view = SandboxView::of(&sandbox)?;

@@ -1,4 +1,4 @@
-//! The work that a server does beside requests: moving reads to the audit trail, checkpoints, due work, webhooks, mail, imports, and watched folders.
+//! The work that a server does beside requests: moving reads to the audit trail, checkpoints, due work, webhooks, mail, alerts, imports, and watched folders.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,6 +18,7 @@ use permanence_service::config::Config;
 use permanence_service::{Caller, LastSuccess, Services};
 
 use super::memory_limit::MemoryLimit;
+use crate::alerts;
 
 /// Interval at which recorded reads are moved to the audit trail.
 const DRAIN_EVERY: Duration = Duration::from_secs(1);
@@ -47,9 +48,10 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     }
     if config.jobs.run_every_minutes > 0 {
         let every = Duration::from_secs(config.jobs.run_every_minutes.saturating_mul(60));
-        actix_web::rt::spawn(run_jobs(services.clone(), every, memory));
+        actix_web::rt::spawn(run_jobs(config.clone(), services.clone(), every, memory));
     }
     actix_web::rt::spawn(watch::forever(services.clone()));
+    actix_web::rt::spawn(alerts::running::watch_forever(config.clone(), services.clone()));
     actix_web::rt::spawn(write_checkpoints(services.clone()));
     actix_web::rt::spawn(rebuild_at(rebuild_hour()?, services.clone()));
     if !config.is_copy() {
@@ -87,6 +89,7 @@ pub(crate) fn finish_requests(
 /// Checks the environment variables that [`start`] reads.
 pub(crate) fn check_variables() -> std::io::Result<()> {
     rebuild_hour()?;
+    alerts::min_free_percent()?;
     MemoryLimit::configured().map(drop)
 }
 
@@ -135,7 +138,12 @@ async fn prepare_drift(services: &Services, council: &Arc<Council>) {
 }
 
 /// Does the due work of each council at regular intervals. Several servers can do so at once: each task is claimed by one of them.
-async fn run_jobs(services: Services, every: Duration, memory: Option<MemoryLimit>) {
+async fn run_jobs(
+    config: Config,
+    services: Services,
+    every: Duration,
+    memory: Option<MemoryLimit>,
+) {
     tokio::time::sleep(FIRST_JOBS_AFTER.min(every)).await;
     loop {
         let mut all = true;
@@ -172,6 +180,11 @@ async fn run_jobs(services: Services, every: Duration, memory: Option<MemoryLimi
         }
         if all {
             LastSuccess::now(&services.last_success.jobs);
+        }
+        if alerts::mail::is_on(&config)
+            && let Err(cause) = alerts::mail::send(&config, &services.latest()).await
+        {
+            tracing::error!(cause, "the alerts could not be mailed to `mail.operator`; will retry");
         }
         tokio::time::sleep(every).await;
     }

@@ -12,6 +12,8 @@ use crate::{Conn, StoreError, on};
 #[derive(Debug)]
 pub struct SourceDays {
     pub files: Option<NaiveDate>,
+    /// The day of the SSD extracts alone.
+    pub ssd: Option<NaiveDate>,
     pub systems: Vec<(String, Option<NaiveDate>)>,
 }
 
@@ -25,6 +27,7 @@ pub async fn source_days(conn: &mut Conn, council: &CouncilCode) -> Result<Sourc
         .select((external_refs::system, diesel::dsl::max(external_refs::synced_on)));
     Ok(SourceDays {
         files: coverage.tables.values().map(|it| it.to).chain(returned).max(),
+        ssd: coverage.tables.get("ssd_cla_episodes").map(|it| it.to),
         systems: on!(conn, load(by_system))?,
     })
 }

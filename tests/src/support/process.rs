@@ -37,6 +37,8 @@ impl Process {
             .current_dir(home)
             .env("PERMANENCE__MODE", "development")
             .env("PERMANENCE__SERVER__PORT", "0")
+            // The alerts must not depend on this machine's own disk.
+            .env("PERMANENCE_MIN_FREE_PERCENT", "0")
             .env("PERMANENCE__DATABASE__URL", home.join("data/permanence.db"))
             .env("PERMANENCE__PLUGINS__LIBRARIES", pinned("derby"))
             .envs(settings.iter().copied());

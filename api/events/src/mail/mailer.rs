@@ -12,10 +12,12 @@ use lettre::transport::smtp::client::Certificate;
 use permanence_core::CouncilCode;
 use permanence_panel::mail::{Message, Sender};
 use permanence_service::config::{ConfigError, Mail, MailRoute};
+use permanence_store::ids::AuditEventId;
 use permanence_store::private;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
+use super::mime::Content;
 use super::smtp::{Blame, Failure, Server, SignIn};
 use super::{mime, token};
 
@@ -42,6 +44,10 @@ impl Mailer {
             cause: "must be one address, such as `Permanence panel <panels@anytown.example>`"
                 .into(),
         })?;
+        if !settings.operator.is_empty() && mime::address(&settings.operator).is_none() {
+            let cause = "must be one address, such as `operator@anytown.example`".to_owned();
+            return Err(ConfigError::Key { key: "mail.operator".to_owned(), cause });
+        }
         let target = match settings.route()? {
             MailRoute::Folder(folder) => Target::Folder(folder),
             MailRoute::Server { host, port, tls } => {
@@ -80,12 +86,37 @@ impl Mailer {
         now: DateTime<Utc>,
     ) -> Result<(), Failure> {
         let id = mime::id_of(council, message);
-        let composed = mime::compose(&self.from, id, message, now).ok_or_else(|| Failure {
-            blame: Blame::Address,
-            ..unusable("address_not_allowed", &"it is not one e-mail address")
-        })?;
+        let Message { address, subject, text, invitation, .. } = message;
+        let content = Content { address, subject, text, invitation: invitation.as_ref() };
+        let composed = self.compose(id, &content, now)?;
         let kind = message.code.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_");
         self.hand_over(format!("{council}-{kind}-{id}.eml"), Some(composed)).await
+    }
+
+    /// Sends a text to `mail.operator`. It uses no queue, because the database may be what has failed.
+    pub async fn send_to_operator(
+        &mut self,
+        subject: &str,
+        text: &str,
+        now: DateTime<Utc>,
+    ) -> Result<(), String> {
+        let explain = |failure: Failure| format!("{} ({})", failure.problem, failure.detail);
+        let content = Content { address: &self.settings.operator, subject, text, invitation: None };
+        let id = AuditEventId::generate();
+        let composed = self.compose(id, &content, now).map_err(explain)?;
+        self.hand_over(format!("alerts-{id}.eml"), Some(composed)).await.map_err(explain)
+    }
+
+    fn compose(
+        &self,
+        id: AuditEventId,
+        content: &Content<'_>,
+        now: DateTime<Utc>,
+    ) -> Result<(Address, Vec<u8>), Failure> {
+        mime::compose(&self.from, id, content, now).ok_or_else(|| Failure {
+            blame: Blame::Address,
+            ..unusable("address_not_allowed", &"it is not one e-mail address")
+        })
     }
 
     async fn hand_over(

@@ -6,7 +6,7 @@ use lettre::address::Envelope;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart, SinglePart};
 use permanence_core::CouncilCode;
-use permanence_panel::mail::Message;
+use permanence_panel::mail::{Invitation, Message};
 use permanence_store::ids::AuditEventId;
 use sha2::{Digest as _, Sha256};
 
@@ -23,14 +23,22 @@ pub fn address(typed: &str) -> Option<Address> {
     typed.bytes().all(|byte| byte.is_ascii_graphic()).then(|| typed.parse().ok())?
 }
 
+/// What a message says, and to whom.
+pub(super) struct Content<'a> {
+    pub(super) address: &'a str,
+    pub(super) subject: &'a str,
+    pub(super) text: &'a str,
+    pub(super) invitation: Option<&'a Invitation>,
+}
+
 /// The message with its headers; `None` if its address is not one.
 pub(super) fn compose(
     from: &Mailbox,
     id: AuditEventId,
-    message: &Message,
+    message: &Content<'_>,
     now: DateTime<Utc>,
 ) -> Option<(Address, Vec<u8>)> {
-    let to = address(&message.address)?;
+    let to = address(message.address)?;
     let header = |name, value: &str| {
         HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned())
     };
@@ -38,14 +46,14 @@ pub(super) fn compose(
         .envelope(Envelope::new(Some(from.email.clone()), vec![to.clone()]).ok()?)
         .from(from.clone())
         .to(Mailbox::new(None, to.clone()))
-        .subject(one_line(&message.subject))
+        .subject(one_line(message.subject))
         .date(now.into())
         .message_id(Some(format!("<{id}@{}>", from.email.domain())))
         .raw_header(header("Auto-Submitted", "auto-generated"))
         .raw_header(header("X-Auto-Response-Suppress", "OOF, AutoReply"));
     let lines: String = message.text.lines().map(|line| one_line(line) + "\n").collect();
     let text = SinglePart::plain(lines);
-    let whole = match &message.invitation {
+    let whole = match message.invitation {
         None => headers.singlepart(text),
         Some(invitation) => {
             let kind = format!("text/calendar; charset=utf-8; method={}", invitation.method);

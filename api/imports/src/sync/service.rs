@@ -3,11 +3,8 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use chrono::{DateTime, Utc};
 use permanence_cases::care_events::history::EPISODE;
-use permanence_cases::protections::access::service::RESTRICT;
 use permanence_cases::protections::service::logged;
-use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
 use permanence_returns::report::Action;
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
@@ -26,6 +23,7 @@ use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
 use crate::work::changes::Changes;
+use crate::work::restrictions::restrict_in_txn;
 use crate::work::synced::{Compared, compare};
 
 /// How often the children are compared, because another request may change one of them at the same time.
@@ -198,26 +196,6 @@ async fn write(
         Some(council) => logged(services, &council, written).await,
         None => written.await,
     }
-}
-
-/// Restricts cases. The log names the usual operation, so that followers of the feed hide their copies.
-async fn restrict_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
-    ids: &[CaseId],
-    now: DateTime<Utc>,
-) -> Result<(), ServiceError> {
-    if ids.is_empty() {
-        return Ok(());
-    }
-    let caller = Caller { operation: RESTRICT, ..caller.clone() };
-    for mut case in case_list_by_ids(tx, &caller.council, ids).await? {
-        (case.restricted, case.updated_at) = (true, now);
-        let case =
-            case_update_in_txn(tx, &caller.council, case).await?.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &case, Some("The case system restricts this record.".to_owned()))?;
-    }
-    Ok(())
 }
 
 /// The result without anything about a case that the caller may not see.

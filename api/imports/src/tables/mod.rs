@@ -18,6 +18,8 @@ pub(crate) mod history;
 pub(crate) mod ids;
 pub(crate) mod kinds;
 pub(crate) mod mapping;
+pub(crate) mod numbers;
+mod own_workbook;
 pub(crate) mod parts;
 mod people;
 pub(crate) mod records;
@@ -39,6 +41,7 @@ use serde::{Deserialize, Serialize};
 
 use self::history::History;
 use self::mapping::Mapping;
+use self::numbers::Numbers;
 use self::records::Record;
 use crate::staff::Staff;
 
@@ -69,6 +72,7 @@ pub(crate) struct Run {
     pub(crate) sender: Option<Sender>,
     /// The council's people, with those of this import.
     pub(crate) staff: Staff,
+    pub(crate) numbers: Numbers,
     /// The outcomes that the council's policy allows, once a row has needed them.
     pub(crate) outcomes: OnceLock<Vec<Code>>,
 }

@@ -11,8 +11,9 @@ use permanence_returns::report::{Action, Issue, Rule, Section, Severity};
 use super::kinds::{KINDS, Kind};
 use super::mapping::{Entry, folded, key};
 use super::row::Row;
-use super::translation;
+use super::{own_workbook, translation};
 use crate::report::Line;
+use crate::work::restrictions::list;
 
 /// Maximum number of unused columns that are named for one sheet.
 const MAX_NAMED: usize = 100;
@@ -119,7 +120,9 @@ pub(crate) fn claims(
     row: &[String],
 ) -> Claimed {
     Claimed {
-        is_plain: !layouts(mapping, file, sheet, row).is_empty(),
+        is_plain: !layouts(mapping, file, sheet, row).is_empty()
+            || list::is_heading(row)
+            || own_workbook::has_sheet(sheet, row),
         translation: mapping.iter().find_map(|entry| translation::of(entry, file, sheet, row)),
     }
 }
@@ -141,6 +144,11 @@ impl Parts {
             let mut layouts = layouts(mapping, &sheet.file, sheet.name.as_deref(), &sheet.headings);
             // A hidden sheet is often last year's copy of the visible one.
             layouts.retain(|it| !sheet.is_hidden || it.entry.is_some_and(|it| it.sheet.is_some()));
+            let is_own = own_workbook::has_sheet(sheet.name.as_deref(), &sheet.headings);
+            if layouts.is_empty() && is_own {
+                parts.lines.extend(own_workbook::left_behind(&sheet));
+                continue;
+            }
             if layouts.is_empty() {
                 let issue =
                     Issue::of_file(&sheet.title(), Rule::TableNotKept, Action::StoredDataKept);

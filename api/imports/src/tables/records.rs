@@ -16,7 +16,7 @@ use permanence_panel::follow_ups::store::{follow_up_update_in_txn, task_create_i
 use permanence_panel::people::record::Person;
 use permanence_panel::people::store::{person_create_in_txn, person_update_in_txn};
 use permanence_service::external::record::ReferredKind;
-use permanence_service::external::service::claim_in_txn;
+use permanence_service::external::service::claim_together_in_txn;
 use permanence_service::{Audited, Caller, ServiceError};
 use permanence_store::audit::record::{AuditEvent, ChangedRecord};
 use permanence_store::ids::ImportId;
@@ -167,12 +167,12 @@ impl Writes {
             record.store(tx, council).await?;
         }
         let Some((people, caller, why)) = self.people else { return Ok(()) };
+        let claiming = people.iter().filter(|it| it.version > 1 || !it.external_refs.is_empty());
+        let ids: Vec<_> =
+            claiming.map(|it| (it.id.untyped(), it.external_refs.as_slice())).collect();
+        claim_together_in_txn(tx, &caller, ReferredKind::Person, &ids).await?;
         for person in people {
             caller.record(tx, person.updated_at, &person, Some(why.clone()))?;
-            if person.version > 1 || !person.external_refs.is_empty() {
-                let of = (ReferredKind::Person, person.id.untyped());
-                claim_in_txn(tx, &caller, of, &person.external_refs).await?;
-            }
             if person.version == 1 {
                 person_create_in_txn(tx, council, &person).await?;
             } else {

@@ -100,8 +100,12 @@ impl Row {
 
     /// Whether the cell says that there is none.
     pub(crate) fn says_none(&self, column: &str) -> bool {
-        self.part.kind.knows_none()
-            && self.cells.get(column).is_some_and(|cell| cell.eq_ignore_ascii_case("none"))
+        self.part.kind.knows_none() && self.is_none(column)
+    }
+
+    /// Whether the cell has the word `none`.
+    pub(super) fn is_none(&self, column: &str) -> bool {
+        self.cells.get(column).is_some_and(|cell| cell.eq_ignore_ascii_case("none"))
     }
 
     /// The text of a cell that is not empty. Like the other readers, it refuses the row if the cell cannot be used.

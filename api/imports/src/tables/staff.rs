@@ -20,15 +20,16 @@ use super::Run;
 use super::history::History;
 use super::kinds::Kind;
 use super::mapping::folded;
+use super::numbers::Grant;
 use super::row::{INVALID, Row};
 use crate::staff::name_key;
 
 pub(crate) const USER: &str = "userId";
-const LEFT: &str = "leftOn";
+pub(super) const LEFT: &str = "leftOn";
 const ROLES: &str = "roles";
-const REGISTRATION: &str = "registrationNumber";
+pub(super) const REGISTRATION: &str = "registrationNumber";
 /// The system under which a person's `externalRefs` have that number.
-const REGISTER: &str = "social_work_england";
+pub(crate) const REGISTER: &str = "social_work_england";
 
 pub(super) const KIND: Kind = Kind {
     table: Table::Staff,
@@ -106,6 +107,8 @@ pub(crate) async fn plan(
     let id = stored.id.untyped();
     // An empty cell changes nothing, except that a person without a last day is back.
     let tells_end = row.has_column(LEFT) || history.is_undone(id);
+    let removes_number = row.is_none(REGISTRATION);
+    let is_blank = row.has_column(REGISTRATION) && !row.has(REGISTRATION) && !removes_number;
     let mut person = stored.clone();
     let mut takes = |member: &str, differs: bool, new: serde_json::Value| {
         let is_kept = differs && history.overrides(id, member, &new);
@@ -129,16 +132,23 @@ pub(crate) async fn plan(
     if takes(ROLES, !given.roles.is_empty() && given.roles != person.roles, json!(given.roles)) {
         person.roles = given.roles;
     }
-    if let Some(number) = given.external_refs.pop() {
-        let mut refs = person.external_refs.clone();
-        refs.retain(|it| it.system != REGISTER);
-        refs.push(number.clone());
-        if takes("externalRefs", !person.external_refs.contains(&number), json!(refs)) {
-            person.external_refs = refs;
-        }
+    let number = given.external_refs.pop();
+    let mut refs = person.external_refs.clone();
+    let has_number = refs.extract_if(.., |it| it.system == REGISTER).count() > 0;
+    let differs = match &number {
+        Some(number) => !person.external_refs.contains(number),
+        None => has_number && removes_number,
+    };
+    refs.extend(number);
+    if takes("externalRefs", differs, json!(refs)) {
+        person.external_refs = refs;
     }
     if takes(LEFT, tells_end && given.left_on != person.left_on, json!(given.left_on)) {
         person.left_on = given.left_on;
+    }
+    if is_blank && has_number && !run.numbers.loses_number(person.id) && person.left_on.is_none() {
+        let message = "An empty cell changes nothing, so the person keeps their number, and the children of that number. To remove it, write none.";
+        row.warn(REGISTRATION, "value_without_effect", message);
     }
     let next = Person { version: person.version + 1, updated_at: run.now, ..person.clone() };
     Ok((person != stored).then_some(next))
@@ -178,13 +188,10 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
         row.refuse("phone", INVALID, "This is not a phone number.");
     }
     let mut number = row.text(REGISTRATION, 200);
-    let is_of_other = |it: &Person| it.reference.as_deref() != Some(user);
-    if number.take_if(|it| run.staff.find(it).is_ok_and(is_of_other)).is_some() {
-        row.warn(
-            REGISTRATION,
-            "already_used",
-            "Another person has this number, so it was not used.",
-        );
+    let grant = run.numbers.grant(user);
+    if number.take_if(|_| grant != Grant::Given).is_some() && grant == Grant::Refused {
+        let message = "Another current person has this number, so it was not used. Give that person a row with their own number, or with the day on which they left.";
+        row.warn(REGISTRATION, "already_used", message);
     }
     Person {
         id: PersonId::generate(),

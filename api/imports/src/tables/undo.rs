@@ -20,7 +20,7 @@ pub(crate) async fn people(
     import: ImportId,
     why: &str,
 ) -> Result<(u32, u32), ServiceError> {
-    let (mark, mut ended, mut restored) = (Some(reason(import)), 0, 0);
+    let (mark, mut ended, mut restored) = (Some(reason(import)), Vec::new(), Vec::new());
     let caller = Caller { operation: UNDONE, ..caller.clone() };
     for now in everyone(services, &caller.council).await? {
         let events = changes_of(services, &caller.council, now.id).await?;
@@ -37,16 +37,20 @@ pub(crate) async fn people(
         if person == now && (place > 0 || events.last().is_some_and(|it| !is_own(it))) {
             continue;
         }
-        *(if place == 0 { &mut ended } else { &mut restored }) += 1;
         let person = Person { version: now.version + 1, updated_at: services.now(), ..person };
-        let people = Some((vec![person], caller.clone(), why.to_owned()));
-        let (writes, council) = (Writes { people, ..Writes::default() }, caller.council.clone());
-        services
-            .store
-            .write_once(async move |tx: &mut Tx| writes.store(tx, &council).await)
-            .await?;
+        if place == 0 { &mut ended } else { &mut restored }.push(person);
     }
-    Ok((ended, restored))
+    // All are written together, because the import may have swapped their numbers or passed them on.
+    for person in &mut ended {
+        person.external_refs.retain(|id| !restored.iter().any(|it| it.external_refs.contains(id)));
+    }
+    let count = |people: &[Person]| u32::try_from(people.len()).unwrap_or_default();
+    let counts = (count(&ended), count(&restored));
+    let council = caller.council.clone();
+    let people = Some(([ended, restored].concat(), caller, why.to_owned()));
+    let writes = Writes { people, ..Writes::default() };
+    services.store.write_once(async move |tx: &mut Tx| writes.store(tx, &council).await).await?;
+    Ok(counts)
 }
 
 /// The person with the earlier value of each member that still is as the import left it.

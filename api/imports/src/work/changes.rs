@@ -37,9 +37,11 @@ use serde::Serialize;
 
 use super::counts::Counts;
 use super::disposed;
+use super::extract::Unmatched;
 use super::matching::Matched;
 use super::officer::{OFFICER, officer_of};
 use super::particulars::{WORKER, deleted_involvement};
+use super::restrictions::list::Restricted;
 use super::standing::{is_in_care, known_to};
 use super::stored::{SOURCES, Stored};
 use crate::report::{Line, of_rule, outdated};
@@ -58,6 +60,7 @@ pub(crate) struct Context {
     pub(crate) redacted: Redacted,
     pub(crate) disposed: Disposed,
     pub(crate) staff: Arc<Staff>,
+    pub(crate) restricted: Option<Arc<Restricted>>,
 }
 
 #[derive(Debug, Default)]
@@ -76,8 +79,10 @@ pub(crate) struct Changes {
     pub(crate) case_of: HashMap<String, CaseId>,
     /// Open cases whose child an earlier extract had, and this one lacks.
     pub(crate) absent: Vec<CaseId>,
-    /// Open cases whose reviewing officer is not among the staff.
-    pub(crate) without_officer: Vec<CaseId>,
+    /// The ids in `ssd_involvements` that no current member of staff has, for open cases.
+    pub(crate) unmatched: Vec<Unmatched>,
+    /// The cases to restrict once the other changes are stored.
+    pub(crate) to_restrict: Vec<CaseId>,
 }
 
 /// The comparison of one child with its case.
@@ -107,6 +112,14 @@ impl Changes {
         self.of_case(context, matched, why, |update| {
             update.identify(matched.may_rename)?;
             update.compare()?;
+            let id = update.case.id;
+            if update.follow_restrictions()? {
+                update.changes.to_restrict.push(id);
+                update.changes.counts.cases_restricted += 1;
+            }
+            if update.case.status != CaseStatus::Open {
+                update.changes.unmatched.retain(|it| it.case != id);
+            }
             let Child { reference, outdated: tables, .. } = update.child;
             update.changes.lines.extend(tables.iter().map(|table| outdated(reference, *table)));
             let is_first_import = context.refresh.earlier == Coverage::default();

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use permanence_cases::record::Case;
+use permanence_returns::report::{Issue, Rule};
 use permanence_returns::{Batch, Child, Reader};
 use permanence_service::ServiceError;
 use permanence_store::StoreError;
@@ -13,7 +14,9 @@ use permanence_store::ids::CaseId;
 
 use super::changes::{Changes, Context};
 use super::ended::Ended;
+use super::extract::Unmatched;
 use super::matching::Matcher;
+use crate::folders;
 use crate::progress::{Checkpoint, Place};
 use crate::report::Line;
 
@@ -53,8 +56,7 @@ pub(crate) struct Children<'a> {
     done: Checkpoint,
     /// Open cases whose child an earlier extract had, and this one lacks.
     pub(super) absent: HashSet<CaseId>,
-    /// Open cases whose reviewing officer is not among the staff.
-    pub(super) without_officer: HashSet<CaseId>,
+    pub(super) unmatched: HashSet<Unmatched>,
 }
 
 impl<'a> Children<'a> {
@@ -74,7 +76,7 @@ impl<'a> Children<'a> {
             place: Place::default(),
             done,
             absent: HashSet::new(),
-            without_officer: HashSet::new(),
+            unmatched: HashSet::new(),
         }
     }
 
@@ -103,14 +105,20 @@ impl<'a> Children<'a> {
                 continue;
             }
             let (reader, batch) = next_batch(self.reader.take().ok_or(READING)?).await?;
-            self.reader = Some(reader);
+            let has_children = self.reader.insert(reader).children() > 0;
             let Some(batch) = batch else {
                 return Ok(None);
             };
             // Children are taken from the end.
             self.waiting = batch.children;
             self.waiting.reverse();
-            for line in batch.issues.into_iter().map(Line::from) {
+            // The settings of a watched folder are for its extracts, and it also gets other files.
+            let is_needless = |issue: &Issue| {
+                self.context.caller.actor.id == folders::ACTOR
+                    && (issue.rule == Rule::CompleteNotUsed
+                        || (issue.rule == Rule::NamesAbsent && !has_children))
+            };
+            for line in batch.issues.into_iter().filter(|it| !is_needless(it)).map(Line::from) {
                 match line.child() {
                     Some(child) => self.lines.entry(child.to_owned()).or_default().push(line),
                     None => self.loose.push(line),
@@ -169,7 +177,7 @@ impl<'a> Children<'a> {
         });
         let (children, changes) = compared.await.map_err(|_| READING)??;
         self.absent.extend(&changes.absent);
-        self.without_officer.extend(&changes.without_officer);
+        self.unmatched.extend(changes.unmatched.iter().cloned());
         let cases: Vec<CaseId> = changes.case_of.values().copied().collect();
         self.matcher.seen.extend(&cases);
         Ok(Compared { children, about, cases, count, changes, place: self.place.clone() })

@@ -9,6 +9,7 @@ pub(crate) struct Counts {
     pub(crate) cases_updated: u32,
     pub(crate) cases_closed: u32,
     pub(crate) cases_reopened: u32,
+    pub(crate) cases_restricted: u32,
     pub(crate) events_created: u32,
     pub(crate) events_changed: u32,
     pub(crate) events_withdrawn: u32,
@@ -22,6 +23,7 @@ impl Counts {
         self.cases_updated += other.cases_updated;
         self.cases_closed += other.cases_closed;
         self.cases_reopened += other.cases_reopened;
+        self.cases_restricted += other.cases_restricted;
         self.events_created += other.events_created;
         self.events_changed += other.events_changed;
         self.events_withdrawn += other.events_withdrawn;

@@ -1,15 +1,33 @@
 //! Judges an SSD extract as a whole.
 
+use std::cmp::Reverse;
+use std::collections::HashSet;
+
+use itertools::Itertools as _;
 use permanence_returns::format::{Format, Table};
 use permanence_returns::report::{Action, Issue, Rule, Severity};
 use permanence_returns::{LastExtract, Reader};
+use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 use serde::Deserialize as _;
 
+use super::officer::OFFICER;
+use super::particulars::WORKER;
 use super::writer::Writer;
 use crate::progress::Progress;
 use crate::report::{Line, plan_doubt, unlinked};
 use crate::store::import_last_progress;
+
+/// The most numbers of staff that a warning names.
+const MAX_NUMBERS: usize = 10;
+
+/// An id in `ssd_involvements` that gives a case's post to no one.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(crate) struct Unmatched {
+    pub(super) case: CaseId,
+    pub(super) post: &'static str,
+    pub(super) id: String,
+}
 
 /// The council's latest large extract before this import.
 pub(super) async fn last(writer: &Writer<'_>) -> Result<Option<LastExtract>, StoreError> {
@@ -19,8 +37,8 @@ pub(super) async fn last(writer: &Writer<'_>) -> Result<Option<LastExtract>, Sto
     Ok(progress.and_then(|it| Progress::deserialize(it).ok()?.last_extract))
 }
 
-/// Call it after the last child. `without_officer` is the number of children whose reviewing officer is not among the staff.
-pub(super) fn lines(reader: &Reader, without_officer: usize) -> Vec<Line> {
+/// Call it after the last child.
+pub(super) fn lines(reader: &Reader, unmatched: &HashSet<Unmatched>) -> Vec<Line> {
     let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
     lines.extend(reader.extract().filter(|(_, is_stale)| *is_stale).map(|(it, _)| unchanged(it)));
     lines.extend(reader.lacks_people().then(no_people));
@@ -28,7 +46,7 @@ pub(super) fn lines(reader: &Reader, without_officer: usize) -> Vec<Line> {
         Table::SsdPermanence => orders_without_row(*children),
         _ => unlinked(*table, *children),
     }));
-    lines.extend((without_officer > 0).then(|| unknown_officers(without_officer)));
+    lines.extend([WORKER, OFFICER].into_iter().filter_map(|post| unknown_staff(post, unmatched)));
     let wordings = reader.wordings().into_iter();
     lines.extend(wordings.map(|((text, code), rows)| wording(&text, code, rows)));
     lines
@@ -66,12 +84,31 @@ fn orders_without_row(children: u32) -> Line {
         .saying("permanence_rows_missing", &message)
 }
 
-fn unknown_officers(children: usize) -> Line {
+fn unknown_staff(post: &str, unmatched: &HashSet<Unmatched>) -> Option<Line> {
+    let ids = unmatched.iter().filter(|it| it.post == post).map(|it| it.id.as_str()).counts();
+    let children: usize = ids.values().sum();
+    // Any other text may be a name.
+    let is_number = |id: &str| {
+        id.len() <= 20 && !id.contains([' ', '@']) && id.contains(|it: char| it.is_ascii_digit())
+    };
+    let numbers = ids.iter().filter(|(id, _)| is_number(id));
+    let numbers = numbers.sorted_by_key(|(id, count)| (Reverse(**count), **id)).take(MAX_NUMBERS);
+    let mut named = numbers.map(|(id, count)| format!("{id} ({count})")).collect_vec();
+    if let more @ 1.. = ids.len() - named.len() {
+        named.push(format!("{more} not shown"));
+    }
+    let who = match post {
+        WORKER => {
+            "social worker is not among the current staff, so that no social worker sees them"
+        }
+        _ => "reviewing officer is not among the staff, and is therefore not named in the case",
+    };
     let message = format!(
-        "Children whose reviewing officer is not among the staff, and is therefore not named in the case: {children}. Give each officer's invo_professional_id as their registration number."
+        "Children whose {who}: {children}. In the table of staff, give each person their invo_professional_id as their registration number, and then import the staff and the children again. The numbers, with their children: {}.",
+        named.join(", ")
     );
-    of_table(Table::SsdInvolvements, Severity::Warning, Action::ValueNotUsed)
-        .saying("person_unknown", &message)
+    let line = of_table(Table::SsdInvolvements, Severity::Warning, Action::ValueNotUsed);
+    (children > 0).then(|| line.saying("person_unknown", &message))
 }
 
 fn wording(text: &str, code: Option<&str>, rows: u32) -> Line {

@@ -23,6 +23,7 @@ pub mod pace;
 mod particulars;
 mod plain;
 mod records;
+pub(crate) mod restrictions;
 pub mod sources;
 mod standing;
 pub(crate) mod stored;
@@ -50,11 +51,14 @@ use self::children::{Children, Compared, READING, Step};
 use self::ended::Ended;
 use self::matching::{Matcher, child_with};
 use self::outcome::result_of;
+use self::restrictions::list::Restricted;
+use self::restrictions::review::{self, Review};
 use self::writer::Writer;
 use crate::content::{Folder, remove, unpack, unpacked};
 use crate::progress::Stage;
 use crate::queue::release;
 use crate::record::{Import, ImportStatus};
+use crate::report::Line;
 use crate::service::without_content;
 use crate::staff::Staff;
 use crate::tables::parts::claims;
@@ -166,11 +170,27 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let (has_cases, confirmed) = (!matcher.known.is_empty(), writer.progress.confirmed);
     let declared = writer.progress.declared;
     let mut reader = open(writer, &folder, &earlier, &matcher, declared.into()).await?;
-    if has_cases || declared.complete {
-        let holds = trial::holds(writer, matcher.clone(), reader, &earlier).await?;
+    let mut sheets = reader.take_plain();
+    let restricted = Restricted::take(&mut sheets).map(Arc::new);
+    if restricted.is_none()
+        && !sheets.iter().any(|it| review::is_named_as_list(&it.file))
+        && let Some(line) = review::unreadable(&writer.import.files, reader.sections())
+    {
+        return hold_all(writer, line).await;
+    }
+    let mut review = restricted.as_deref().map(Review::new);
+    if has_cases || declared.complete || review.is_some() {
+        let holds = trial::holds(writer, matcher.clone(), reader, &earlier, &mut review).await?;
         reader = open(writer, &folder, &earlier, &matcher, holds).await?;
     }
-    let sheets = reader.take_plain();
+    let mut doubt = None;
+    if let Some(mut review) = review {
+        review.add_the_rest(writer).await?;
+        if let Some(line) = review.hold().filter(|_| !confirmed) {
+            return hold_all(writer, line).await;
+        }
+        (doubt, writer.unnamed) = (review.doubt(), review.unnamed);
+    }
     writer.progress.stage = Stage::Writing;
     writer.progress.children = reader.children();
     writer.touch().await?;
@@ -184,6 +204,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         redacted: Redacted::load(&writer.services.store, &writer.council).await?,
         disposed: Disposed::load(&writer.services.store, &writer.council).await?,
         staff: Arc::new(Staff::load(writer.services, &writer.council).await?),
+        restricted,
     };
     let done = writer.progress.checkpoint.clone();
     let mut children = Children::new(matcher, context.clone(), reader, done);
@@ -210,22 +231,36 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         lacks_many |= !absence::accept(writer, day, &mut refresh.after).await?;
     }
     if lacks_many && !confirmed {
-        writer.line(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()).await?;
+        writer.lines(vec![Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()]).await?;
     }
-    for line in extract::lines(reader, children.without_officer.len()) {
-        writer.line(line).await?;
+    let mut lines = Vec::from_iter(doubt);
+    if let Some(list) = &context.restricted {
+        lines.extend(list.refused.iter().cloned());
+        lines.push(review::total(list, writer.progress.checkpoint.counts.cases_restricted));
     }
+    lines.extend(extract::lines(reader, &children.unmatched));
+    writer.lines(lines).await?;
     if let Some((extract, _)) = reader.extract() {
         writer.progress.last_extract = Some(extract.clone());
     }
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();
     sections.extend(plain::import(writer, &context, reader, sheets).await?);
-    let result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);
+    let mut result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);
+    if let Some(list) = &context.restricted {
+        list.count_in(&mut result);
+    }
     let mut import = writer.import.clone();
     import.status = ImportStatus::Succeeded;
     import.result = serde_json::to_value(result).map_err(StoreError::from)?;
     writer.close(import).await
+}
+
+/// Ends an import that must write nothing, with this issue as its problem.
+async fn hold_all(writer: &mut Writer<'_>, line: Line) -> Result<(), Ended> {
+    let problem = Some(line.text.message.clone());
+    writer.lines(vec![line]).await?;
+    writer.close(Import { status: ImportStatus::Failed, problem, ..writer.import.clone() }).await
 }
 
 /// Reads the files on a separate thread, and updates the import in the meantime to keep it.

@@ -2,13 +2,15 @@
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Allocated, Imported};
-use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::record::Case;
 use permanence_returns::Allocation;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::case_people::{set_text, text_of};
 
 use super::changes::Update;
-use super::particulars::{is_edited, is_user_id};
+use super::extract::Unmatched;
+use super::particulars::is_edited;
+use crate::staff::is_user_id;
 
 /// The name of the post in the API.
 pub(super) const OFFICER: &str = "reviewingOfficer";
@@ -36,11 +38,10 @@ impl Update<'_> {
     ) -> Option<Holder> {
         let text = worker.filter(|_| !imported.is_synced(OFFICER))?;
         let stored = officer_of(&self.case, self.context.today);
-        let value = if has_ended { None } else { self.user_id(text) };
+        let value = if has_ended { None } else { self.user_id(text.clone()) };
         let last = imported.allocated(OFFICER);
         if value.is_none() && !has_ended {
-            let is_open = self.case.status == CaseStatus::Open;
-            self.changes.without_officer.extend(is_open.then_some(self.case.id));
+            self.changes.unmatched.push(Unmatched { case: self.case.id, post: OFFICER, id: text });
             imported.set_allocated(OFFICER, None);
             // The earlier officer of the extract has handed over, but a user may have named the new one.
             let has_handed_over = stored.is_some() && last.is_some_and(|it| it.value == stored);

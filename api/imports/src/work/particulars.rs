@@ -13,8 +13,10 @@ use permanence_returns::{Allocation, Behind};
 use serde_json::{Value, json};
 
 use super::changes::Update;
+use super::extract::Unmatched;
 use crate::edits::{is_kept, overrides};
 use crate::report::unknown_worker;
+use crate::staff::is_user_id;
 
 pub(super) const WORKER: &str = "socialWorker";
 
@@ -123,6 +125,7 @@ impl Update<'_> {
     ) {
         let (mut team, mut worker) = (imported.allocated("team"), imported.allocated(WORKER));
         let (mut names_team, mut names_worker, mut is_unknown) = (false, false, false);
+        let mut unmatched = None;
         for allocation in allocations {
             let Allocation { table, on, .. } = *allocation;
             let is_current = allocation.year.is_none() || allocation.year >= latest;
@@ -140,13 +143,18 @@ impl Update<'_> {
             let Some(text) = &allocation.worker else { continue };
             let user_id = self.context.staff.find(text).ok().and_then(|it| it.reference.clone());
             let is_ignored = user_id.is_none() && self.keeps_worker(text, table, worker.as_ref());
+            let is_of_ssd = table == Table::SsdInvolvements;
             is_unknown |= is_ignored
                 || (user_id.is_none()
+                    && !is_of_ssd
                     && !is_user_id(text)
                     && !allocation.has_ended
                     && !self.context.staff.is_empty());
             if !is_ignored {
                 let id = user_id.unwrap_or_else(|| text.clone());
+                if is_of_ssd && self.context.staff.lacks(text) {
+                    unmatched = Some((id.clone(), text.clone()));
+                }
                 offer(&mut worker, Some(id).filter(|_| !allocation.has_ended));
                 names_worker = true;
             }
@@ -168,11 +176,19 @@ impl Update<'_> {
                 false => *member = value,
             }
         }
+        if let Some((_, id)) =
+            unmatched.filter(|it| self.case.social_worker.as_ref() == Some(&it.0))
+        {
+            self.changes.unmatched.push(Unmatched { case: self.case.id, post: WORKER, id });
+        }
     }
 
     /// Whether the case keeps its worker against a text that matches no person. No token would show the case under a name or a
-    /// registration number.
+    /// registration number. But if `ssd_involvements` changes its own id for the worker, the former one has handed over.
     fn keeps_worker(&self, text: &str, table: Table, last: Option<&Allocated>) -> bool {
+        if table == Table::SsdInvolvements && last.is_some_and(|it| it.table == table) {
+            return false;
+        }
         let Some(worker) = self.case.social_worker.as_deref().filter(|it| *it != text) else {
             return false;
         };
@@ -218,12 +234,6 @@ pub(super) fn is_edited(
     // The first file is no news, and often has a name in place of the user id.
     let last = imported.last_sent.get(Sender::Files, member);
     !is_of_stopped_sync && is_kept(stored, last, new, || stored.is_some())
-}
-
-/// Whether a text can be a user id: it is not a name, and not a registration number as the return has it.
-pub(super) fn is_user_id(text: &str) -> bool {
-    let number = text.strip_prefix("SW").or(text.strip_prefix("XX"));
-    !text.contains([' ', ',']) && !number.is_some_and(|it| it.chars().all(char::is_alphanumeric))
 }
 
 /// The end of the worker's or the officer's allocation, if it came from `ssd_involvements` and the table no longer has any for the child.

@@ -10,6 +10,8 @@ use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::owners::changes_of_own_records;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
+use permanence_panel::people::record::Person;
+use permanence_panel::people::store::person_list_known;
 use permanence_returns::format::Table;
 use permanence_returns::plain::Sheet;
 use permanence_returns::report::{Action, Rule, Section};
@@ -18,7 +20,7 @@ use permanence_service::access::Limits;
 use permanence_service::rights::{Principal, Right};
 use permanence_service::{Caller, ServiceError};
 use permanence_store::audit::imports::{IMPORTED, audit_changes_of_cases};
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{CaseId, PersonId};
 use permanence_store::{Conn, StoreError};
 
 use super::TRIES;
@@ -31,6 +33,7 @@ use crate::staff::Staff;
 use crate::tables::history::History;
 use crate::tables::ids::RowIds;
 use crate::tables::kinds::{self, BORN, KINDS, REFERENCE};
+use crate::tables::numbers::Numbers;
 use crate::tables::parts::Parts;
 use crate::tables::records::{Record, reason};
 use crate::tables::row::Row;
@@ -83,6 +86,7 @@ pub(super) async fn import(
         today: context.today,
         sender: request.sender,
         staff: Staff::load(services, &writer.council).await?,
+        numbers: Numbers::default(),
         outcomes: OnceLock::new(),
     };
     let mut work = Work { writer, context, run, sections };
@@ -91,6 +95,17 @@ pub(super) async fn import(
     // The children of the returns are counted already.
     let count = u32::try_from(groups.keys().filter(|it| is_counted(it)).count()).unwrap_or(0);
     work.writer.progress.children = work.writer.progress.children.max(count);
+    let staff = groups.iter().filter_map(|(subject, rows)| match subject {
+        Subject::Person(user) => Some((user, rows.first()?)),
+        _ => None,
+    });
+    work.run.numbers = Numbers::of(&work.run, staff);
+    let losers = work.run.numbers.losers();
+    if !losers.is_empty() {
+        let users = work.run.numbers.giving_up.iter().cloned().map(Subject::Person);
+        let some: Vec<_> = users.filter_map(|user| groups.remove_entry(&user)).collect();
+        work.write(&some, &losers).await?;
+    }
     while let Some(is_staff) = groups.keys().next().map(|it| matches!(it, Subject::Person(_))) {
         let mut some = Vec::new();
         while some.len() < work.writer.pace.size().min(AT_ONCE)
@@ -99,7 +114,7 @@ pub(super) async fn import(
         {
             some.push(next.remove_entry());
         }
-        work.write(&some).await?;
+        work.write(&some, &[]).await?;
     }
     Ok(work.sections)
 }
@@ -175,11 +190,15 @@ impl Work<'_, '_> {
         Ok(Limits::of(services, council, &sender, Right::ImportsWrite, None, None).await?.hidden)
     }
 
-    /// Compares and writes until there is no conflict with another writer.
-    async fn write(&mut self, groups: &[(Subject, Vec<Row>)]) -> Result<(), Ended> {
+    /// Compares and writes until there is no conflict with another writer. `losers` give their registration numbers to others.
+    async fn write(
+        &mut self,
+        groups: &[(Subject, Vec<Row>)],
+        losers: &[PersonId],
+    ) -> Result<(), Ended> {
         let mut attempt = 0;
         loop {
-            let (changes, refused) = self.compare(groups.to_vec()).await?;
+            let (changes, refused) = self.compare(groups.to_vec(), losers).await?;
             let people = changes.plain.people.as_ref().map(|(people, ..)| people.clone());
             attempt += 1;
             match self.writer.changes(changes, groups.len()).await {
@@ -206,6 +225,7 @@ impl Work<'_, '_> {
     async fn compare(
         &self,
         groups: Vec<(Subject, Vec<Row>)>,
+        losers: &[PersonId],
     ) -> Result<(Changes, Vec<usize>), ServiceError> {
         let id = |subject: &Subject| if let Subject::Case(id) = subject { Some(*id) } else { None };
         let ids: Vec<CaseId> = groups.iter().filter_map(|(subject, _)| id(subject)).collect();
@@ -246,10 +266,33 @@ impl Work<'_, '_> {
                 }));
             }
         }
+        self.take_numbers(losers, &mut people).await?;
         people.iter().for_each(|person| changes.counts.record(person.version));
         changes.plain.people =
             Some((people, self.run.context.caller.clone(), reason(self.run.import)));
         Ok((changes, refused))
+    }
+
+    /// Takes their numbers from these people, also if they have no usable row. `changed` has those whom a row changes.
+    async fn take_numbers(
+        &self,
+        losers: &[PersonId],
+        changed: &mut Vec<Person>,
+    ) -> Result<(), StoreError> {
+        let council = &self.writer.council;
+        let read = async |conn: &mut Conn| person_list_known(conn, council, losers, &[]).await;
+        for mut person in self.writer.services.store.read(read).await? {
+            if let Some(person) = changed.iter_mut().find(|it| it.id == person.id) {
+                self.run.numbers.take_from(person);
+            } else if self.run.numbers.take_from(&mut person) {
+                changed.push(Person {
+                    version: person.version + 1,
+                    updated_at: self.run.now,
+                    ..person
+                });
+            }
+        }
+        Ok(())
     }
 
     /// Compares the rows about one child, kind by kind, and returns them with their issues.

@@ -10,18 +10,20 @@ use super::children::{READING, next_batch};
 use super::ended::Ended;
 use super::matching::{Matched, Matcher};
 use super::officer::OFFICER;
+use super::restrictions::review::Review;
 use super::stored::SOURCES;
 use super::writer::Writer;
 
 /// Number of children compared at a time.
 const CHILDREN_AT_ONCE: usize = 500;
 
-/// Compares the files with the stored records.
+/// Compares the files with the stored records, and adds their children to the review of the restricted records.
 pub(super) async fn holds(
     writer: &mut Writer<'_>,
     mut matcher: Matcher<'_>,
     mut reader: Reader,
     earlier: &Coverage,
+    review: &mut Option<Review<'_>>,
 ) -> Result<Holds, Ended> {
     let refresh = reader.refresh(earlier, writer.progress.confirmed);
     let mut trial = Trial::new(refresh, writer.services.today());
@@ -33,7 +35,13 @@ pub(super) async fn holds(
         };
         while !children.is_empty() {
             let some = children.split_off(children.len().saturating_sub(CHILDREN_AT_ONCE));
+            if let Some(review) = review {
+                some.iter().for_each(|child| review.add_person(child));
+            }
             let matched = matcher.matches(some, &mut reader, &mut Vec::new()).await?;
+            if let Some(review) = review {
+                matched.iter().try_for_each(|it| review.add_child(&it.child, it.case.as_ref()))?;
+            }
             let earlier = earlier.clone();
             let added = tokio::task::spawn_blocking(move || {
                 matched.iter().for_each(|matched| add(&mut trial, matched, &earlier));

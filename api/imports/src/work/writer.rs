@@ -1,9 +1,11 @@
 //! Writes an import in short transactions: changes with their history, their issues and the progress.
 
+use std::collections::HashSet;
 use std::time::Instant;
 
+use permanence_cases::protections::service::logged;
 use permanence_core::CouncilCode;
-use permanence_returns::PlanText;
+use permanence_returns::{PlanText, reference_key};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Tx;
 use permanence_store::audit::record::Actor;
@@ -12,6 +14,7 @@ use super::changes::Changes;
 use super::children::{Compared, Step};
 use super::ended::Ended;
 use super::pace::Pace;
+use super::restrictions::restrict_in_txn;
 use crate::progress::{Checkpoint, Progress};
 use crate::record::{Import, ImportStatus};
 use crate::report::{Line, Places};
@@ -36,6 +39,8 @@ pub(crate) struct Writer<'a> {
     pub(crate) plan_texts: Vec<PlanText>,
     /// The references of children who are known without a case.
     pub(crate) references: Vec<String>,
+    /// The keys of the references of restricted records. The report names no such child, also if they have no case.
+    pub(crate) unnamed: HashSet<String>,
     places: Places,
     statistics_at: u32,
 }
@@ -53,6 +58,7 @@ impl<'a> Writer<'a> {
             },
             plan_texts: Vec::new(),
             references: Vec::new(),
+            unnamed: HashSet::new(),
             statistics_at: FIRST_STATISTICS,
             import,
         }
@@ -97,15 +103,21 @@ impl<'a> Writer<'a> {
     ) -> Result<(), Ended> {
         next.counts.add(&changes.counts);
         let numbered = changes.lines.drain(..).map(|line| (next.count(line.severity()), line));
-        let lines = numbered
+        let mut lines: Vec<_> = numbered
             .map(|(number, line)| self.places.put(line, number, &changes.case_of))
             .collect();
+        for line in &mut lines {
+            line.reference.take_if(|it| self.unnamed.contains(&reference_key(it)));
+        }
         let mut import = self.import.clone();
         let mut progress = self.progress.clone();
         progress.checkpoint = next;
         import.progress = progress.document();
         import.updated_at = permanence_store::clock::Clock::System.now();
         let (council, dry_run) = (self.council.clone(), import.dry_run);
+        let to_restrict = std::mem::take(&mut changes.to_restrict);
+        let is_protected = !dry_run && !to_restrict.is_empty();
+        let (caller, now) = (self.caller(), self.services.now());
         let outcome = self.services.store.write_once(async move |tx: &mut Tx| {
             let begun = Instant::now();
             if !import_touch_in_txn(tx, &council, &mut import).await? {
@@ -113,20 +125,25 @@ impl<'a> Writer<'a> {
             }
             if !dry_run {
                 changes.write_in_txn(tx, &council).await?;
+                restrict_in_txn(tx, &caller, &to_restrict, now).await?;
             }
             import_issues_add_in_txn(tx, &council, import.id, lines).await?;
             Ok(Some((import, begun)))
         });
-        let (import, begun) = outcome.await?.ok_or(Ended::Lost)?;
+        let outcome = match is_protected {
+            true => logged(self.services, &self.council, outcome).await,
+            false => outcome.await,
+        };
+        let (import, begun) = outcome?.ok_or(Ended::Lost)?;
         self.pace.learn(count, begun.elapsed());
         self.import.version = import.version;
         self.progress = progress;
         Ok(())
     }
 
-    /// Adds an issue about the whole import.
-    pub(crate) async fn line(&mut self, line: Line) -> Result<(), Ended> {
-        self.changes(Changes { lines: vec![line], ..Changes::default() }, 0).await
+    /// Adds issues about the whole import.
+    pub(crate) async fn lines(&mut self, lines: Vec<Line>) -> Result<(), Ended> {
+        self.changes(Changes { lines, ..Changes::default() }, 0).await
     }
 
     /// Writes changes to `count` children or people without moving the checkpoint.

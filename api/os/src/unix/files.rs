@@ -147,6 +147,12 @@ pub fn sync(path: &Path) -> io::Result<()> {
 
 /// The free space on the disk of a file or folder.
 pub fn free_bytes(path: &Path) -> io::Result<u64> {
+    Ok(free_and_total_bytes(path)?.0)
+}
+
+/// As `df` does, the total leaves out the space that is reserved for root.
+pub fn free_and_total_bytes(path: &Path) -> io::Result<(u64, u64)> {
     let disk = rustix::fs::statvfs(path)?;
-    Ok(disk.f_bavail.saturating_mul(disk.f_frsize))
+    let total = disk.f_blocks.saturating_sub(disk.f_bfree).saturating_add(disk.f_bavail);
+    Ok((disk.f_bavail.saturating_mul(disk.f_frsize), total.saturating_mul(disk.f_frsize)))
 }

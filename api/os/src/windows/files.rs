@@ -113,14 +113,20 @@ pub fn sync(path: &Path) -> io::Result<()> {
 }
 
 pub fn free_bytes(path: &Path) -> io::Result<u64> {
+    Ok(free_and_total_bytes(path)?.0)
+}
+
+pub fn free_and_total_bytes(path: &Path) -> io::Result<(u64, u64)> {
     let path = std::path::absolute(path)?;
     let folder = path.parent().filter(|_| !path.is_dir()).unwrap_or(&path);
     // The root of a network share needs the last backslash.
     let name: Vec<u16> = folder.join("").as_os_str().encode_wide().chain([0]).collect();
-    let mut free = 0;
-    // SAFETY: the name ends with a zero, and the function writes only to `free`.
-    checked(unsafe { GetDiskFreeSpaceExW(name.as_ptr(), &raw mut free, null_mut(), null_mut()) })?;
-    Ok(free)
+    let (mut free, mut total) = (0, 0);
+    // SAFETY: the name ends with a zero, and the function writes only to `free` and `total`.
+    checked(unsafe {
+        GetDiskFreeSpaceExW(name.as_ptr(), &raw mut free, &raw mut total, null_mut())
+    })?;
+    Ok((free, total))
 }
 
 fn is_error(cause: &io::Error, code: u32) -> bool {

@@ -163,6 +163,7 @@ const LISTS: &[List] = &[
             SW05STG1 SW13STG1 action_finished allocation_ahead allocation_not_usable already_used
             archive_not_readable archive_too_large before_care came_into_care care_breaks_off care_leaver
             care_start_moved case_ambiguous case_closed case_merged case_restricted case_similar case_unknown
+            cases_restricted
             cell_error cell_merged child_ambiguous child_disposed child_missing child_not_a_reference
             child_not_in_care child_not_in_extract child_not_in_return child_not_linked child_not_usable
             child_other_birth child_repeated child_shortened code_not_that_year code_unknown column_empty
@@ -185,10 +186,13 @@ const LISTS: &[List] = &[
             permission_missing person_left person_other person_unknown placement_changed
             plan_assumed plan_is_none plans_absent plans_implausible plans_incomplete
             plans_not_declared quotation_mark_open record_not_in_extract record_withdrawn reference_assumed
-            reference_changed removes_many_records required review_booked review_cancelled_not_readable
+            reference_changed removes_many_records required
+            restrictions_unmatched restrictions_unreadable restricts_many
+            review_booked review_cancelled_not_readable
             review_cancelled_unknown review_not_held reviews_implausible role_not_allocated_worker row_contradicted
             row_end_invalid row_repeated row_start_invalid row_too_large row_too_long row_too_short
-            rows_not_recognised rows_older rows_without_value sheet_hidden sheet_not_recognised sheet_too_large
+            rows_not_recognised rows_older rows_without_value sheet_hidden sheet_not_imported
+            sheet_not_recognised sheet_too_large
             sheet_with_records social_worker_ended_first sources_differ start_without_end_of_care table_empty
             table_not_kept table_not_refreshed table_not_used too_many_children too_many_issues
             too_many_rows_of_child too_many_tables value_invalid value_missing value_removed value_synced

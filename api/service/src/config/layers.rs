@@ -4,7 +4,7 @@ use std::path::Path;
 
 use toml::{Table, Value};
 
-use super::{Config, ConfigError, IssuerTeams, bad};
+use super::{Config, ConfigError, IssuerTeams, ReportOnlyFolders, bad};
 
 /// The default file, which documents every key.
 pub const DEFAULTS: &str = include_str!("../../../../permanence.toml");
@@ -37,12 +37,14 @@ impl Config {
                 .ok_or_else(|| bad(key, "must be true or false"))
         });
         let teams = IssuerTeams::take(&mut whole);
+        let keep_files = ReportOnlyFolders::take(&mut whole);
         let mut config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
                 // The whole error would quote the file.
                 refused(&error.path().to_string(), error.inner().message())
             })?;
         config.access.teams = IssuerTeams::read(&config.auth.issuers, teams)?;
+        config.access.report_only = ReportOnlyFolders::read(&config.imports.folders, keep_files)?;
         if strict? {
             config.make_strict();
         }

@@ -19,6 +19,8 @@ pub struct Mail {
     pub from: String,
     /// Address of the front end, with which links begin.
     pub front_end: String,
+    /// The address that gets the server's alerts; empty for none.
+    pub operator: String,
     /// The account that signs in; empty for none.
     pub user: String,
     /// The password of the account, or the secret of `client_id`.

@@ -3,6 +3,7 @@
 mod calendar;
 mod check;
 mod councils;
+mod folders;
 mod layers;
 mod mail;
 mod serving;
@@ -22,6 +23,7 @@ use serde::Deserialize;
 use crate::rights::Role;
 
 pub use councils::CouncilSettings;
+pub use folders::ReportOnlyFolders;
 pub use layers::DEFAULTS;
 pub use mail::{Mail, MailRoute, MailTls, Password};
 pub use teams::IssuerTeams;
@@ -298,6 +300,9 @@ pub struct Access {
     /// The tables `auth.issuers.teams`, for the same reason.
     #[serde(skip)]
     pub teams: IssuerTeams,
+    /// The keys `imports.folders.keep_files`, for the same reason.
+    #[serde(skip)]
+    pub report_only: ReportOnlyFolders,
 }
 
 /// Rate limits for each caller.

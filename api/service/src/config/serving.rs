@@ -2,6 +2,8 @@
 
 use std::path::PathBuf;
 
+use chrono::{DateTime, Utc};
+
 use super::{Config, ConfigError, require};
 
 const ONLY_ON_LINUX: &str = "production mode runs only on Linux.
@@ -45,8 +47,18 @@ impl Config {
         is_fixed.then_some(FIXED_CLOCK).into_iter().chain(self.is_copy().then_some(COPY))
     }
 
-    /// An empty file that was last modified when the newest backup was complete.
+    /// A file that was last modified when the newest backup was complete. It has the folder of that backup, or is empty.
     pub fn last_backup_file(&self) -> PathBuf {
         self.database.reads_folder().join("last-backup")
+    }
+
+    /// When the newest backup was complete.
+    pub fn last_backup(&self) -> Option<DateTime<Utc>> {
+        self.last_backup_file().metadata().and_then(|file| file.modified()).ok().map(DateTime::from)
+    }
+
+    /// An empty file that was last modified when a backup failed.
+    pub fn failed_backup_file(&self) -> PathBuf {
+        self.database.reads_folder().join("failed-backup")
     }
 }

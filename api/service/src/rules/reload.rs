@@ -14,6 +14,7 @@ use super::dropped::dropped;
 use super::kept::record;
 use crate::board::Board;
 use crate::destruction_log::state::LogStates;
+use crate::failures::Failures;
 use crate::kept::Kept;
 use crate::{BookingVersion, ServiceError, Services};
 
@@ -24,6 +25,8 @@ pub struct Reloads {
     has_failed: AtomicBool,
     /// It outlives each reload. A new field of [`Services`] would break code that builds one.
     pub(crate) logs: LogStates,
+    /// Here for the same reason.
+    pub(crate) failures: Failures,
 }
 
 /// The councils, and everything that is computed from their rules.
@@ -97,10 +100,14 @@ impl Reloads {
         self.has_failed.store(has_failed, Ordering::Relaxed);
     }
 
+    pub fn has_failed(&self) -> bool {
+        self.has_failed.load(Ordering::Relaxed)
+    }
+
     /// The metric in the Prometheus text format.
     pub fn render(&self) -> String {
         let name = "permanence_reload_failed";
-        let value = u8::from(self.has_failed.load(Ordering::Relaxed));
+        let value = u8::from(self.has_failed());
         format!(
             "# HELP {name} Whether the last reload failed, so that the earlier rules are still in service.\n# TYPE {name} gauge\n{name} {value}\n"
         )

@@ -17,7 +17,7 @@ use permanence_http::auth::Authenticator;
 use permanence_imports::record::{Import, ImportStatus, IssueFilter};
 use permanence_imports::service;
 use permanence_imports::service::{Arriving, ImportResult, Progress};
-use permanence_imports::summary::{PRINTED_NOTICE, counted};
+use permanence_imports::summary::{PRINTED_NOTICES, counted};
 use permanence_imports::work::work_and_list_plans;
 use permanence_os::files::{TEMPORARY_VARIABLE, remove_temporary};
 use permanence_panel::people::names::Names;
@@ -181,7 +181,8 @@ async fn read(
     let queued = upload(context, &files, year, &mapping, declared).await?;
     let (import, plans) = import(context, queued, references).await?;
     let CouncilContext { services, caller, .. } = context;
-    let filter = IssueFilter { rule: vec![PRINTED_NOTICE.to_owned()], ..IssueFilter::default() };
+    let filter =
+        IssueFilter { rule: PRINTED_NOTICES.map(str::to_owned).to_vec(), ..IssueFilter::default() };
     for notice in service::list_issues(services, caller, import.id, filter, None, PAGE).await?.0 {
         writeln!(stderr(), "  The legal status {}", notice.message)?;
     }

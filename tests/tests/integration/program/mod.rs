@@ -1,5 +1,6 @@
 //! The program, as operators, analysts and the authors of rulebooks run it.
 
+mod alerts;
 mod backups;
 mod commands;
 mod coverage;

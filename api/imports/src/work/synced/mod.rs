@@ -94,6 +94,7 @@ pub(crate) async fn compare(
             false => Disposed::default(),
         },
         staff: Arc::default(),
+        restricted: None,
     };
     let sent = Arc::clone(sent);
     let compared = tokio::task::spawn_blocking(move || {

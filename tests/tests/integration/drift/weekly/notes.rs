@@ -1,8 +1,14 @@
 //! A note and a date in the workbook are read back next week.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::council::{Workbook, export, folder_of, html, report};
+use crate::databases::TestDatabase;
+use crate::support::{Callers as _, id, text};
 
 const WAITING: &str = "Waiting longest";
 const CHILDREN: &str = "
@@ -98,4 +104,34 @@ fn a_mistake_names_its_row_and_hides_no_child() {
     book.note("Accepted", "K1", "", "");
     book.save(&folder);
     assert_eq!(next(&folder, CHILDREN, 9).1.lines(WAITING, &["Reference"]), ["K1", "K2", "K3"]);
+}
+
+#[tokio::test]
+async fn an_import_of_the_workbook_names_only_what_it_leaves_behind() {
+    let (folder, mut book) = first_week();
+    book.note(WAITING, "K1", "The hearing is in May.", "2026-06-01");
+    book.note(WAITING, "K3", "Ask the aunt.", "");
+    book.save(&folder);
+    next(&folder, CHILDREN, 9);
+    let day = super::on(&TestDatabase::sqlite(), "2026-03-09").await;
+    super::council::import(&day, CHILDREN, "2026-03-06").await;
+    let content = STANDARD.encode(std::fs::read(folder.path().join("week.xlsx")).unwrap());
+    let system = day.by(Role::IntegrationClient);
+    let warnings = async |mapping: Value| {
+        let files = [json!({ "name": "week.xlsx", "content": content, "encoding": "base64" })];
+        let import =
+            system.import(&json!({ "kind": "ssda903", "files": files, "mapping": mapping })).await;
+        let path = format!("/imports/{}/issues?severity=error&severity=warning", id(&import));
+        system.all(&path).await.iter().map(|it| text(&it["file"])).collect::<Vec<_>>()
+    };
+    assert_eq!(warnings(json!([])).await, ["week.xlsx [Accepted]", "week.xlsx [Notes]"]);
+
+    let manual = include_str!("../../../../../docs/weekly-list.md");
+    let mapping = manual.lines().find(|it| it.contains(r#""sheet": "Notes""#)).unwrap();
+    assert_eq!(warnings(serde_json::from_str(mapping).unwrap()).await, ["week.xlsx [Accepted]"]);
+    let actions = day.by(Role::HeadOfService).all("/actions").await;
+    assert!(
+        actions.iter().any(|it| it["details"]["description"] == "Ask the aunt."),
+        "{actions:#?}"
+    );
 }

@@ -1,18 +1,24 @@
 //! A nightly SSD extract keeps the care history and the findings right.
 
 mod corrections;
+#[cfg(unix)]
+mod export;
 mod following;
 mod guards;
 mod links;
 #[cfg(unix)]
 mod nightly;
+mod numbers;
 mod officers;
 mod options;
 mod plan_days;
 mod plans;
 mod real_tables;
 mod references;
+mod restrictions;
 mod six_years;
+#[cfg(unix)]
+mod sqlcmd;
 mod unchanged;
 
 use std::collections::BTreeMap;

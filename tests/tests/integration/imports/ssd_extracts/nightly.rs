@@ -1,108 +1,19 @@
-//! The script `permanence-ssd` of docs/pilot.md turns Liquidlogic's tables into the weekly list.
+//! The script that councils copied from the manual of 1.3.0 still turns Liquidlogic's tables into the weekly list.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use chrono::{Days, Utc};
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use super::sqlcmd::{self, fill_tables};
 use crate::support::{Process, build_folder, text};
 
 const PAGE: &str = include_str!("../../../../../docs/integration.md");
-const PILOT: &str = include_str!("../../../../../docs/pilot.md");
-
-/// Stands in for `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
-const SQLCMD: &str = r#"#!/bin/bash
-[[ "$*" =~ ^-b\ -r0\ -W\ -s\ \|\ -Q\ .*FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
-"#;
-
-/// The headings, and each child's rows. `#` is the child's id, and `@N` the day N days ago.
-const TABLES: [(&str, &str, &[&str]); 10] = [
-    (
-        "person",
-        "pers_person_id|pers_legacy_id|pers_forename|pers_surname|pers_sex|pers_dob",
-        &["#|#|Wren|Madeup|F|@3000"],
-    ),
-    (
-        "cla_episodes",
-        "clae_cla_episode_id|clae_person_id|clae_cla_placement_id|clae_cla_episode_start_date|clae_cla_episode_start_reason|\
-        clae_cla_primary_need_code|clae_cla_episode_ceased_date|clae_cla_episode_ceased_reason|clae_cla_id|clae_referral_id|\
-        clae_entered_care_date",
-        &["1#|#|2#|@270|Started to be looked after|N1|NULL|NULL|3#|4#|@270"],
-    ),
-    (
-        "legal_status",
-        "lega_legal_status_id|lega_person_id|lega_legal_status|lega_legal_status_start_date|lega_legal_status_end_date",
-        &["5#|#|Full care order|@270|NULL"],
-    ),
-    (
-        "cla_placement",
-        "clap_cla_placement_id|clap_cla_id|clap_person_id|clap_cla_placement_start_date|clap_cla_placement_type|\
-        clap_cla_placement_urn|clap_cla_placement_provider|clap_cla_placement_end_date|clap_cla_placement_change_reason",
-        &["2#|3#|#|@270|U6|NULL|PR1|NULL|NULL"],
-    ),
-    (
-        "cla_reviews",
-        "clar_cla_review_id|clar_cla_id|clar_cla_review_date|clar_cla_review_cancelled|clar_cla_review_participation",
-        &["61#|3#|@255|N|PN1", "62#|3#|@180|N|PN1", "63#|3#|@20|N|PN1"],
-    ),
-    (
-        "cla_care_plan",
-        "lacp_table_id|lacp_person_id|lacp_cla_care_plan_start_date|lacp_cla_care_plan_end_date|lacp_cla_care_plan_json",
-        &[r#"7#|#|@260|NULL|{"RETURN6M": "", "LTFOST18": "Y", "ADOPTION": ""}"#],
-    ),
-    (
-        "permanence",
-        "perm_table_id|perm_person_id|perm_adm_decision_date|perm_placement_order_date|perm_matched_date|perm_decision_reversed_date",
-        &[],
-    ),
-    (
-        "cla_previous_permanence",
-        "lapp_table_id|lapp_person_id|lapp_previous_permanence_option",
-        &[],
-    ),
-    (
-        "involvements",
-        "invo_involvements_id|invo_person_id|invo_professional_id|invo_professional_role_id|invo_professional_team|\
-        invo_involvement_start_date|invo_involvement_end_date",
-        &["8#|#|worker-1|Allocated Worker|north|@270|NULL"],
-    ),
-    (
-        "missing",
-        "miss_table_id|miss_person_id|miss_missing_episode_start_date|miss_missing_episode_end_date",
-        &[],
-    ),
-];
-
-/// Writes the tables of four children as `sqlcmd` prints them. Only the first `planned` children have a plan.
-#[expect(clippy::disallowed_methods, reason = "the script names its folder after the real day")]
-fn fill_tables(folder: &Path, planned: usize) {
-    let cell = |cell: &str| match cell.strip_prefix('@') {
-        Some(ago) => {
-            format!("{} 00:00:00.000", Utc::now().date_naive() - Days::new(ago.parse().unwrap()))
-        }
-        None => cell.to_owned(),
-    };
-    for (name, heading, rows) in TABLES {
-        let line = heading.replace(|it| it != '|', "-");
-        let mut printed = format!("{heading}\n{line}\n");
-        for id in (7001..).take(if name == "cla_care_plan" { planned } else { 4 }) {
-            for row in rows {
-                let cells: Vec<_> =
-                    row.replace('#', &id.to_string()).split('|').map(cell).collect();
-                printed.push_str(&(cells.join("|") + "\n"));
-            }
-        }
-        std::fs::write(folder.join(format!("ssd_{name}")), printed).unwrap();
-    }
-}
+const SCRIPT: &str = include_str!("../../../../released/7cf1a27a-permanence-ssd.sh");
 
 fn run(server: &Process, home: &Path) -> Output {
-    let block = PILOT.split_once("```sh /usr/local/sbin/permanence-ssd\n").unwrap().1;
-    let script = block.split_once("```").unwrap().0;
-    let script = script
+    let script = SCRIPT
         .replace("/opt/mssql-tools18/bin:", "")
         .replace("/usr/local/sbin/permanence-token", "printenv TOKEN")
         .replace("http://127.0.0.1:8080", "$URL");
@@ -120,12 +31,9 @@ fn run(server: &Process, home: &Path) -> Output {
 }
 
 #[tokio::test]
-async fn the_documented_script_keeps_the_list_and_fails_aloud() {
-    let home = tempfile::tempdir().unwrap();
+async fn the_released_script_keeps_the_list_and_fails_aloud() {
+    let home = sqlcmd::home();
     let home = home.path();
-    std::fs::create_dir(home.join("exports")).unwrap();
-    std::fs::write(home.join("sqlcmd"), SQLCMD).unwrap();
-    std::fs::set_permissions(home.join("sqlcmd"), std::fs::Permissions::from_mode(0o700)).unwrap();
     let server = Process::start(home, &[]);
     let head = server.client("derby", Role::HeadOfService);
     let night = async |status: i32| {

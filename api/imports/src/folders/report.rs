@@ -1,0 +1,151 @@
+//! Writes `report.txt` for an import from a watched folder. `permanence-import` takes its exit status from the first words of its lines.
+
+use std::fs::{self, File};
+use std::io::{BufWriter, Write};
+use std::path::Path;
+
+use permanence_cases::record::Case;
+use permanence_cases::store::case_list_by_ids;
+use permanence_service::{Caller, Fault, ServiceError, Services};
+use permanence_store::ids::ImportId;
+use permanence_store::{Conn, StoreError};
+
+use crate::latest::shortfall;
+use crate::record::{Import, ImportIssue, ImportStatus, IssueFilter};
+use crate::service::{self, ImportResult};
+use crate::summary::{PRINTED_NOTICES, Summary, place};
+
+pub(super) const REPORT: &str = "report.txt";
+/// Number of issues read at a time.
+const PAGE: u16 = 200;
+const NOTHING: &str = "Nothing was imported";
+
+/// The report of an import that has ended. Without the files a row's number says little, so it then names the child of each row,
+/// and leaves out the notices about rows.
+pub(super) struct Report<'a> {
+    pub(super) services: &'a Services,
+    pub(super) caller: &'a Caller,
+    pub(super) import: &'a Import,
+    pub(super) has_files: bool,
+}
+
+impl Report<'_> {
+    pub(super) async fn write(&self, folder: &Path) -> Result<(), ServiceError> {
+        let mut text = Text::create(folder)?;
+        text.add(self.head().await?)?;
+        if self.import.status == ImportStatus::Succeeded || self.has_files {
+            let of = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
+            let grave =
+                IssueFilter { severity: of(&["error", "warning"]), ..IssueFilter::default() };
+            let printed = IssueFilter { rule: of(&PRINTED_NOTICES), ..IssueFilter::default() };
+            let is_general = |it: &ImportIssue| it.line.is_none() && it.case_id.is_none();
+            // The issues about whole files explain many others.
+            self.issues(&grave, is_general, &mut text).await?;
+            self.issues(&printed, |_| true, &mut text).await?;
+            self.issues(&grave, |it| !is_general(it), &mut text).await?;
+            if self.has_files {
+                let notices = IssueFilter { severity: of(&["notice"]), ..IssueFilter::default() };
+                let is_other = |it: &ImportIssue| !PRINTED_NOTICES.contains(&it.rule.as_str());
+                self.issues(&notices, is_other, &mut text).await?;
+            }
+        }
+        Ok(text.finish()?)
+    }
+
+    async fn head(&self) -> Result<Vec<String>, ServiceError> {
+        let Import { id, status, problem, result, dry_run, .. } = self.import;
+        let mut lines = vec![format!("Import {id}: {}", status.as_str())];
+        lines.extend(problem.clone());
+        if *status == ImportStatus::Succeeded {
+            let result: ImportResult =
+                serde_json::from_value(result.clone()).map_err(StoreError::from)?;
+            let is_empty = result.rows_used == 0;
+            lines.push(Summary::from(result).to_string());
+            let shortfall = shortfall(&self.services.store, &self.caller.council, *id).await?;
+            if is_empty {
+                lines.push(format!("{NOTHING}."));
+            } else if !shortfall.is_empty() {
+                lines.push(format!("The import is incomplete: {shortfall}."));
+            }
+        }
+        lines.extend(dry_run.then(|| "This was a dry run, so nothing was stored.".to_owned()));
+        Ok(lines)
+    }
+
+    async fn issues(
+        &self,
+        filter: &IssueFilter,
+        is_wanted: impl Fn(&ImportIssue) -> bool,
+        text: &mut Text<'_>,
+    ) -> Result<(), ServiceError> {
+        let (Self { services, caller, has_files, .. }, mut after) = (self, None);
+        loop {
+            let (id, filter) = (self.import.id, filter.clone());
+            let (mut issues, next) =
+                service::list_issues_for(services, caller, !has_files, id, filter, after, PAGE)
+                    .await?;
+            issues.retain(&is_wanted);
+            let ids: Vec<_> = issues.iter().filter_map(|issue| issue.case_id).collect();
+            let read = async |conn: &mut Conn| case_list_by_ids(conn, &caller.council, &ids).await;
+            let cases = self.services.store.read(read).await?;
+            text.add(issues.iter().map(|issue| self.line(issue, &cases)))?;
+            after = next;
+            if after.is_none() {
+                return Ok(());
+            }
+        }
+    }
+
+    fn line(&self, issue: &ImportIssue, cases: &[Case]) -> String {
+        let place = place(issue.file.as_deref(), issue.line, issue.field.as_deref());
+        let is_named = issue.file.is_none() || !self.has_files;
+        let child = match cases.iter().find(|case| is_named && Some(case.id) == issue.case_id) {
+            // Readers of the folder have no access to a restricted case.
+            Some(case) if case.restricted => format!("case {}: ", case.id),
+            Some(case) => format!("child {}: ", case.reference),
+            None => issue.reference.as_ref().map(|it| format!("child {it}: ")).unwrap_or_default(),
+        };
+        let code = if self.has_files { String::new() } else { format!(" [{}]", issue.rule) };
+        format!("{}: {child}{place}{}{code}", issue.severity, issue.message)
+    }
+}
+
+/// The report of files that did not become an import, because their mapping is wrong.
+pub(super) fn write_refusal(
+    folder: &Path,
+    id: ImportId,
+    faults: &[Fault],
+) -> Result<(), StoreError> {
+    let mut text = Text::create(folder)?;
+    let status = ImportStatus::Failed.as_str();
+    text.add([
+        format!("Import {id}: {status}"),
+        format!("{NOTHING}, because mapping.json cannot be used."),
+    ])?;
+    text.add(faults.iter().map(|it| format!("error: {}: {}", it.pointer, it.message)))?;
+    text.finish()
+}
+
+/// Writes under a temporary name first, so that `report.txt` is always complete.
+struct Text<'a> {
+    folder: &'a Path,
+    file: BufWriter<File>,
+}
+
+impl<'a> Text<'a> {
+    const UNFINISHED: &'static str = "report.part";
+
+    fn create(folder: &'a Path) -> Result<Self, StoreError> {
+        Ok(Self { folder, file: BufWriter::new(File::create(folder.join(Self::UNFINISHED))?) })
+    }
+
+    fn add(&mut self, lines: impl IntoIterator<Item = String>) -> Result<(), StoreError> {
+        Ok(lines.into_iter().try_for_each(|line| writeln!(self.file, "{line}"))?)
+    }
+
+    fn finish(mut self) -> Result<(), StoreError> {
+        self.file.flush()?;
+        drop(self.file);
+        Ok(fs::rename(self.folder.join(Self::UNFINISHED), self.folder.join(REPORT))?)
+    }
+}

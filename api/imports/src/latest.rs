@@ -1,0 +1,87 @@
+//! What is wrong with a council's latest imports of files, for the server's alerts.
+
+use chrono::{DateTime, Utc};
+use permanence_core::CouncilCode;
+use permanence_returns::format::Table;
+use permanence_store::ids::ImportId;
+use permanence_store::{Conn, Store, StoreError};
+use serde::Deserialize as _;
+
+use crate::record::{Import, ImportIssue};
+use crate::service::ImportResult;
+use crate::store::import_list_ended;
+use crate::store_issues::{
+    import_issue_count_of_cases, import_issue_list_general, import_issue_totals,
+};
+use crate::summary::Shortfall;
+
+/// The most imports that are read, and the most issues of each.
+const LIMIT: i64 = 20;
+
+pub struct Outcome {
+    pub import: Import,
+    pub shortfall: Shortfall,
+    /// The errors and warnings about the whole import.
+    pub general: Vec<ImportIssue>,
+    /// The number of children whose worker is a name or a registration number that no person has.
+    pub unknown_workers: i64,
+}
+
+/// The latest import that has ended since a time. If it had only the council's own tables, also the latest one with children.
+pub async fn outcomes(
+    store: &Store,
+    council: &CouncilCode,
+    since: DateTime<Utc>,
+) -> Result<Vec<Outcome>, StoreError> {
+    let council = council.clone();
+    let read = async move |conn: &mut Conn| {
+        let mut outcomes = Vec::new();
+        for import in import_list_ended(conn, &council, since, LIMIT).await? {
+            let (id, has_children) = (import.id, has_children(&import));
+            if has_children || outcomes.is_empty() {
+                outcomes.push(Outcome {
+                    import,
+                    shortfall: add_up(import_issue_totals(conn, &council, id).await?),
+                    general: import_issue_list_general(conn, &council, id, LIMIT).await?,
+                    unknown_workers: import_issue_count_of_cases(
+                        conn,
+                        &council,
+                        id,
+                        "person_unknown",
+                    )
+                    .await?,
+                });
+            }
+            if has_children {
+                break;
+            }
+        }
+        Ok(outcomes)
+    };
+    store.list(read).await
+}
+
+/// A failed import has no result, and may have had children.
+fn has_children(import: &Import) -> bool {
+    let sections = ImportResult::deserialize(&import.result).unwrap_or_default().sections;
+    import.problem.is_some()
+        || sections.iter().filter_map(|it| it.table).any(|it| !Table::PLAIN.contains(&it))
+}
+
+pub(crate) async fn shortfall(
+    store: &Store,
+    council: &CouncilCode,
+    id: ImportId,
+) -> Result<Shortfall, StoreError> {
+    let council = council.clone();
+    let read = async move |conn: &mut Conn| import_issue_totals(conn, &council, id).await;
+    Ok(add_up(store.list(read).await?))
+}
+
+fn add_up(totals: Vec<(String, String, i64)>) -> Shortfall {
+    let mut shortfall = Shortfall::default();
+    for (severity, action, count) in totals {
+        shortfall.add(&severity, &action, usize::try_from(count).unwrap_or_default());
+    }
+    shortfall
+}

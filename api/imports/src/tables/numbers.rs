@@ -1,0 +1,123 @@
+//! Decides who has each registration number after the whole table of staff, so that numbers can be swapped or passed on.
+//!
+//! A number decides whose children a worker gets. So it leaves a person only if they have left, or their own row no longer has it.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+
+use permanence_panel::people::record::Person;
+use permanence_store::ids::PersonId;
+
+use super::Run;
+use super::row::Row;
+use super::staff::{LEFT, REGISTER, REGISTRATION};
+use crate::staff::name_key;
+
+/// What the first row of a person says.
+struct Claim {
+    /// The key of the number.
+    number: Option<String>,
+    has_column: bool,
+    has_left: Option<bool>,
+}
+
+/// What becomes of the number in a person's row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Grant {
+    Given,
+    /// Another current person has it.
+    Refused,
+    /// The person has left, and another has it now.
+    PassedOn,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Numbers {
+    /// By user id; those whose number is not given.
+    not_given: HashMap<String, Grant>,
+    /// The people who lose a number to another, with its key.
+    taken: BTreeMap<PersonId, String>,
+    /// Their user ids. They are written first and together, because two people never have one number.
+    pub(crate) giving_up: HashSet<String>,
+}
+
+impl Numbers {
+    pub(crate) fn of<'r>(run: &Run, rows: impl Iterator<Item = (&'r String, &'r Row)>) -> Self {
+        let claims: BTreeMap<&str, Claim> =
+            rows.map(|(user, row)| (user.as_str(), claim(run, row.clone()))).collect();
+        let wanted: BTreeSet<&String> =
+            claims.values().filter_map(|it| it.number.as_ref()).collect();
+        let mut numbers = Self::default();
+        wanted.into_iter().for_each(|number| numbers.settle(run, &claims, number));
+        numbers
+    }
+
+    fn settle(&mut self, run: &Run, claims: &BTreeMap<&str, Claim>, number: &String) {
+        let has_left = |user: &str| {
+            let stored = || run.staff.with_user_id(user).is_some_and(|it| run.staff.has_left(it));
+            claims.get(user).and_then(|it| it.has_left).unwrap_or_else(stored)
+        };
+        let holders = run.staff.with_key(number);
+        let holds = |user: &str| holders.iter().any(|it| it.reference.as_deref() == Some(user));
+        let all = claims.iter().filter(|(_, it)| it.number.as_ref() == Some(number));
+        let mut claimants: Vec<&str> = all.map(|(user, _)| *user).collect();
+        claimants.sort_by_key(|user| (has_left(user), !holds(user)));
+        let Some((&first, rest)) = claimants.split_first() else { return };
+        let is_gone =
+            |it: &Person| it.reference.as_deref().map_or(run.staff.has_left(it), has_left);
+        let lets_go = |it: &Person| {
+            let own = it.reference.as_deref().and_then(|user| claims.get(user));
+            let says_other =
+                own.is_some_and(|own| own.has_column && own.number.as_ref() != Some(number));
+            is_gone(it) || (says_other && has_number(it, number))
+        };
+        let others = || holders.iter().filter(|it| it.reference.as_deref() != Some(first));
+        let is_contested = rest.iter().any(|user| !has_left(user));
+        let is_widening = run.sender.as_ref().is_some_and(|it| !it.manages_people)
+            && first == run.context.caller.actor.id;
+        let is_given =
+            holds(first) || (!is_contested && others().all(|it| lets_go(it) && !is_widening));
+        for user in &claimants {
+            if *user != first || !is_given {
+                let grant = if has_left(user) { Grant::PassedOn } else { Grant::Refused };
+                self.not_given.insert((*user).to_owned(), grant);
+            }
+        }
+        for holder in others().filter(|it| is_given && has_number(it, number) && lets_go(it)) {
+            self.taken.insert(holder.id, number.clone());
+            self.giving_up.extend(holder.reference.clone());
+        }
+    }
+
+    pub(super) fn grant(&self, user: &str) -> Grant {
+        self.not_given.get(user).copied().unwrap_or(Grant::Given)
+    }
+
+    pub(super) fn loses_number(&self, person: PersonId) -> bool {
+        self.taken.contains_key(&person)
+    }
+
+    pub(crate) fn losers(&self) -> Vec<PersonId> {
+        self.taken.keys().copied().collect()
+    }
+
+    /// Removes the number that has gone to another person, and returns whether there was one.
+    pub(crate) fn take_from(&self, person: &mut Person) -> bool {
+        let (number, before) = (self.taken.get(&person.id), person.external_refs.len());
+        person
+            .external_refs
+            .retain(|it| it.system != REGISTER || Some(&name_key(&it.id)) != number);
+        person.external_refs.len() < before
+    }
+}
+
+fn has_number(person: &Person, number: &str) -> bool {
+    person.external_refs.iter().any(|it| it.system == REGISTER && name_key(&it.id) == number)
+}
+
+fn claim(run: &Run, mut row: Row) -> Claim {
+    Claim {
+        number: row.text(REGISTRATION, 200).map(|it| name_key(&it)),
+        has_column: row.has_column(REGISTRATION),
+        has_left: row.has_column(LEFT).then(|| row.day(LEFT).is_some_and(|last| last <= run.today)),
+    }
+}

@@ -1,0 +1,115 @@
+//! The case system's list of restricted records: a table with one id in each row. Its heading says which id that is, because
+//! one child's person id can be another child's legacy id.
+
+use std::collections::HashSet;
+
+use permanence_cases::imported::Imported;
+use permanence_cases::merged::duplicates;
+use permanence_cases::record::Case;
+use permanence_returns::plain::{self, Sheet};
+use permanence_returns::report::{Action, Issue, Rule, Severity};
+use permanence_returns::{Child, reference_key};
+
+use crate::report::Line;
+use crate::service::ImportResult;
+use crate::tables::mapping::key;
+
+/// In the order of [`Child::ssd_ids`].
+pub(super) const HEADINGS: [&str; 2] = ["restricted_person_id", "restricted_legacy_id"];
+
+#[derive(Debug, Default)]
+pub(crate) struct Restricted {
+    /// The keys of the ids under each heading.
+    ids: [HashSet<String>; 2],
+    pub(crate) rows_used: u32,
+    /// The rows whose id cannot be read.
+    pub(crate) refused: Vec<Line>,
+}
+
+fn place_of(heading: &str, row: &[String]) -> Option<usize> {
+    let wanted = key(heading);
+    row.iter().position(|it| key(it) == wanted)
+}
+
+/// Whether a row is the heading of the list.
+pub(crate) fn is_heading(row: &[String]) -> bool {
+    HEADINGS.iter().any(|heading| place_of(heading, row).is_some())
+}
+
+impl Restricted {
+    /// Takes the list out of the plain tables; `None` if they have none.
+    pub(crate) fn take(sheets: &mut Vec<Sheet>) -> Option<Self> {
+        let mut list = None;
+        for sheet in sheets.extract_if(.., |it| is_heading(&it.headings)) {
+            list.get_or_insert_with(Self::default).add(&sheet);
+        }
+        list
+    }
+
+    fn add(&mut self, sheet: &Sheet) {
+        for (heading, ids) in HEADINGS.into_iter().zip(&mut self.ids) {
+            let Some(place) = place_of(heading, &sheet.headings) else { continue };
+            for (number, cells) in &sheet.rows {
+                let text = plain::text(cells.get(place).map_or("", String::as_str));
+                let id = text.and_then(|it| {
+                    plain::reference(&it).map(str::to_owned).ok_or(Rule::ChildShortened)
+                });
+                match id {
+                    Ok(id) if id.is_empty() => {}
+                    Ok(id) => {
+                        ids.insert(reference_key(&id));
+                        self.rows_used += 1;
+                    }
+                    Err(rule) => {
+                        let issue =
+                            Issue::of_row(&sheet.title(), None, *number, rule, Action::RowNotUsed);
+                        let issue = Issue { severity: Severity::Error, ..issue.in_column(heading) };
+                        self.refused.push(issue.into());
+                    }
+                }
+            }
+        }
+    }
+
+    /// Adds its rows to the totals. It has no section, because the released list of tables lacks it.
+    pub(crate) fn count_in(&self, result: &mut ImportResult) {
+        let refused = u32::try_from(self.refused.len()).unwrap_or_default();
+        result.rows_read += self.rows_used + refused;
+        result.rows_used += self.rows_used;
+        result.rows_not_used += refused;
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.rows_used == 0
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = &String> {
+        self.ids.iter().flatten()
+    }
+
+    /// Whether the list has one of the ids that the files give a child.
+    pub(super) fn has_child(&self, child: &Child) -> bool {
+        let [person, legacy] = &child.ssd_ids;
+        let person = person.as_ref().unwrap_or(&child.reference);
+        self.has([Some(person), Some(legacy.as_ref().unwrap_or(person))])
+    }
+
+    /// The same for a child with a case, whose stored ids count if `ssd_person` lacks the child.
+    pub(super) fn has_case(&self, child: &Child, case: &Case, imported: &Imported) -> bool {
+        let others = [imported.ssd_person_id.as_ref(), imported.other_reference.as_ref()];
+        let has_own = match child.ssd_ids {
+            [None, None] => self.has(others.map(|id| id.or(Some(&case.reference)))),
+            _ => self.has_child(child),
+        };
+        // A duplicate's reference is the same kind of id as the case's.
+        let mut merged = duplicates(case).into_iter().flat_map(|it| it.references);
+        has_own || merged.any(|it| self.has(others.map(|id| id.is_none().then_some(&it))))
+    }
+
+    fn has(&self, ids: [Option<&String>; 2]) -> bool {
+        let is_in = |(id, listed): (Option<&String>, &HashSet<String>)| {
+            id.is_some_and(|id| listed.contains(&reference_key(id)))
+        };
+        ids.into_iter().zip(&self.ids).any(is_in)
+    }
+}

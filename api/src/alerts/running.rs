@@ -1,0 +1,234 @@
+//! The alerts that only the running server can judge. It keeps them in a file, so that commands show the same list.
+
+use std::collections::HashMap;
+use std::io::Write as _;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicI64, Ordering};
+use std::time::Duration;
+use std::{fs, io};
+
+use chrono::{DateTime, TimeDelta, Utc};
+use permanence_service::Services;
+use permanence_service::config::Config;
+use permanence_store::clock::Clock;
+
+use super::{Alert, local};
+
+const LOOK_EVERY: Duration = Duration::from_secs(1);
+/// The time for which a failure may pass by itself.
+const GRACE: TimeDelta = TimeDelta::minutes(10);
+/// The time for which failed requests stay on the list.
+const REMEMBERED: TimeDelta = TimeDelta::days(1);
+/// Requests count as refused for a while if that goes on for this long, without a longer pause than the second.
+const REFUSING: (TimeDelta, TimeDelta) = (TimeDelta::minutes(5), TimeDelta::minutes(1));
+/// A large database is rebuilt in the night after a redaction.
+const OVERWRITE_WITHIN: TimeDelta = TimeDelta::hours(26);
+
+const READ_LOG: &str = "Read the cause with `journalctl -u permanence`.";
+
+fn file(config: &Config) -> PathBuf {
+    config.database.reads_folder().join("alerts.json")
+}
+
+pub(super) fn read(config: &Config) -> Vec<Alert> {
+    let text = fs::read(file(config)).unwrap_or_default();
+    serde_json::from_slice(&text).unwrap_or_default()
+}
+
+fn write(config: &Config, alerts: &[Alert]) -> io::Result<()> {
+    if alerts.is_empty() {
+        return fs::remove_file(file(config)).or_else(|cause| match cause.kind() {
+            io::ErrorKind::NotFound => Ok(()),
+            _ => Err(cause),
+        });
+    }
+    let mut whole = tempfile::NamedTempFile::new_in(config.database.reads_folder())?;
+    whole.write_all(&serde_json::to_vec(alerts)?)?;
+    Ok(whole.persist(file(config)).map(drop)?)
+}
+
+/// Keeps the file up to date for as long as the server runs. A failed write is repeated, and a full disk has its own alert.
+pub(crate) async fn watch_forever(config: Config, services: Services) {
+    let mut watch = Watch::new(&config, Clock::System.now());
+    let (mut written, mut asked) = (None, watch.started);
+    loop {
+        let now = Clock::System.now();
+        if now - asked >= GRACE {
+            watch.has_traces = services.store.not_overwritten().await.is_ok_and(|it| it > 0);
+            asked = now;
+        }
+        let alerts = watch.look(&services.latest(), now);
+        if written.as_ref() != Some(&alerts) && write(&config, &alerts).is_ok() {
+            written = Some(alerts);
+        }
+        tokio::time::sleep(LOOK_EVERY).await;
+    }
+}
+
+/// Responses with one status: their number, and the times of the first and the last of the latest run of them.
+#[derive(Debug, Default)]
+struct Responses {
+    count: u64,
+    run: Option<(DateTime<Utc>, DateTime<Utc>)>,
+}
+
+impl Responses {
+    fn note(&mut self, count: u64, now: DateTime<Utc>) {
+        if std::mem::replace(&mut self.count, count) != count {
+            let going_on = self.run.filter(|(_, last)| now - *last <= REFUSING.1);
+            self.run = Some((going_on.map_or(now, |(first, _)| first), now));
+        }
+    }
+}
+
+struct Watch {
+    started: DateTime<Utc>,
+    /// The longest time between two runs of the jobs; `None` if this server does not run them.
+    jobs_within: Option<TimeDelta>,
+    has_traces: bool,
+    internal: Responses,
+    unavailable: Responses,
+    refused_at: Option<DateTime<Utc>>,
+    /// Since when each alert that must last has held.
+    since: HashMap<String, DateTime<Utc>>,
+}
+
+impl Watch {
+    fn new(config: &Config, now: DateTime<Utc>) -> Self {
+        let minutes = i64::from(u32::try_from(config.jobs.run_every_minutes).unwrap_or(u32::MAX));
+        Self {
+            started: now,
+            jobs_within: (minutes > 0).then(|| TimeDelta::minutes(minutes.max(60) * 3)),
+            has_traces: false,
+            internal: Responses::default(),
+            unavailable: Responses::default(),
+            refused_at: None,
+            since: HashMap::new(),
+        }
+    }
+
+    fn look(&mut self, services: &Services, now: DateTime<Utc>) -> Vec<Alert> {
+        let mut alerts = self.of_work(services, now);
+        alerts.extend(self.of_requests(services, now));
+        alerts.extend(of_rules_and_log(services));
+        let mut since = HashMap::new();
+        for (alert, limit) in self.passing(services) {
+            let key = alert.to_string();
+            let begun = self.since.get(&key).copied().unwrap_or(now);
+            since.insert(key, begun);
+            alerts.extend((now - begun >= limit).then_some(alert));
+        }
+        self.since = since;
+        alerts
+    }
+
+    fn of_work(&self, services: &Services, now: DateTime<Utc>) -> Vec<Alert> {
+        let last = &services.last_success;
+        let late = |last: &AtomicI64, limit: Option<TimeDelta>, code: &str, what: &str| {
+            let last = DateTime::from_timestamp(last.load(Ordering::Relaxed), 0)?.max(self.started);
+            (now - last > limit?)
+                .then(|| Alert::new(code, format!("{what} since {}. {READ_LOG}", local(last))))
+        };
+        let mail = services.mail.is_on().then_some(TimeDelta::hours(1));
+        [
+            late(&last.jobs, self.jobs_within, "jobs_failing", "The scheduled jobs have failed"),
+            late(&last.mail, mail, "mail_failing", "Mail to staff has not been sent"),
+            late(
+                &last.reads,
+                Some(GRACE),
+                "reads_failing",
+                "Reads of cases have not reached the audit log",
+            ),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
+    }
+
+    fn of_requests(&mut self, services: &Services, now: DateTime<Utc>) -> Vec<Alert> {
+        self.internal.note(services.failures().internal.load(Ordering::Relaxed), now);
+        self.unavailable.note(services.failures().unavailable.load(Ordering::Relaxed), now);
+        let long = self.unavailable.run.filter(|(first, last)| *last - *first >= REFUSING.0);
+        self.refused_at = long.map(|(_, last)| last).or(self.refused_at);
+        let alert = |(at, code, what): (Option<DateTime<Utc>>, &str, &str)| {
+            let at = local(at.filter(|at| now - *at < REMEMBERED)?);
+            Some(Alert::new(
+                code,
+                format!("{what}, last on {at}. {READ_LOG} This alert ends after a day."),
+            ))
+        };
+        let internal = self.internal.run.map(|(_, last)| last);
+        [
+            (internal, "internal_errors", "Requests ended with an internal error"),
+            (
+                self.refused_at,
+                "requests_refused",
+                "The server refused requests for over five minutes",
+            ),
+        ]
+        .into_iter()
+        .filter_map(alert)
+        .collect()
+    }
+
+    /// The failures that often pass by themselves, each with the time after which it is an alert.
+    fn passing(&self, services: &Services) -> Vec<(Alert, TimeDelta)> {
+        let mut found = Vec::new();
+        for council in services.councils.iter().filter(|it| !it.health().serving) {
+            let alert =
+                Alert::new("plugin_failing", format!("The plugin is out of service. {READ_LOG}"));
+            found.push((alert.of(council.code()), GRACE));
+        }
+        for folder in services.failures().folders() {
+            let text = format!(
+                "The server cannot read or clear the watched folder {}. Check its owner. {READ_LOG}",
+                folder.display()
+            );
+            found.push((Alert::new("folder_failing", text), GRACE));
+        }
+        if self.has_traces {
+            let text = format!("Redacted data has not been overwritten for a day. {READ_LOG}");
+            found.push((Alert::new("redaction_not_overwritten", text), OVERWRITE_WITHIN));
+        }
+        found
+    }
+}
+
+fn of_rules_and_log(services: &Services) -> Vec<Alert> {
+    let log = services.logs().alerts();
+    let review = "See \"Alerts\" in docs/restoring.md.";
+    let all = [
+        (
+            services.reloads.has_failed(),
+            "reload_failed",
+            "The last reload failed, so the earlier rules are still in service.",
+            READ_LOG,
+        ),
+        (
+            log.waiting > 0,
+            "destruction_log",
+            "The destruction log has entries that the database lacks. Run `permanence redactions review`.",
+            review,
+        ),
+        (
+            log.is_failing,
+            "destruction_log",
+            "The destruction log cannot be read or written.",
+            review,
+        ),
+        (
+            log.was_lost,
+            "destruction_log",
+            "The destruction log was lost, and has been written anew.",
+            review,
+        ),
+    ];
+    let on = all.into_iter().filter(|(is_on, ..)| *is_on);
+    let missing = services.councils.not_loaded().map(|council| {
+        Alert::new("plugin_failing", format!("The rulebook could not be loaded. {READ_LOG}"))
+            .of(council)
+    });
+    on.map(|(_, code, what, advice)| Alert::new(code, format!("{what} {advice}")))
+        .chain(missing)
+        .collect()
+}

@@ -1,0 +1,274 @@
+//! The package's `permanence-export` and `permanence-import`, with a watched folder that keeps no files.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use permanence_api::auth::Role;
+use serde_json::json;
+use tempfile::TempDir;
+
+use super::sqlcmd::{self, TABLES, fill_tables};
+use crate::databases::TestDatabase;
+use crate::support::{Process, text};
+
+const LOGIN: &str = "SSD_SERVER=sql\nSSD_DATABASE=reports\nSSD_USER=panels\nSSD_PASSWORD=s3cret\nSSD_SCHEMA=SSD_SCHEMA\n";
+const QUERY: &str =
+    "RESTRICTED_QUERY=SELECT id AS restricted_legacy_id FROM SSD_SCHEMA.restricted\n";
+
+struct Pilot {
+    home: TempDir,
+    folders: String,
+    server: Option<Process>,
+}
+
+impl Pilot {
+    /// Four children, of whom 7002 is restricted.
+    fn new() -> Self {
+        let home = sqlcmd::home();
+        let path = home.path().join("import");
+        fs::create_dir(&path).unwrap();
+        fill_tables(home.path(), 4);
+        let folders = format!(
+            "[{{ council = 'derby', path = {path:?}, complete = true, store_names = true, keep_files = false, keep_days = 30 }}]"
+        );
+        let mut pilot = Self { home, folders, server: None };
+        pilot.restrict(&["7002"]);
+        pilot.configure(&format!("{LOGIN}{QUERY}"));
+        pilot.server = Some(Process::start(pilot.home.path(), &pilot.settings()));
+        pilot
+    }
+
+    fn settings(&self) -> [(&str, &str); 2] {
+        [
+            ("PERMANENCE__IMPORTS__FOLDERS", &self.folders),
+            ("PERMANENCE__IMPORTS__LOOK_EVERY_SECONDS", "1"),
+        ]
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.home.path().join(name)
+    }
+
+    fn server(&self) -> &Process {
+        self.server.as_ref().unwrap()
+    }
+
+    fn restrict(&self, ids: &[&str]) {
+        let rows: String = ids.iter().map(|id| format!("{id}\n")).collect();
+        fs::write(self.path("restricted"), format!("restricted_legacy_id\n--------\n{rows}"))
+            .unwrap();
+    }
+
+    fn configure(&self, settings: &str) {
+        let file = self.path("export.conf");
+        fs::write(&file, format!("FOLDER={}\n{settings}", self.path("import").display())).unwrap();
+        fs::set_permissions(file, fs::Permissions::from_mode(0o600)).unwrap();
+    }
+
+    fn edit(&self, table: &str, change: impl Fn(&str) -> String) {
+        let file = self.path(&format!("ssd_{table}"));
+        let lines: Vec<_> = fs::read_to_string(&file).unwrap().lines().map(change).collect();
+        fs::write(file, lines.join("\n") + "\n").unwrap();
+    }
+
+    /// Checks the exit status, and that only reports are left. Returns what the script printed.
+    #[track_caller]
+    fn run(&self, script: &str, arguments: &[&str], status: i32) -> String {
+        let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../api/package");
+        let path = format!("{}:{}", self.home.path().display(), std::env::var("PATH").unwrap());
+        let mut command = Command::new(scripts.join(script));
+        command.args(arguments).current_dir(&self.home).env("PATH", path);
+        command.env("TABLES", self.home.path()).env("TMPDIR", self.path("exports"));
+        let patience = if self.server.is_some() { "120" } else { "1" };
+        let output = command.env("PERMANENCE_IMPORT_TAKE_SECONDS", patience).output().unwrap();
+        let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert_eq!(output.status.code(), Some(status), "{printed}");
+        let others = ["import", "exports", "-type", "f", "!", "-name", "report.txt"];
+        let left = Command::new("find").args(others).current_dir(&self.home).output().unwrap();
+        assert_eq!(String::from_utf8(left.stdout).unwrap(), "");
+        assert!(!printed.contains("s3cret") && !printed.contains("Madeup"), "{printed}");
+        printed
+    }
+
+    #[track_caller]
+    fn export(&self, options: &[&str], status: i32) -> String {
+        self.run("permanence-export", &[&["--settings", "export.conf"], options].concat(), status)
+    }
+
+    #[track_caller]
+    fn import(&self, arguments: &[&str], status: i32) -> String {
+        self.run("permanence-import", &[&["--folder", "import"], arguments].concat(), status)
+    }
+
+    fn alerts(&self) -> Vec<String> {
+        let output =
+            Process::command(self.home.path(), &["config", "check"], &self.settings()).output();
+        let printed = String::from_utf8(output.unwrap().stdout).unwrap();
+        printed
+            .lines()
+            .filter_map(|it| Some(it.strip_prefix("warning derby: ")?.to_owned()))
+            .collect()
+    }
+
+    async fn visible(&self) -> Vec<String> {
+        let cases = self.server().client("derby", Role::PanelAdministrator).all("/cases").await;
+        let mut references: Vec<_> = cases.iter().map(|it| text(&it["reference"])).collect();
+        references.sort();
+        references
+    }
+}
+
+#[tokio::test]
+async fn a_dry_run_stores_nothing_and_an_export_leaves_only_its_report_even_during_a_hold() {
+    let pilot = Pilot::new();
+    let officer = pilot.server().client("derby", Role::DataProtectionOfficer);
+    officer.post("/holds", json!({ "reason": "An inquiry." })).created().await;
+    let printed = pilot.export(&["--dry-run"], 0);
+    for part in
+        ["Cases: 4 created", "newly restricted: 1.", "dry run", "\"Full care order\" is read as C2"]
+    {
+        assert!(printed.contains(part), "{part}: {printed}");
+    }
+    assert!(pilot.visible().await.is_empty());
+
+    assert!(pilot.export(&[], 0).contains("Cases: 4 created"));
+    assert_eq!(pilot.visible().await, ["7001", "7003", "7004"]);
+    assert_eq!(pilot.alerts(), [""; 0]);
+    assert!(pilot.export(&[], 0).contains("Cases: 0 created"));
+}
+
+#[tokio::test]
+async fn a_failed_export_imports_nothing_and_is_an_alert_until_one_succeeds() {
+    let mut pilot = Pilot::new();
+    let fails = |pilot: &Pilot, cause: &str| {
+        let printed = pilot.export(&[], 1);
+        assert!(printed.contains(cause), "{cause}: {printed}");
+        assert!(pilot.alerts()[0].contains("imported nothing"), "{:?}", pilot.alerts());
+    };
+    fs::remove_file(pilot.path("restricted")).unwrap();
+    fails(&pilot, "the query for restricted.csv failed");
+    fs::write(pilot.path("restricted"), "person_id\n---\n7002\n").unwrap();
+    fails(&pilot, "must return one column, named restricted_legacy_id");
+    pilot.configure(LOGIN);
+    fails(&pilot, "set RESTRICTED_QUERY");
+    pilot.configure(&format!("{LOGIN}SSD_PASWORD=s3cret\n"));
+    fails(&pilot, "line 7 of export.conf is not a known setting");
+    pilot.configure(&format!("{LOGIN}RESTRICTED_QUERY = 'none'\r\n"));
+    fs::set_permissions(pilot.path("export.conf"), fs::Permissions::from_mode(0o640)).unwrap();
+    fails(&pilot, "only root may read");
+    assert!(pilot.visible().await.is_empty());
+
+    fs::set_permissions(pilot.path("export.conf"), fs::Permissions::from_mode(0o600)).unwrap();
+    pilot.export(&["--dry-run"], 0);
+    assert_eq!(pilot.alerts().len(), 1);
+    pilot.export(&[], 0);
+    assert_eq!((pilot.visible().await.len(), pilot.alerts().len()), (4, 0));
+
+    pilot.server.take().unwrap().stop();
+    fails(&pilot, "the server did not take the files");
+}
+
+#[tokio::test]
+async fn a_query_that_restricts_everyone_waits_for_a_confirmation() {
+    let pilot = Pilot::new();
+    pilot.restrict(&["7001", "7002", "7003"]);
+    assert!(pilot.export(&[], 1).contains("would restrict 3 of 4 cases"));
+    assert!(pilot.visible().await.is_empty());
+    assert!(pilot.alerts().iter().any(|it| it.contains("would restrict 3 of 4")));
+    pilot.export(&["--confirm"], 0);
+    assert_eq!((pilot.visible().await, pilot.alerts()), (vec!["7004".to_owned()], vec![]));
+}
+
+#[tokio::test]
+async fn a_refused_row_is_a_failure_and_names_only_an_unrestricted_child() {
+    let pilot = Pilot::new();
+    pilot.export(&[], 0);
+    let end_before_start = |child: &str| {
+        pilot.edit("cla_episodes", |row| match row.starts_with(&format!("1{child}|")) {
+            true => row.replace("N1|NULL|NULL", "N1|2020-01-01 00:00:00.000|E8"),
+            false => row.to_owned(),
+        });
+    };
+    end_before_start("7002");
+    let printed = pilot.export(&[], 3);
+    assert!(printed.contains("error: case ") && !printed.contains("child 7002"), "{printed}");
+    let alerts = pilot.alerts();
+    assert!(alerts[0].contains("is incomplete") && alerts[0].contains("report.txt"), "{alerts:?}");
+
+    // A good table of staff does not hide the night's failure.
+    fs::write(pilot.path("staff.csv"), "User ID,Name\nworker-1,Sam Birch\n").unwrap();
+    assert!(pilot.import(&["staff.csv"], 0).contains("0 errors, 0 warnings"));
+    assert_eq!(pilot.alerts(), alerts);
+
+    // The same with a token, whose holder cannot see the child.
+    let tables: Vec<_> = TABLES.iter().map(|(name, ..)| format!("ssd_{name}")).collect();
+    let token = pilot.server().token(Role::IntegrationClient);
+    let arguments =
+        ["import", "--council", "derby", "--url", pilot.server().url(), "--token", &token];
+    let output =
+        Process::command(pilot.home.path(), &arguments, &[]).args(tables).output().unwrap();
+    let printed = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(output.status.code(), Some(3), "{printed}");
+    assert!(
+        printed.contains("because they are about restricted cases") && !printed.contains("7002"),
+        "{printed}"
+    );
+
+    end_before_start("7003");
+    assert!(pilot.export(&[], 3).contains("error: child 7003: "));
+    fill_tables(pilot.home.path(), 4);
+    pilot.export(&[], 0);
+    assert_eq!(pilot.alerts(), [""; 0]);
+}
+
+#[tokio::test]
+async fn files_are_imported_with_a_mapping_and_a_wrong_one_is_reported() {
+    let pilot = Pilot::new();
+    fs::write(pilot.path("my staff.csv"), "Login,Known as\nworker-1,Sam Birch\n").unwrap();
+    assert!(pilot.import(&["my staff.csv"], 1).contains("Nothing was imported"));
+    let import = |mapping: &str, status| {
+        fs::write(pilot.path("mine.json"), mapping).unwrap();
+        pilot.import(&["--mapping", "mine.json", "my staff.csv"], status)
+    };
+    let mapping = r#"[{"table": "staff", "columns": {"userId": "Login", "name": "Known as"}}]"#;
+    assert!(import("[{", 1).contains("This is not JSON"));
+    assert!(import(&mapping.replace("Login", "Logon"), 1).contains("/mapping/0/columns/userId"));
+    assert!(import(mapping, 0).contains("staff, 1 row read, 1 used"));
+    assert!(pilot.import(&["absent.csv"], 1).contains("absent.csv cannot be read"));
+    assert!(pilot.import(&["--dry"], 2).contains("Usage:"));
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn the_tables_can_be_in_postgres() {
+    let (pilot, database) = (Pilot::new(), TestDatabase::empty_postgres());
+    let mut script = "CREATE SCHEMA ssd; CREATE TABLE ssd.ssd_department AS SELECT 'north' dept_team_id, 'North' dept_team_name;\n".to_owned();
+    for (name, heading, _) in TABLES {
+        let kind = |column: &str| if column.ends_with("_date") { "timestamp" } else { "text" };
+        let columns: Vec<_> = heading.split('|').map(|it| format!("{it} {}", kind(it))).collect();
+        let table = fs::read_to_string(pilot.path(&format!("ssd_{name}"))).unwrap();
+        script += &format!(
+            "CREATE TABLE ssd.ssd_{name} ({});\nCOPY ssd.ssd_{name} FROM STDIN (DELIMITER '|', NULL 'NULL');\n{}\\.\n",
+            columns.join(", "),
+            table.splitn(3, '\n').nth(2).unwrap()
+        );
+    }
+    fs::write(pilot.path("tables.sql"), script).unwrap();
+    let arguments = ["--set=ON_ERROR_STOP=1", "--file=tables.sql", database.url()];
+    let loaded = Command::new("psql").args(arguments).current_dir(&pilot.home).output().unwrap();
+    assert!(loaded.status.success(), "{loaded:?}");
+
+    let url = reqwest::Url::parse(database.url()).unwrap();
+    pilot.configure(&format!(
+        "SSD_ENGINE=postgresql\nTRUST_ANY_CERTIFICATE=yes\nSSD_SERVER={}\nSSD_DATABASE={}\nSSD_USER={}\nSSD_PASSWORD={}\nSSD_SCHEMA=ssd\n\
+        RESTRICTED_QUERY=SELECT pers_person_id AS restricted_person_id FROM ssd.ssd_person WHERE pers_person_id = '7004'\n",
+        database.address(),
+        &url.path()[1..],
+        url.username(),
+        url.password().unwrap_or("unused")
+    ));
+    assert!(pilot.export(&[], 0).contains("Cases: 4 created"));
+    assert_eq!(pilot.visible().await, ["7001", "7002", "7003"]);
+}
