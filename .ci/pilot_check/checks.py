@@ -1,18 +1,16 @@
 """Checks the results of the page."""
 
-import datetime
+import hashlib
 import json
 import re
 import shlex
-import time
 
 from . import ssd
-from .common import BACKUPS, IDS, require
+from .common import BACKUPS, CONFIG, IDS, WATCHED, require
 from .machine import Machine
 from .provider import REFUSAL
 
 SYNCED = "CH-25230"
-OPERATOR = "operator@example.org"
 
 
 def seen_by(machine: Machine, person: str) -> set[str]:
@@ -22,12 +20,14 @@ def seen_by(machine: Machine, person: str) -> set[str]:
 def check_records(machine: Machine) -> None:
     """The SSD tables have created cases, and staff see only what concerns them."""
     for person, expected in {
+        # The head of service has taken access to the restricted case, but not to the sealed one.
         "HEAD_ID": ssd.CHILDREN,
         "ADMINISTRATOR_ID": [it for it in ssd.CHILDREN if it != ssd.RESTRICTED],
         # The restricted case names its reviewing officer.
         "OFFICER_ID": ssd.CHILDREN,
         "MANAGER_ID": ssd.OF_TEAM,
         "WORKER_ID": ssd.OF_WORKER,
+        "SECOND_WORKER_ID": [it for it in ssd.CHILDREN if it not in ssd.OF_WORKER],
         "CHAIR_ID": [ssd.BOOKED],
         "MEMBER_ID": [ssd.BOOKED],
     }.items():
@@ -35,7 +35,6 @@ def check_records(machine: Machine) -> None:
         require(seen == set(expected), f"{person} must see {expected}, but sees {seen}")
     days = [sitting["heldOn"] for sitting in machine.items("sittings", "CHAIR_ID")]
     require(days == [str(machine.sitting_day)], f"the sittings are on {days}")
-    require("proceedingsExtendedTo" in (machine.home / "missing.csv").read_text(), "the table of missing facts lacks the proceedings")
 
 
 def check_sitting(machine: Machine) -> None:
@@ -46,31 +45,39 @@ def check_sitting(machine: Machine) -> None:
 
 
 def check_nights(machine: Machine) -> None:
-    """On the day of the sitting: a failed night sends mail and leaves the alert on, and a good night ends the alert."""
-
-    def night(status: int, logged: str, last_day: datetime.date) -> None:
-        before = len(machine.relay.subjects(OPERATOR))
-        ended, log = machine.run_job("permanence-nightly")
-        require(ended == status and logged in log, f"status {status} and `{logged}` are expected, not {ended} and\n{log}")
-        mail = machine.relay.subjects(OPERATOR)[before:]
-        require(mail == ([f"The SSD import ended with status {status}"] if status else []), f"status {status} sent {mail}")
-        require(not list(machine.folder.glob("tmp.*")), "the exported tables were not deleted")
-        [seconds] = re.findall(r'source="files".* (\d+)', machine.get(machine.metrics_port, "/metrics"))
-        day = datetime.datetime.fromtimestamp(int(seconds), datetime.timezone.utc).date()
-        require(day == last_day, f"after status {status} the alert must count from {last_day}, not from {day}")
-
-    require(len(machine.relay.subjects(OPERATOR)) == 1, "the page's trial of a failure must send one email")
-    ssd.change(machine.ssd, "ALTER TABLE ssd_missing RENAME TO gone")
-    night(1, "ssd_missing", machine.today)
-    ssd.change(machine.ssd, "ALTER TABLE gone RENAME TO ssd_missing")
-    night(0, "0 errors, 0 warnings", machine.sitting_day)
-
-    moved = ssd.OF_WORKER[-1]
-    ssd.change(machine.ssd, f"UPDATE ssd_involvements SET invo_professional_id = '4102' WHERE invo_person_id = '{moved}'")
+    """On the day of the sitting: a restriction arrives, a child changes worker, and a doubtful table waits for a confirmation."""
+    moved, restricted = ssd.OF_WORKER[-1], ssd.OF_TEAM[-1]
+    ssd.change(machine.ssd, f"INSERT INTO restricted_records VALUES ('{restricted}')")
+    ssd.change(machine.ssd, f"UPDATE ssd_involvements SET invo_professional_id = '4102' WHERE invo_involvements_id = '8{moved}'")
     ssd.change(machine.ssd, "DELETE FROM ssd_cla_reviews WHERE clar_cla_review_id LIKE '62%'")
-    night(3, "held back", machine.sitting_day)
+    status, log = machine.run_export()
+    require(status == 3 and "held back" in log, f"status 3 is expected, not {status} and\n{log}")
     require(moved not in seen_by(machine, "WORKER_ID"), "a child's former worker still sees the child")
-    machine.run(machine.adapt("sudo /usr/local/sbin/permanence-ssd --confirm"))
+    require(restricted not in seen_by(machine, "MANAGER_ID"), "the manager sees a record that the case system has restricted")
+    machine.run("sudo permanence-export --confirm")
+    check_no_export_is_left(machine)
+
+
+def check_no_export_is_left(machine: Machine) -> None:
+    left = [*machine.folder.glob("tmp.*"), *(it for it in machine.path(WATCHED).rglob("*") if it.is_file() and it.name != "report.txt")]
+    require(not left, f"these exported files were not deleted: {left}")
+    for report in machine.path(WATCHED).rglob("report.txt"):
+        require(ssd.STRANGER not in report.read_text(), f"{report} names someone who was never in care")
+
+
+def check_own_rulebook(machine: Machine) -> None:
+    """The rulebook with only the law loads in production mode."""
+    file = machine.path("/etc/permanence/anytown.rulebook.json")
+    library = f'[{{ file = "{file}", sha256 = "{hashlib.sha256(file.read_bytes()).hexdigest()}" }}]'
+    printed = machine.run(f"PERMANENCE__PLUGINS__LIBRARIES='{library}' permanence-admin config check")
+    require(re.search("^ok +plugins: .*anytown", printed, re.M), f"the council's own rulebook is not loaded:\n{printed}")
+
+
+def allow_case_system(machine: Machine) -> None:
+    """Does what the page of the sync says in words."""
+    config, roles = machine.path(CONFIG), "[auth.issuers.roles]\n"
+    config.write_text(config.read_text().replace(roles, f'{roles}"Permanence.CaseSystem" = "integration_client"\n'))
+    machine.start()
 
 
 def check_returns(machine: Machine) -> None:
@@ -118,14 +125,3 @@ def check_backup(machine: Machine) -> None:
     admin = f"PERMANENCE__COPY=true {database} permanence-admin"
     printed = machine.run(f"{admin} restore '{backups[0]}' --identity '{machine.home}/backup.key'\n{admin} verify")
     require(re.search(r"derby: .*intact", printed), f"the backup was not verified:\n{printed}")
-
-
-def check_alerts(page: str, machine: Machine) -> None:
-    """The metric of each alert exists, and no alert fires. One that must last for some minutes may be pending after the restart."""
-    alerts = re.findall(r'`time\(\) - (\w+)(?:\{(\w+="\w+")\})? > (?:(\d+) \* )?(\d+)`( for)?', page)
-    require(alerts and len(alerts) == page.count("`time()"), "the conditions of the alerts were not understood")
-    metrics = machine.get(machine.metrics_port, "/metrics").splitlines()
-    for name, label, factor, seconds, must_last in alerts:
-        values = [float(line.split()[-1]) for line in metrics if re.match(rf"{name}\b", line) and label in line]
-        require(values, f"the server has no metric {name} {label}")
-        require(must_last or time.time() - values[0] <= int(factor or 1) * int(seconds), f"the alert on {name} fires")

@@ -16,12 +16,14 @@ TIMEOUT = 300
 
 CONFIG = "/etc/permanence/permanence.toml"
 DATA = "/var/lib/permanence"
+EXPORT_SETTINGS = "/etc/permanence/export.conf"
+WATCHED = f"{DATA}/import"
 BACKUPS = "/var/backups/permanence"
 
 # The placeholders of the page.
 IDS = {
     name: str(uuid.uuid5(uuid.NAMESPACE_OID, name))
-    for name in "TENANT_ID API_CLIENT_ID FRONT_END_CLIENT_ID SYNC_CLIENT_ID WORKER_ID MANAGER_ID OFFICER_ID CHAIR_ID MEMBER_ID ADMINISTRATOR_ID HEAD_ID".split()
+    for name in "TENANT_ID API_CLIENT_ID FRONT_END_CLIENT_ID SYNC_CLIENT_ID SECOND_WORKER_ID WORKER_ID MANAGER_ID OFFICER_ID CHAIR_ID MEMBER_ID ADMINISTRATOR_ID HEAD_ID".split()
 } | {"SYNC_SECRET": "a~secret+with&signs"}
 
 

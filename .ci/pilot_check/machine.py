@@ -18,7 +18,7 @@ import zoneinfo
 from typing import Any
 
 from . import ssd
-from .common import BACKUPS, CONFIG, DATA, IDS, PROXY_PAGE, ROOT, TIMEOUT, Fault, require, stop, wait_until
+from .common import BACKUPS, CONFIG, DATA, EXPORT_SETTINGS, IDS, PROXY_PAGE, ROOT, TIMEOUT, WATCHED, Fault, require, stop, wait_until
 from .keys import bech32, openssl
 from .provider import Provider
 from .relay import Relay
@@ -29,6 +29,7 @@ class Machine:
 
     def __init__(self, folder: pathlib.Path, programs: pathlib.Path, package: pathlib.Path | None, stack: contextlib.ExitStack) -> None:
         self.folder, self.package, self.stack = folder, package, stack
+        self.units = package / "usr/lib/systemd/system" if package else ROOT / "api/package"
         self.home = folder / "home"
         self.home.mkdir()
         certificate, key = folder / "certificate.pem", folder / "key.pem"
@@ -42,7 +43,7 @@ class Machine:
             threading.Thread(target=server.serve_forever, args=[0.05], daemon=True).start()
             stack.callback(server.shutdown)
 
-        self.port, self.metrics_port = self.reserve_port(), self.reserve_port()
+        self.port = self.reserve_port()
         self.public_host = f"127.0.0.1:{self.reserve_port()}"
         self.today = today = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/London")).date()
         # A Wednesday on which the invitations are due, and the papers are not.
@@ -52,7 +53,6 @@ class Machine:
             "relay.example.org:25": f"127.0.0.1:{self.relay.server_address[1]}",
             "panels.example.org": self.public_host,
             "8080": str(self.port),
-            "9464": str(self.metrics_port),
             "2027-01-04": str(today),
         }
         self.environment = {
@@ -63,6 +63,8 @@ class Machine:
             "SSL_CERT_FILE": str(certificate),
             "SSL_CERT_DIR": "",
             "CURL_CA_BUNDLE": str(certificate),
+            # The alerts must not depend on this machine's own disk.
+            "PERMANENCE_MIN_FREE_PERCENT": "1",
         }
         self.ssd = folder / "ssd.sqlite"
         ssd.create(self.ssd, today)
@@ -92,7 +94,7 @@ class Machine:
     def adapt(self, text: str) -> str:
         """Replaces what a reader replaces. The path of every file leads into the folder, and an address without a stand-in is refused."""
         text = re.sub("|".join(map(re.escape, self.replacements)), lambda found: self.replacements[found[0]], text)
-        ports = [self.port, self.metrics_port, self.provider.server_port, self.relay.server_address[1]]
+        ports = [self.port, self.provider.server_port, self.relay.server_address[1]]
         hosts = {f"127.0.0.1:{port}" for port in ports} | {self.public_host}
         for host in re.findall(r"\b(?:https?|smtps?)://([^/\s\"']+)", text):
             require(host in hosts, f"the test has no stand-in for {host}")
@@ -124,13 +126,15 @@ class Machine:
             case ["curl", "-fsSLO", address] if address.endswith("/packages-microsoft-prod.deb"):
                 pass
             case ["sudo", "apt", "install", "mssql-tools18"]:
-                self.add_program("/opt/mssql-tools18/bin/sqlcmd", f"exec '{sys.executable}' -IS '{ssd.__file__}' '{self.ssd}' \"$@\"")
+                self.add_program("/bin/sqlcmd", f"exec '{sys.executable}' -IS '{ssd.__file__}' '{self.ssd}' \"$@\"")
             case ["sudo", "apt", "install", "./permanence_*_amd64.deb", *_]:
                 self.install()
             case ["sudo", "systemctl", "enable", "--now", "permanence"] | ["sudo", "systemctl", "restart", "permanence"]:
                 self.start()
             case ["sudo", "systemctl", "restart", "nginx"]:
                 self.start_proxy()
+            case ["sudo", "systemctl", "enable", "--now", "permanence-export.timer"]:
+                require("OnCalendar=05:00" in (self.units / "permanence-export.timer").read_text(), "the export is not at 05:00")
             case ["sudo", "systemctl", "start", "permanence-backup"]:
                 self.run(f"permanence-admin backup '{self.path(BACKUPS)}' --keep 7")
             case ["age-keygen", "-o", file]:
@@ -149,12 +153,19 @@ class Machine:
 
     def install(self) -> None:
         """Creates the folders of Debian and of the package, and stand-ins for `sudo`, `logger` and `permanence-admin`."""
-        for folder in ["/bin", "/etc/cron.d", "/etc/permanence", "/srv", "/usr/local/sbin", "/usr/share/permanence", DATA, BACKUPS]:
+        for folder in ["/bin", "/etc/cron.d", "/etc/permanence", "/srv", "/usr/local/sbin", "/usr/share/permanence", WATCHED, BACKUPS]:
             self.path(folder).mkdir(parents=True)
         settings = f"PERMANENCE__STRICT=true PERMANENCE_CONFIG='{self.path(CONFIG)}'"
         self.add_program("/bin/sudo", 'exec "$@"')
         self.add_program("/bin/logger", "exec cat")
         self.add_program("/bin/permanence-admin", f"cd '{self.path(DATA)}' && {settings} exec permanence \"$@\"")
+        self.path(EXPORT_SETTINGS).touch(0o600)
+        for name in "permanence-export", "permanence-import":
+            script = ((self.package / "usr/bin" if self.package else ROOT / "api/package") / name).read_text()
+            for path in WATCHED, EXPORT_SETTINGS:
+                script = script.replace(path, str(self.path(path)))
+            self.path(f"/bin/{name}").write_text(script)
+            self.path(f"/bin/{name}").chmod(0o755)
         if self.package:
             for folder in ["usr/lib/permanence", "usr/share/permanence/front-end"]:
                 shutil.copytree(self.package / folder, self.path(folder))
@@ -213,6 +224,12 @@ class Machine:
         self.environment["PERMANENCE__CLOCK__FIXED"] = f"{self.sitting_day}T12:00:00Z"
         self.add_program("/bin/date", f'exec /bin/date -d {self.sitting_day} "$@"')
         self.start()
+
+    def run_export(self) -> tuple[int, str]:
+        """Runs the command of the timer's service, without the variables of the reader's shell. Returns its exit status and its log."""
+        [command] = re.findall(r"^ExecStart=/usr(/bin/.*)", (self.units / "permanence-export.service").read_text(), re.M)
+        done = subprocess.run([self.path(command)], env=self.environment, cwd="/", stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=TIMEOUT)
+        return done.returncode, done.stdout
 
     def run_job(self, name: str) -> tuple[int, str]:
         """Runs a line for cron, without the variables of the reader's shell. Returns its exit status and its log."""

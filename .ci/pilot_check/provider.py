@@ -17,6 +17,7 @@ REFUSAL = "The provider refuses this request."
 # The name and the app roles of each person of the page.
 STAFF = {
     "WORKER_ID": ("Sam Birch", ["Permanence.SocialWorker"]),
+    "SECOND_WORKER_ID": ("Max Elder", ["Permanence.SocialWorker"]),
     "MANAGER_ID": ("Jo Hazel", ["Permanence.TeamManager", "ChildrenInCare1"]),
     "OFFICER_ID": ("Lee Rush", ["Permanence.IndependentReviewingOfficer"]),
     "CHAIR_ID": ("Rowan Ashdown", ["Permanence.Chair"]),

@@ -7,8 +7,6 @@ import socket
 import socketserver
 import ssl
 
-from .common import DATA
-
 
 class Relay(socketserver.ThreadingTCPServer):
     """Stands in for a mail server with STARTTLS, and keeps each message."""
@@ -20,9 +18,10 @@ class Relay(socketserver.ThreadingTCPServer):
         self.tls = tls
         self.messages: list[bytes] = []
 
-    def subjects(self, address: str) -> list[str]:
-        """The subject of each message to this address."""
-        return [it["Subject"] for it in map(email.message_from_bytes, self.messages) if it["To"] == address]
+    def texts(self, address: str) -> list[str]:
+        """The text of each message to this address."""
+        messages = [email.message_from_bytes(it, policy=email.policy.default) for it in self.messages]
+        return [str(it.get_content()) for it in messages if it["To"] == address]
 
     def invited(self) -> set[str]:
         """The addresses that got a message with a calendar entry."""

@@ -6,19 +6,22 @@ import os
 import sqlite3
 import sys
 
-LOGIN = {"SQLCMDSERVER": "SSD_SERVER", "SQLCMDDBNAME": "SSD_DATABASE", "SQLCMDUSER": "SSD_USER", "SQLCMDPASSWORD": "SSD_PASSWORD"}
+LOGIN = {"SQLCMDSERVER": "SQL_SERVER", "SQLCMDDBNAME": "SQL_DATABASE", "SQLCMDUSER": "SQL_USER", "SQLCMDPASSWORD": "SQL_PASSWORD"}
 PLACEHOLDERS = {
-    "SSD_SERVER": r"sql.invalid\reports",
-    "SSD_DATABASE": "reports",
-    "SSD_USER": "panels",
-    "SSD_PASSWORD": "a $password&more",
-    "SSD_SCHEMA": "safeguarding",
+    "SQL_SERVER": r"sql.invalid\reports",
+    "SQL_DATABASE": "reports",
+    "SQL_USER": "panels",
+    "SQL_PASSWORD": "a $pass'word&more",
+    "SQL_SCHEMA": "safeguarding",
 }
 
 NAMES = "Robin Ash Fern Heath Ivy Lark Moss Reed Sage Teal Vale Zoë".split()
 CHILDREN = [str(7001 + index) for index in range(len(NAMES))]
 BOOKED, OF_WORKER, OF_TEAM = CHILDREN[0], CHILDREN[:3], CHILDREN[:6]
 RESTRICTED = CHILDREN[-1]
+ADOPTED = "7100"
+# Only the export has this name.
+STRANGER = "Linden"
 
 # The prefix of each table's columns, and the columns.
 TABLES = {
@@ -54,8 +57,14 @@ def create(file: "os.PathLike[str]", today: datetime.date) -> None:
         add("department", "31", "Children in Care 1")
         add("department", "32", "Children in Care 2")
         # The SSD also has children who were never in care.
-        add("person", "7900", "7900", "Linden", "Madeup", "M", 2000)
+        add("person", "7900", "7900", STRANGER, "Madeup", "M", 2000)
         add("involvements", "87900", "7900", "4101", "CW", "31", 100, None)
+        database.execute("CREATE TABLE restricted_records (person_id)")
+        database.execute("INSERT INTO restricted_records VALUES ('7900'), (?)", [RESTRICTED])
+        add("person", ADOPTED, ADOPTED, "Bryony", "Birthname", "F", 1800)
+        add("cla_episodes", f"1{ADOPTED}", ADOPTED, f"2{ADOPTED}", 1000, "S", "N1", 700, "E11", f"3{ADOPTED}", f"4{ADOPTED}", 1000)
+        add("legal_status", f"5{ADOPTED}", ADOPTED, "Placement order", 1000, 700)
+        add("cla_placement", f"2{ADOPTED}", f"3{ADOPTED}", ADOPTED, 1000, "A6", None, "PR1", 700, None)
         for index, (child, name) in enumerate(zip(CHILDREN, NAMES)):
             start, placement, care = 270 + index, f"2{child}", f"3{child}"
             add("person", child, child, name, "Sample", "F", 3000 + 50 * index)
@@ -77,13 +86,13 @@ def change(file: "os.PathLike[str]", statement: str) -> None:
 
 
 def sqlcmd(file: str, *options: str) -> None:
-    """Prints the result of a query as `sqlcmd` does with the page's options."""
+    """Prints the result of a query as `sqlcmd` does with the export's options."""
     if options[:-1] != ("-b", "-r0", "-W", "-s", "|", "-Q"):
         sys.exit(f"the test cannot imitate sqlcmd with {options}")
     if any(os.environ.get(variable) != PLACEHOLDERS[placeholder] for variable, placeholder in LOGIN.items()):
         sys.exit("Login failed.")
     with contextlib.closing(sqlite3.connect(":memory:")) as database:
-        database.execute("ATTACH ? AS ?", [file, PLACEHOLDERS["SSD_SCHEMA"]])
+        database.execute("ATTACH ? AS ?", [file, PLACEHOLDERS["SQL_SCHEMA"]])
         try:
             rows = database.execute(options[-1].removeprefix("SET NOCOUNT ON;"))
         except sqlite3.Error as error:

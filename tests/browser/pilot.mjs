@@ -81,11 +81,11 @@ async function pick(user, question, answer) {
 }
 
 /** @param {User} user */
-async function openChild(user, reference = "7001", name = CHILD) {
+async function openChild(user) {
   await user.follow(used("Find a child"));
-  await user.main.getByLabel("Reference").fill(reference);
+  await user.main.getByLabel("Reference").fill("7001");
   await user.press(used("Search"));
-  await user.follow(name);
+  await user.follow(CHILD);
 }
 
 /** @param {User} user */
@@ -106,17 +106,15 @@ const STEPS = {
 
   async restriction() {
     const head = await signIn("HEAD_ID");
-    await openChild(head, "7012", "Zoë Sample");
-    await head.follow(used("Who can see this child"));
-    await head.follow(used("Restrict the case"));
-    await head.main.getByLabel("Reason").fill("Restricted in the case system.");
-    await head.save("Restrict the case");
+    await head.follow(used("Access to cases"));
+    await head.follow(used("Restricted and sealed cases"));
+    // The second is the adopted child.
+    assert.match(await head.main.innerText(), /(?=.*7012)(?=.*7100)/s);
+    await head.follow("7012");
     await head.follow(used("Give access, or exclude someone"));
     await pick(head, "Member of staff", /^Kim Alder/);
     await head.main.getByLabel("Reason").fill("Oversees the child.");
     await head.save("Give access");
-    await head.follow(used("Access to cases"));
-    await head.follow("7012");
     await head.follow("Open the child's page");
     assert.equal(await head.page.locator("h1").innerText(), "Zoë Sample");
   },
@@ -135,6 +133,13 @@ const STEPS = {
       await user.follow(used("Weekly list"));
       assert.match(await user.main.innerText(), new RegExp(` ${count} children checked.*Ash Sample`, "s"));
     }
+  },
+
+  async "missing-facts"(user) {
+    await user.follow("Weekly list");
+    await user.follow(user.main.getByRole("link", { name: used("Missing data") }));
+    const { content } = await user.download(used("Download the table of missing facts (CSV)"));
+    assert.match(content.toString(), /proceedingsExtendedTo/);
   },
 
   async members(user) {
