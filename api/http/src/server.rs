@@ -6,7 +6,7 @@ use std::time::Duration;
 use actix_cors::Cors;
 use actix_web::dev::Server;
 use actix_web::middleware::{Condition, from_fn};
-use actix_web::web::Data;
+use actix_web::web::{Data, ServiceConfig};
 use actix_web::{App, HttpResponse, HttpServer, web};
 use futures_util::future::LocalBoxFuture;
 use permanence_service::Services;
@@ -34,6 +34,8 @@ pub struct Extras<T> {
     pub data: T,
     /// Whether web pages on this machine can use the server, from any port.
     pub allows_local_origins: bool,
+    /// Registers pages for browsers.
+    pub pages: fn(&mut ServiceConfig, &T),
     /// Further metrics, in the Prometheus text format.
     pub metrics: Option<MoreMetrics>,
 }
@@ -42,7 +44,13 @@ pub type MoreMetrics = fn(State) -> LocalBoxFuture<'static, String>;
 
 impl Default for Extras<()> {
     fn default() -> Self {
-        Self { routes: |_| (), data: (), allows_local_origins: false, metrics: None }
+        Self {
+            routes: |_| (),
+            data: (),
+            allows_local_origins: false,
+            pages: |_, ()| (),
+            metrics: None,
+        }
     }
 }
 
@@ -91,6 +99,7 @@ pub fn build_extended_server<T: Clone + Send + 'static>(
             .app_data(uploads.clone())
             .app_data(FormLimit(config.server.form_limit))
             .configure(|services| docs::configure(services, config.server.published_path()))
+            .configure(|services| (extras.pages)(services, &extras.data))
             .default_service(web::to(dispatch))
             .wrap(Condition::new(local || !origins.is_empty(), cors(&origins, local)))
             .wrap(from_fn(middleware::edge))

@@ -65,6 +65,8 @@ fn version() -> &'static str {
 enum Command {
     /// Start a server for tests: one small council, a token for each role, a reset and a movable clock
     ///
+    /// With the release files it also serves the example screens. To look at them, add --england.
+    ///
     /// On Windows, a sandbox that is killed leaves `sandbox.json` behind. The next sandbox replaces that file.
     Sandbox(sandbox::Options),
     /// Start a server with invented children

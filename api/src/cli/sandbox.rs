@@ -5,9 +5,11 @@
 
 mod connection_file;
 mod controls;
+mod england;
 mod instance;
 mod records;
 mod routes;
+mod screens;
 mod staff;
 mod tokens;
 mod work;
@@ -29,6 +31,7 @@ use self::connection_file::ConnectionFile;
 use self::controls::Sandbox;
 use self::instance::Setup;
 use self::routes::SandboxView;
+use self::screens::Screens;
 use super::rulebooks::Rulebooks;
 use super::{Failure, hints};
 
@@ -52,9 +55,12 @@ pub(super) struct Options {
     /// Time of the clock at the start and after a reset
     #[arg(long, value_name = "TIME", default_value = "2026-03-02T09:00:00Z", value_parser = start)]
     now: DateTime<Utc>,
-    /// Number of children in care, 24 to 2,000; or 0, to import files of your own
-    #[arg(long, default_value_t = 24, value_parser = children)]
-    children: u32,
+    /// Start a council to look at: 150 children in England's proportions, three teams, last week's list, and a sitting today
+    #[arg(long)]
+    england: bool,
+    /// Number of children in care, 24 to 2,000; or 0, to import files of your own [default: 24, or 150 with --england]
+    #[arg(long, value_parser = children)]
+    children: Option<u32>,
     /// Start in the middle of the work: with a decided sitting, open tasks, and bookings for a later sitting
     #[arg(long)]
     with_work: bool,
@@ -67,6 +73,15 @@ pub(super) struct Options {
     /// Deliver webhooks, also to private addresses and without TLS
     #[arg(long)]
     webhooks: bool,
+    /// Folder with the example front end's build for the sandbox [default: that of the release files, if there is one]
+    #[arg(long, value_name = "FOLDER")]
+    screens: Option<PathBuf>,
+}
+
+impl Options {
+    fn children(&self) -> u32 {
+        self.children.unwrap_or(if self.england { england::CHILDREN } else { 24 })
+    }
 }
 
 /// Serves until a signal arrives, and then removes its data and its file.
@@ -75,8 +90,10 @@ pub(super) fn run(
     config_file: Option<&Path>,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
-    if options.with_work && options.children == 0 {
-        return Err("--with-work needs children to book; leave out `--children 0`".into());
+    for (is_set, option) in [(options.with_work, "--with-work"), (options.england, "--england")] {
+        if is_set && options.children() == 0 {
+            return Err(format!("{option} needs children to book; leave out `--children 0`").into());
+        }
     }
     let config = configuration(options)?;
     super::serve::log(&config)?;
@@ -115,27 +132,32 @@ async fn serve(
     file: ConnectionFile,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
+    let screens = Screens::find(options.screens.as_deref())?;
     let snapshot = records::create(&setup, options).await?;
     let mut address = listener.local_addr()?;
     if address.ip().is_unspecified() {
         address.set_ip(Ipv4Addr::LOCALHOST.into());
     }
-    let sandbox = Data::new(Sandbox::open(setup, snapshot, format!("http://{address}")).await?);
+    let sandbox =
+        Data::new(Sandbox::open(setup, snapshot, format!("http://{address}"), screens).await?);
     let extras = Extras {
         routes: routes::configure,
         data: sandbox.clone(),
         allows_local_origins: true,
+        pages: screens::configure,
         metrics: None,
     };
     let server =
         build_extended_server(sandbox.state.clone(), listener, crate::routes::configure, extras)?;
     let view = SandboxView::of(&sandbox)?;
-    let (SandboxView { url, council, now, .. }, children) = (&view, options.children);
+    let (SandboxView { url, council, now, .. }, children) = (&view, options.children());
     let _published = file.publish(&view)?;
+    let screens =
+        sandbox.screens.as_ref().map(|_| format!("Screens: {url}/\n")).unwrap_or_default();
     writeln!(
         out,
         "A sandbox of {council} with {children} invented children, at {now}\n\
-        Address and tokens: {}\nDocumentation: {url}/docs/\nPress Ctrl-C to stop it and delete its data.",
+        Address and tokens: {}\nDocumentation: {url}/docs/\n{screens}Press Ctrl-C to stop it and delete its data.",
         options.file.display()
     )?;
     out.flush()?;

@@ -223,6 +223,24 @@ impl Life {
     }
 
     /// The episodes of the latest time in care.
+    /// The life as the records had it on an earlier day; `None` if the child had not come into care.
+    pub(super) fn known_on(mut self, day: NaiveDate) -> Option<Self> {
+        self.episodes.retain(|it| it.started_on <= day);
+        let last = self.episodes.last_mut()?;
+        if last.ended_on.take_if(|end| *end > day).is_some() {
+            (last.end, last.placement_change) = (None, None);
+        }
+        self.reviews.retain(|held| *held <= day);
+        self.adoption_decisions.retain(|it| it.decided_on <= day);
+        for decision in &mut self.adoption_decisions {
+            if decision.reversed_on.take_if(|on| *on > day).is_some() {
+                decision.reversal_reason = None;
+            }
+        }
+        self.matched_on.take_if(|on| *on > day);
+        Some(self)
+    }
+
     fn time_in_care(&self) -> &[Episode] {
         let begins = |episode: &Episode| episode.start == Some(EpisodeStart::StartedCare);
         self.episodes.split_at(self.episodes.iter().rposition(begins).unwrap_or(0)).1

@@ -4,6 +4,7 @@ use std::io::Write;
 
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use indicatif::{ProgressBar, ProgressStyle};
+use permanence_pages::{Document, pdf};
 use permanence_returns::invented::InventedFile;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -39,6 +40,23 @@ const FAMILY_NAMES: [&str; 12] = [
     "Riddle",
 ];
 
+/// Given and family names for one child after another.
+pub(in crate::cli) fn invented_names() -> impl Iterator<Item = (&'static str, &'static str)> {
+    GIVEN_NAMES.into_iter().cycle().zip(FAMILY_NAMES.into_iter().cycle())
+}
+
+/// An invented PDF file for a paper of this kind.
+pub(in crate::cli) fn invented_paper(title: String) -> Result<Vec<u8>, Failure> {
+    let mut document =
+        Document { title: title.clone(), footer: "Invented".into(), blocks: Vec::new() };
+    document
+        .heading(1, title)
+        .paragraph("This paper is invented for the demo. It describes no real child.")
+        .heading(2, "Summary")
+        .paragraph("The child is settled with their carers, and wants to stay with them.");
+    Ok(pdf(&document)?)
+}
+
 /// Imports invented files, and names the children in care, because returns have no names.
 pub(in crate::cli) async fn fill(
     remote: &Remote,
@@ -63,8 +81,7 @@ pub(in crate::cli) async fn fill(
     remote.each(&cases, "limit=200&status=open&sort=reference", add).await?;
     bar.set_message(format!("{}: names", council.name));
     progress(0, paths.len().try_into()?);
-    let names = GIVEN_NAMES.iter().cycle().zip(FAMILY_NAMES.iter().cycle());
-    futures_util::stream::iter(paths.iter().zip(names))
+    futures_util::stream::iter(paths.iter().zip(invented_names()))
         .map(|(path, (given, family))| async move {
             let body = json!({ "givenName": given, "familyName": family });
             let named = remote.attempt(Method::PATCH, path, &body).await?;

@@ -7,6 +7,7 @@ use permanence_service::ServiceError;
 use tokio::sync::Mutex;
 
 use super::instance::{Instance, Setup, Snapshot};
+use super::screens::Screens;
 use crate::cli::Failure;
 use crate::jobs;
 
@@ -16,6 +17,7 @@ const MAX_DAYS: i64 = 366;
 pub(super) struct Sandbox {
     pub setup: Setup,
     pub url: String,
+    pub screens: Option<Screens>,
     pub state: Data<LatestState>,
     snapshot: Snapshot,
     /// The lock lets one control finish before the next begins.
@@ -28,10 +30,15 @@ pub(super) enum Move {
 }
 
 impl Sandbox {
-    pub async fn open(setup: Setup, snapshot: Snapshot, url: String) -> Result<Self, Failure> {
+    pub async fn open(
+        setup: Setup,
+        snapshot: Snapshot,
+        url: String,
+        screens: Option<Screens>,
+    ) -> Result<Self, Failure> {
         let instance = Instance::start(&setup, Some(&snapshot)).await?;
         let state = Data::new(LatestState::new(Data::new(instance.state.clone())));
-        Ok(Self { setup, url, state, snapshot, instance: Mutex::new(instance) })
+        Ok(Self { setup, url, screens, state, snapshot, instance: Mutex::new(instance) })
     }
 
     /// Restores the records and the time of the start, and returns that time.

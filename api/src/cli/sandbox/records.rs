@@ -14,7 +14,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::instance::{Instance, Setup, Snapshot};
-use super::{Options, staff, work};
+use super::{Options, england, staff, work};
 use crate::cli::Failure;
 use crate::cli::demo::{Council, children};
 use crate::cli::remote::Remote;
@@ -31,6 +31,9 @@ pub(super) async fn create(setup: &Setup, options: &Options) -> Result<Snapshot,
     let policy = editions.on(today).ok_or_else(|| {
         format!("the council's policy is not in force on {today}; choose another day with --now")
     })?;
+    if options.england {
+        setup.council.track_steps_from(today - england::TRACKED);
+    }
     let instance = Instance::start(setup, None).await?;
     rules::record_start(&instance.state.services).await?;
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
@@ -44,15 +47,21 @@ pub(super) async fn create(setup: &Setup, options: &Options) -> Result<Snapshot,
 
     let (code, name) = (setup.council.code().to_string(), editions.council.name.clone());
     let base = format!("/v1/councils/{code}");
-    if options.children > 0 {
-        let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, today) };
-        let files = well_run(&wanted).files.into_iter().map(without_allocations).collect();
-        children::fill(&remote, &Council { code, name, children: options.children }, files).await?;
+    let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children(), today) };
+    if options.england {
+        prepare_panels(&remote, &base, policy, today, england::further_staff()).await;
+        england::import(setup, &remote, &wanted).await?;
+    } else {
+        if wanted.children > 0 {
+            let files = well_run(&wanted).files.into_iter().map(without_allocations).collect();
+            children::fill(&remote, &Council { code, name, children: wanted.children }, files)
+                .await?;
+        }
+        prepare_panels(&remote, &base, policy, today, Vec::new()).await;
+        allocate(&remote, &base).await?;
     }
-    prepare_panels(&remote, &base, policy, today).await;
-    allocate(&remote, &base).await?;
-    if options.with_work {
-        work::begin(setup, &address, &base).await?;
+    if options.with_work || options.england {
+        work::begin(setup, &address, &base, options.england).await?;
     }
     jobs::run(&instance.state.services, today, None).await?;
 
@@ -63,8 +72,15 @@ pub(super) async fn create(setup: &Setup, options: &Options) -> Result<Snapshot,
 }
 
 /// A council's own rules may refuse a record. A test can then create what it needs, so this is only a warning.
-async fn prepare_panels(remote: &Remote, base: &str, policy: &Policy, today: NaiveDate) {
-    let (people, members) = staff::of(policy, today);
+async fn prepare_panels(
+    remote: &Remote,
+    base: &str,
+    policy: &Policy,
+    today: NaiveDate,
+    more_staff: Vec<Value>,
+) {
+    let (mut people, members) = staff::of(policy, today);
+    people.extend(more_staff);
     let sittings = policy.rulebook.panels.iter().flat_map(|panel| sittings(panel, today)).collect();
     for (list, bodies) in [("people", people), ("members", members), ("sittings", sittings)] {
         for body in bodies {
@@ -76,7 +92,7 @@ async fn prepare_panels(remote: &Remote, base: &str, policy: &Policy, today: Nai
 }
 
 /// Removes the last two columns of Annex A list 8. Its teams and workers would conflict with those of the sandbox.
-fn without_allocations(file: InventedFile) -> InventedFile {
+pub(super) fn without_allocations(file: InventedFile) -> InventedFile {
     if !file.text.contains(",Allocated Team,Allocated Worker\r\n") {
         return file;
     }

@@ -8,10 +8,10 @@ use permanence_service::rights::Role;
 use serde_json::{Value, json};
 
 /// The team of the social worker and the team manager.
-const TEAM: &str = "north";
+pub(super) const TEAM: &str = "north";
 
 /// A worker and a team whose children those two cannot see.
-const OTHER: (&str, &str) = ("other_social_worker", "south");
+pub(super) const OTHER: (&str, &str) = ("other_social_worker", "south");
 
 /// Posts of the shared vocabulary that decide outside a panel.
 const DECISION_MAKERS: [&str; 2] =

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::instance::Setup;
 use crate::cli::Failure;
+use crate::cli::demo::children::invented_paper;
 use crate::cli::remote::Remote;
 
 /// How long before the decided sitting its children were booked. No paper is due earlier.
@@ -16,33 +17,114 @@ const NOTICE: TimeDelta = TimeDelta::weeks(4);
 /// The outcome for each child of the decided sitting, by the field that marks it.
 const DECIDED: [&str; 3] = ["favourable", "favourable", "postpones"];
 
+/// The number of children on a coming sitting, and on today's.
+const BOOKED: (usize, usize) = (2, 4);
+
+/// The request for a panel that hears every type.
+const ANY_REQUEST: &str = "permanence_plan_tracking";
+
+/// The id of a case, and the user id of its social worker.
+type Child = (String, String);
+
 struct Staff<'a> {
     setup: &'a Setup,
+    address: &'a str,
     base: &'a str,
-    worker: Remote,
     administrator: Remote,
+    /// Whether it is the council of `--england`, whose papers have files.
+    is_large: bool,
 }
 
-/// A council's own rules may refuse a step. The sandbox then starts with what was done, and says so.
-pub(super) async fn begin(setup: &Setup, address: &str, base: &str) -> Result<(), Failure> {
-    let remote = |role| Remote::new(address, setup.tokens.of_role(role)?);
-    let (worker, administrator) = (remote(Role::SocialWorker)?, remote(Role::PanelAdministrator)?);
-    let staff = Staff { setup, base, worker, administrator };
-    let cases = staff.worker.get(&format!("{base}/cases?status=open&sort=-reference")).await?;
-    let mut cases = list(cases.get("items")).filter_map(|case| text(case, "id"));
-    let (heard, booked): (Vec<_>, Vec<_>) =
-        (cases.by_ref().take(DECIDED.len()).collect(), cases.take(2).collect());
-    let past = staff.hold_sitting(&heard).await;
+/// A council's own rules may refuse a step. The sandbox then starts with what was done, and says so. The large council also has
+/// a sitting today.
+pub(super) async fn begin(
+    setup: &Setup,
+    address: &str,
+    base: &str,
+    is_large: bool,
+) -> Result<(), Failure> {
+    let administrator = Remote::new(address, setup.tokens.of_role(Role::PanelAdministrator)?)?;
+    let staff = Staff { setup, address, base, administrator, is_large };
+    let children =
+        if is_large { staff.waiting_for_carers().await? } else { staff.of_worker().await? };
+    let mut children = children.into_iter();
+    let mut next = |count| children.by_ref().take(count).collect::<Vec<_>>();
+    let (today, heard, booked) =
+        (next(if is_large { BOOKED.1 } else { 0 }), next(DECIDED.len()), next(BOOKED.0));
+    let mut done = vec![staff.hold_sitting(&heard).await];
     setup.set_clock(setup.start);
-    for cause in [past, staff.prepare_sitting(&booked).await].into_iter().filter_map(Result::err) {
+    if is_large {
+        done.push(staff.prepare_today(&today).await);
+        setup.set_clock(setup.start);
+    }
+    done.push(staff.prepare_sitting(&booked).await);
+    for cause in done.into_iter().filter_map(Result::err) {
         tracing::warn!(%cause, "the sandbox starts without a part of its work");
     }
     Ok(())
 }
 
+fn child(record: &Value, id: &str) -> Option<Child> {
+    Some((text(record, id)?.to_owned(), text(record, "socialWorker")?.to_owned()))
+}
+
 impl Staff<'_> {
+    async fn of_worker(&self) -> Result<Vec<Child>, Failure> {
+        let worker = Remote::new(self.address, self.setup.tokens.of_role(Role::SocialWorker)?)?;
+        let cases = worker.get(&format!("{}/cases?status=open&sort=-reference", self.base)).await?;
+        Ok(list(cases.get("items")).filter_map(|case| child(case, "id")).collect())
+    }
+
+    /// The children in care, first those who wait for long-term carers, because most panels hear them. Of those, the children of
+    /// the sandbox's own worker come first.
+    async fn waiting_for_carers(&self) -> Result<Vec<Child>, Failure> {
+        let mut rows = Vec::new();
+        let path = format!("{}/overdue-children", self.base);
+        self.administrator.each(&path, "list=tracker&limit=200", |row| rows.push(row)).await?;
+        rows.sort_by_cached_key(|row| {
+            let waits = text(row, "stage") == Some("looking_for_family")
+                && text(row, "plan") == Some("permanent_fostering");
+            let is_own = text(row, "socialWorker") == Some(Role::SocialWorker.as_str());
+            (!waits, !is_own, text(row, "reference").map(str::to_owned))
+        });
+        Ok(rows.iter().filter_map(|row| child(row, "caseId")).collect())
+    }
+
+    /// Books the children with their papers, four weeks before a sitting on this day. Returns it, and the paths of the bookings.
+    async fn prepare(
+        &self,
+        (like, requests): (&Value, &[Value]),
+        day: NaiveDate,
+        children: &[Child],
+    ) -> Result<(Value, Vec<String>), Failure> {
+        let Self { setup, base, administrator, .. } = self;
+        setup.set_clock(evening(day) - NOTICE);
+        let (panel, reason) = (like.get("panel"), "It was called before the sandbox began.");
+        let body = json!({ "panel": panel, "heldOn": day, "startTime": like.get("startTime"), "reason": reason });
+        let mut scheduled = administrator.list(&format!("{base}/sittings")).await?.into_iter();
+        let sitting = match scheduled
+            .find(|it| it.get("heldOn") == body.get("heldOn") && it.get("panel") == panel)
+        {
+            Some(sitting) => sitting,
+            None => administrator.post(&format!("{base}/sittings"), &body).await?,
+        };
+        let mut bookings = Vec::new();
+        for child in children {
+            let booking = self.book(child, &sitting, requests).await?;
+            self.submit_papers(&booking).await?;
+            bookings.push(self.path("bookings", &booking));
+        }
+        Ok((sitting, bookings))
+    }
+
+    /// Today's sitting, which only needs to be held.
+    async fn prepare_today(&self, children: &[Child]) -> Result<(), Failure> {
+        let (next, requests) = self.next_sitting().await?;
+        self.prepare((&next, &requests), self.setup.clock().today(), children).await.map(drop)
+    }
+
     /// A sitting of the last week, with its decisions and a draft of its minutes.
-    async fn hold_sitting(&self, cases: &[&str]) -> Result<(), Failure> {
+    async fn hold_sitting(&self, children: &[Child]) -> Result<(), Failure> {
         let Self { setup, base, administrator, .. } = self;
         let (next, requests) = self.next_sitting().await?;
         let day: NaiveDate = text(&next, "heldOn").unwrap_or_default().parse()?;
@@ -50,18 +132,9 @@ impl Staff<'_> {
             std::iter::successors(Some(day), |it| it.checked_sub_signed(TimeDelta::weeks(1)));
         let day = weeks.find(|day| *day < setup.clock().today());
         let day = day.ok_or("there is no earlier week")?;
-        let end = evening(day);
-        setup.set_clock(end - NOTICE);
-        let (panel, reason) = (next.get("panel"), "It was called before the sandbox began.");
-        let body = json!({ "panel": panel, "heldOn": day, "startTime": next.get("startTime"), "reason": reason });
-        let sitting = administrator.post(&format!("{base}/sittings"), &body).await?;
-        let mut bookings = Vec::new();
-        for case in cases {
-            let booking = self.book(case, &sitting, &requests).await?;
-            self.submit_papers(&booking).await?;
-            bookings.push(self.path("bookings", &booking));
-        }
-        setup.set_clock(end);
+        let (sitting, bookings) = self.prepare((&next, &requests), day, children).await?;
+        let panel = next.get("panel");
+        setup.set_clock(evening(day));
         let all = administrator.list(&format!("{base}/members")).await?;
         let present = all.iter().filter(|it| it.get("panel") == panel);
         let present = present.map(
@@ -77,10 +150,10 @@ impl Staff<'_> {
     }
 
     /// Books the children for a coming sitting. Only the first has papers.
-    async fn prepare_sitting(&self, cases: &[&str]) -> Result<(), Failure> {
+    async fn prepare_sitting(&self, children: &[Child]) -> Result<(), Failure> {
         let (sitting, requests) = self.next_sitting().await?;
-        for (place, case) in cases.iter().enumerate() {
-            let booking = self.book(case, &sitting, &requests).await?;
+        for (place, child) in children.iter().enumerate() {
+            let booking = self.book(child, &sitting, &requests).await?;
             if place == 0 {
                 self.submit_papers(&booking).await?;
             }
@@ -90,14 +163,21 @@ impl Staff<'_> {
 
     /// The next free sitting of the first panel, and the requests that this panel hears.
     async fn next_sitting(&self) -> Result<(Value, Vec<Value>), Failure> {
-        let council = self.worker.get(self.base).await?;
+        let council = self.administrator.get(self.base).await?;
         let panel = list(council.get("panels")).next().ok_or("the policy has no panel")?;
-        let requests: Vec<Value> = list(panel.get("requestTypes")).cloned().collect();
-        let request =
-            requests.first().and_then(Value::as_str).ok_or("the panel hears no request")?;
+        let mut requests: Vec<Value> = list(panel.get("requestTypes")).cloned().collect();
+        if requests.is_empty() {
+            requests.push(json!(ANY_REQUEST));
+        }
+        if self.is_large {
+            // Its booked children wait for long-term foster carers.
+            let is_about = |it: &Value, word| it.as_str().is_some_and(|it| it.contains(word));
+            requests.sort_by_key(|it| (!is_about(it, "fostering"), !is_about(it, "tracking")));
+        }
+        let request = requests.first().and_then(Value::as_str).unwrap_or_default();
         let (base, code) = (self.base, text(panel, "code").unwrap_or_default());
         let path = format!("{base}/next-free-sitting?panel={code}&requestType={request}");
-        let free = self.worker.get(&path).await?;
+        let free = self.administrator.get(&path).await?;
         let sitting = free.get("sitting").filter(|it| it.is_object()).cloned();
         Ok((sitting.ok_or("no sitting is free")?, requests))
     }
@@ -105,15 +185,17 @@ impl Staff<'_> {
     /// Books the child with the first request that the policy accepts.
     async fn book(
         &self,
-        case: &str,
+        (case, worker): &Child,
         sitting: &Value,
         requests: &[Value],
     ) -> Result<Value, Failure> {
+        let worker =
+            Remote::new(self.address, self.setup.tokens.mint(worker, &[Role::SocialWorker], &[])?)?;
         let mut booked = Err("the panel hears no request".into());
         for request in requests {
             let body =
                 json!({ "caseId": case, "sittingId": sitting.get("id"), "requestType": request });
-            booked = self.worker.post(&format!("{}/bookings", self.base), &body).await;
+            booked = worker.post(&format!("{}/bookings", self.base), &body).await;
             if booked.is_ok() {
                 break;
             }
@@ -126,7 +208,19 @@ impl Staff<'_> {
         for entry in
             list(booking.get("checklist")).filter(|it| is(it, "required") && !is(it, "counts"))
         {
-            self.administrator.post(&path, &self.filled(entry)).await?;
+            let mut paper = self.filled(entry);
+            let approvers = list(entry.pointer("/schema/properties/approvals/items/oneOf"));
+            let approvals: Vec<Value> =
+                approvers.filter_map(|it| it.get("const").cloned()).collect();
+            if self.is_large && !approvals.is_empty() {
+                set(&mut paper, "approvals", approvals.into());
+            }
+            let submitted = self.administrator.post(&path, &paper).await?;
+            if let Some(paper) = list(submitted.get("papers")).last().filter(|_| self.is_large) {
+                let title = text(paper, "document").unwrap_or_default().replace('_', " ");
+                let file = format!("{}/file", self.path("papers", paper));
+                self.administrator.upload(&file, invented_paper(title)?).await?;
+            }
         }
         Ok(())
     }

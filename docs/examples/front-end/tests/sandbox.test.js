@@ -6,19 +6,16 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { build } from "vite";
 import { inspect } from "./support/inspect.js";
-import { serveSandboxSite } from "./support/site.js";
 import { startStage } from "./support/stage.js";
-import { EXAMPLE, listen } from "./support/tools.js";
+import { EXAMPLE } from "./support/tools.js";
 import { User } from "./support/user.js";
 
 test("a visitor opens the weekly list, changes their role and moves the clock", async (context) => {
   const outDir = mkdtempSync(join(tmpdir(), "sandbox-build-"));
   context.after(() => rmSync(outDir, { recursive: true }));
   await build({ root: EXAMPLE, mode: "sandbox", logLevel: "error", build: { outDir } });
-  const { url, browser, stop } = await startStage("derby", "--with-work");
+  const { url: origin, browser, stop } = await startStage("derby", "--england", "--screens", outDir);
   context.after(stop);
-  const { server, origin } = await listen();
-  serveSandboxSite(server, url, outDir);
 
   const user = await User.arrive(browser, { origin, issuer: origin, council: "derby" });
   await user.page.getByRole("heading", { name: "My work" }).waitFor();
@@ -29,8 +26,8 @@ test("a visitor opens the weekly list, changes their role and moves the clock", 
   await user.page.getByLabel("Today is").fill("2026-04-20");
   await user.press("Move the clock");
   await user.main.getByText(/^20 April 2026 · /).waitFor();
-  await user.page.getByLabel("You are").selectOption("head_of_service");
-  await user.page.getByRole("link", { name: "Access to cases" }).waitFor();
+  await user.page.getByLabel("You are").selectOption("social_worker");
+  await user.page.getByRole("banner").getByText("social worker").waitFor();
   await user.press("Sign out");
   await user.page.getByRole("heading", { name: "You have signed out" }).waitFor();
   assert(!user.addresses.includes(`${origin}/config.json`));

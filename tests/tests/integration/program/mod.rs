@@ -13,6 +13,7 @@ mod operating;
 mod plugin_authors;
 mod rulebook_commands;
 mod sandbox;
+mod sandbox_screens;
 mod sandbox_starts;
 mod scheduled_backups;
 mod secrets;

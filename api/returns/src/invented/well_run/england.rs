@@ -75,9 +75,16 @@ pub struct LikeEngland {
 /// Generates a council whose files were drawn three days before `wanted.as_of`.
 #[must_use]
 pub fn like_england(wanted: &Wanted) -> LikeEngland {
+    like_england_earlier(wanted, 0)
+}
+
+/// The same council, with the files that it had some days earlier.
+#[doc(hidden)]
+#[must_use]
+pub fn like_england_earlier(wanted: &Wanted, days: u64) -> LikeEngland {
     let mut kinds = DRIFT.iter().flat_map(|kind| std::iter::repeat_n(kind, kind.1));
     let (mut drifting, mut share, mut first) = (Vec::new(), 0, None::<Life>);
-    let (files, _) = council(wanted, |path, _| {
+    let (files, _) = council(wanted, days, |path, _| {
         let Some((kind, _, life_of)) = kinds.next() else {
             // The step is coprime to 100, so every hundred children have exactly the shares.
             share = (share + 37) % 100;

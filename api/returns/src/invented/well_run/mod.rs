@@ -14,6 +14,8 @@ use super::chance::Chance;
 use super::life::Life;
 use super::{InventedFile, Wanted, after, before, lists, months_after, reference, returns};
 pub use delays::Delay;
+#[doc(hidden)]
+pub use england::like_england_earlier;
 pub use england::{LikeEngland, like_england};
 use paths::Path;
 
@@ -42,7 +44,7 @@ pub struct OverdueChild {
 #[must_use]
 pub fn well_run(wanted: &Wanted) -> WellRun {
     let (mut delays, mut overdue) = (delays::planted(), Vec::new());
-    let (files, drawn_on) = council(wanted, |path, covered_from| {
+    let (files, drawn_on) = council(wanted, 0, |path, covered_from| {
         let Some(delay) = delays.next() else { return path.in_care() };
         let (life, due_on) = path.delayed(delay, covered_from);
         overdue.push(OverdueChild { reference: path.reference.clone(), delay, due_on });
@@ -53,8 +55,10 @@ pub fn well_run(wanted: &Wanted) -> WellRun {
 }
 
 /// The files of a council and their day. `in_care` invents each child in care, and gets the first day of the returns.
+/// The files can show the same children as they were some days earlier.
 fn council(
     wanted: &Wanted,
+    days_earlier: u64,
     mut in_care: impl FnMut(&mut Path, NaiveDate) -> Life,
 ) -> (Vec<InventedFile>, NaiveDate) {
     let drawn_on = before(wanted.as_of, 3);
@@ -76,9 +80,13 @@ fn council(
         });
     }
     lives.sort_by(|one, other| one.reference.cmp(&other.reference));
+    let wanted = Wanted { as_of: before(drawn_on, days_earlier), ..wanted };
+    if days_earlier > 0 {
+        lives = lives.into_iter().filter_map(|life| life.known_on(wanted.as_of)).collect();
+    }
     let mut files = returns::write(&lives, &wanted);
     files.extend(lists::write(&lives, &wanted, &mut chance));
-    (files, drawn_on)
+    (files, wanted.as_of)
 }
 
 fn days_between(first: NaiveDate, last: NaiveDate) -> u64 {

@@ -1,13 +1,13 @@
 //! Sittings, bookings with their papers, and minutes.
 
 use permanence_http::openapi::set;
-use permanence_pages::{Document, pdf};
 use permanence_service::codes::words;
 use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::{EXTERNAL, Panel, at, text};
 use crate::cli::Failure;
+use crate::cli::demo::children::invented_paper;
 
 impl Panel<'_> {
     /// A sitting in four weeks with a case that has all its papers, and what the examples need of other sittings.
@@ -121,15 +121,7 @@ impl Panel<'_> {
     async fn file(&self, booking: &Value) -> Result<Value, Failure> {
         let papers = at(booking, "/papers").as_array();
         let Some(paper) = papers.and_then(|all| all.last()) else { return Ok(Value::Null) };
-        let title = words(&text(paper, "/document"));
-        let mut document =
-            Document { title: title.clone(), footer: "Invented".into(), blocks: Vec::new() };
-        document
-            .heading(1, title)
-            .paragraph("This paper is invented for the demo. It describes no real child.")
-            .heading(2, "Summary")
-            .paragraph("The child is settled with their carers, and wants to stay with them.");
-        let content = pdf(&document)?;
+        let content = invented_paper(words(&text(paper, "/document")))?;
         self.remote
             .upload(&format!("{}/papers/{}/file", self.base, text(paper, "/id")), content)
             .await?;

@@ -13,9 +13,9 @@ const words = (role: string): string => role.replaceAll("_", " ");
 
 export async function start(): Promise<Session> {
   const response = await fetch("/sandbox");
-  if (!response.ok) throw new Error('Start the sandbox first, with "permanence sandbox --with-work".');
+  if (!response.ok) throw new Error('Start the sandbox first, with "permanence sandbox --england".');
   const sandbox: Sandbox = await response.json();
-  const role = sessionStorage.getItem("role") ?? "social_worker";
+  const role = sessionStorage.getItem("role") ?? "head_of_service";
   const token = async (): Promise<string | undefined> => sandbox.tokens[role];
   return {
     config: { council: sandbox.council },

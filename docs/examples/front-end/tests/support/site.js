@@ -34,18 +34,6 @@ export function serveSite(server, { url, council, issuer }) {
   });
 }
 
-/**
- * Serves the build for the sandbox, with the sandbox's own paths at the same address.
- * @type {(server: import("node:http").Server, url: string, build: string) => void}
- */
-export function serveSandboxSite(server, url, build) {
-  server.on("request", (request, response) => {
-    const path = new URL(request.url ?? "/", url).pathname;
-    if (/^\/(sandbox|v1)(\/|$)/.test(path)) forward(request, response, url + request.url);
-    else sendFile(response, build, path, "");
-  });
-}
-
 /** @type {(request: Request, response: Response, target: string) => void} */
 function forward(request, response, target) {
   const headers = { ...request.headers, host: new URL(target).host };

@@ -190,6 +190,9 @@ fn every_handler_is_in_the_specification() {
             }
         }
     }
-    // These serve the docs page and the metrics, which are not part of the API.
-    assert_eq!(found.into_iter().collect::<Vec<_>>(), ["http/src/docs.rs", "http/src/server.rs"]);
+    // These serve the docs page, the metrics and the sandbox's screens, which are not part of the API.
+    assert_eq!(
+        found.into_iter().collect::<Vec<_>>(),
+        ["http/src/docs.rs", "http/src/server.rs", "src/cli/sandbox/screens.rs"]
+    );
 }

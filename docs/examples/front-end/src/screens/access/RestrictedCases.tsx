@@ -14,7 +14,7 @@ export function RestrictedCases(): ReactElement {
         You manage access to {count(cases.length, "such case", "such cases")}. Choose a reference to see who can open the case, to
         give access, or to lift the restriction.
       </p>
-      <ul className="inline">
+      <ul className="govuk-list inline">
         {sorted.map(({ caseId, reference }) => (
           <li key={caseId}>
             <Link to={`/access/${caseId}`}>{reference}</Link>

@@ -1,0 +1,111 @@
+//! A council with England's proportions: three teams, last week's files and this week's.
+
+use std::collections::BTreeMap;
+
+use chrono::TimeDelta;
+use itertools::Itertools as _;
+use permanence_returns::invented::{InventedFile, Wanted, like_england_earlier};
+use serde_json::{Value, json};
+
+use super::instance::Setup;
+use super::records::without_allocations;
+use super::staff::{OTHER, TEAM};
+use crate::cli::Failure;
+use crate::cli::demo::children::invented_names;
+use crate::cli::remote::{Content, FileToSend, Remote};
+
+pub(super) const CHILDREN: u32 = 150;
+
+/// The time for which the council has recorded its own steps here. Much longer, and every repeating meeting would be overdue.
+pub(super) const TRACKED: TimeDelta = TimeDelta::weeks(5);
+
+const THIRD_TEAM: &str = "east";
+const WORKER: &str = "social_worker";
+const MANAGER: &str = "team_manager";
+const OFFICER: &str = "independent_reviewing_officer";
+
+/// The user id and the team of each worker.
+const WORKERS: [(&str, &str); 9] = [
+    (WORKER, TEAM),
+    OTHER,
+    ("social_worker_3", THIRD_TEAM),
+    ("social_worker_4", TEAM),
+    ("social_worker_5", OTHER.1),
+    ("social_worker_6", THIRD_TEAM),
+    ("social_worker_7", TEAM),
+    ("social_worker_8", OTHER.1),
+    ("social_worker_9", THIRD_TEAM),
+];
+const MANAGERS: [(&str, &str); 3] =
+    [(MANAGER, TEAM), ("team_manager_2", OTHER.1), ("team_manager_3", THIRD_TEAM)];
+const OFFICERS: [&str; 2] = [OFFICER, "independent_reviewing_officer_2"];
+
+const GIVEN_NAMES: [&str; 10] =
+    ["Nico", "Ollie", "Pat", "Quinn", "Ray", "Sam", "Toni", "Val", "Wyn", "Yael"];
+const FAMILY_NAMES: [&str; 3] = ["Placeholder", "Invented", "Makebelieve"];
+
+/// The bodies of `createPerson` for the staff whom the small sandbox lacks.
+pub(super) fn further_staff() -> Vec<Value> {
+    let workers = WORKERS.iter().skip(2).map(|(id, team)| (*id, Some(*team), WORKER));
+    let managers = MANAGERS.iter().skip(1).map(|(id, team)| (*id, Some(*team), MANAGER));
+    let officers = OFFICERS.iter().skip(1).map(|id| (*id, None, OFFICER));
+    let names = GIVEN_NAMES.iter().zip(FAMILY_NAMES.iter().cycle());
+    let person = |((id, team, post), (given, family))| {
+        json!({
+            "reference": id, "name": format!("{given} {family}"), "kind": "staff", "team": team, "roles": [post],
+            "email": format!("{id}@anytown.example"),
+        })
+    };
+    workers.chain(managers).chain(officers).zip(names).map(person).collect()
+}
+
+/// Imports the files of a week ago at that time, and then today's, so that the list has a week to compare with.
+pub(super) async fn import(setup: &Setup, remote: &Remote, wanted: &Wanted) -> Result<(), Failure> {
+    let now = like_england_earlier(wanted, 0);
+    // The drifting children come first, so that each team has some. The first two are siblings.
+    let drifting = now.drifting.iter().map(|(child, _)| child.as_str());
+    let children = drifting.chain(listed(&now.files)).unique().collect_vec();
+    let rows = allocations(&children, children.get(..2).unwrap_or_default());
+    for (days, files) in [(7, like_england_earlier(wanted, 7).files), (0, now.files.clone())] {
+        setup.set_clock(setup.start - TimeDelta::days(days));
+        let table: String = listed(&files).iter().filter_map(|it| rows.get(*it)).cloned().collect();
+        let table = ("allocations.csv".to_owned(), format!("{HEADINGS}\n{table}"));
+        let files = files.into_iter().map(without_allocations).map(|it| (it.name, it.text));
+        let files = files.chain([table]).map(|(name, text)| FileToSend {
+            name,
+            content: Content::Bytes(text.into_bytes()),
+            year: None,
+        });
+        remote
+            .import(setup.council.code().as_str(), &[], &files.collect::<Vec<_>>(), |_, _| ())
+            .await?;
+    }
+    Ok(())
+}
+
+/// The references in Annex A list 8.
+fn listed(files: &[InventedFile]) -> Vec<&str> {
+    let rows =
+        files.iter().filter(|it| it.name.contains("list-8")).flat_map(|it| it.text.lines().skip(1));
+    rows.filter_map(|row| row.split(',').next()).collect()
+}
+
+const HEADINGS: &str =
+    "reference,givenName,familyName,socialWorker,team,teamManager,reviewingOfficer";
+
+/// Each child's row in the table of allocations. The siblings share all but their given names.
+fn allocations(children: &[&str], siblings: &[&str]) -> BTreeMap<String, String> {
+    let (mut rows, mut of_siblings) = (BTreeMap::new(), None);
+    let staff = WORKERS.iter().cycle().zip(OFFICERS.iter().cycle());
+    for ((child, (given, family)), ((worker, team), officer)) in
+        children.iter().zip(invented_names()).zip(staff)
+    {
+        let manager = MANAGERS.iter().find(|(_, own)| own == team).map_or("", |(id, _)| id);
+        let mut shared = format!("{family},{worker},{team},{manager},{officer}");
+        if siblings.contains(child) {
+            shared = of_siblings.get_or_insert(shared).clone();
+        }
+        rows.insert((*child).to_owned(), format!("{child},{given},{shared}\n"));
+    }
+    rows
+}
