@@ -1,5 +1,7 @@
 //! What is wrong with a council's latest imports of files, for the server's alerts.
 
+use std::collections::BTreeSet;
+
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_returns::format::Table;
@@ -13,7 +15,7 @@ use crate::store::import_list_ended;
 use crate::store_issues::{
     import_issue_count_of_cases, import_issue_list_general, import_issue_totals,
 };
-use crate::summary::Shortfall;
+use crate::summary::{Shortfall, needs_confirmation};
 
 /// The most imports that are read, and the most issues of each.
 const LIMIT: i64 = 20;
@@ -68,20 +70,38 @@ fn has_children(import: &Import) -> bool {
         || sections.iter().filter_map(|it| it.table).any(|it| !Table::PLAIN.contains(&it))
 }
 
+type Totals = Vec<(String, String, String, i64)>;
+
+async fn totals(store: &Store, council: &CouncilCode, id: ImportId) -> Result<Totals, StoreError> {
+    let council = council.clone();
+    store.list(async move |conn: &mut Conn| import_issue_totals(conn, &council, id).await).await
+}
+
 pub(crate) async fn shortfall(
     store: &Store,
     council: &CouncilCode,
     id: ImportId,
 ) -> Result<Shortfall, StoreError> {
-    let council = council.clone();
-    let read = async move |conn: &mut Conn| import_issue_totals(conn, &council, id).await;
-    Ok(add_up(store.list(read).await?))
+    Ok(add_up(totals(store, council, id).await?))
 }
 
-fn add_up(totals: Vec<(String, String, i64)>) -> Shortfall {
+/// The rules of the issues that a confirmation would end.
+pub(crate) async fn rules_to_confirm(
+    store: &Store,
+    council: &CouncilCode,
+    id: ImportId,
+) -> Result<BTreeSet<String>, StoreError> {
+    let totals = totals(store, council, id).await?.into_iter();
+    Ok(totals
+        .filter(|(_, action, rule, _)| needs_confirmation(action, rule))
+        .map(|it| it.2)
+        .collect())
+}
+
+fn add_up(totals: Totals) -> Shortfall {
     let mut shortfall = Shortfall::default();
-    for (severity, action, count) in totals {
-        shortfall.add(&severity, &action, usize::try_from(count).unwrap_or_default());
+    for (severity, action, rule, count) in totals {
+        shortfall.add([&severity, &action, &rule], usize::try_from(count).unwrap_or_default());
     }
     shortfall
 }

@@ -125,18 +125,23 @@ pub async fn import_issue_list(
     )
 }
 
-/// The numbers of an import's errors and warnings, by severity and action.
+/// The numbers of an import's errors and warnings, by severity, action and rule.
 pub(crate) async fn import_issue_totals(
     conn: &mut Conn,
     council: &CouncilCode,
     import_id: ImportId,
-) -> Result<Vec<(String, String, i64)>, StoreError> {
+) -> Result<Vec<(String, String, String, i64)>, StoreError> {
     let totals = import_issues::table
         .filter(import_issues::council.eq(council.as_str()))
         .filter(import_issues::import_id.eq(import_id))
         .filter(import_issues::severity.ne("notice"))
-        .group_by((import_issues::severity, import_issues::action))
-        .select((import_issues::severity, import_issues::action, diesel::dsl::count_star()));
+        .group_by((import_issues::severity, import_issues::action, import_issues::rule))
+        .select((
+            import_issues::severity,
+            import_issues::action,
+            import_issues::rule,
+            diesel::dsl::count_star(),
+        ));
     load!(conn, totals)
 }
 

@@ -161,6 +161,14 @@ impl TableSummary {
     }
 }
 
+/// Whether a confirmation would accept what an issue is about. A table that waits for one is reported as a file that is not used.
+pub(crate) fn needs_confirmation(action: &str, rule: &str) -> bool {
+    action == "held_back"
+        || (action == "file_not_used"
+            && ["extract_older", "removes_many_records", "many_children_leave", "table_empty"]
+                .contains(&rule))
+}
+
 /// What an import that succeeded has left out.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Shortfall {
@@ -173,14 +181,19 @@ pub struct Shortfall {
 
 impl Shortfall {
     /// Counts issues of one kind.
-    pub fn add(&mut self, severity: &str, action: &str, count: usize) {
+    pub fn add(&mut self, [severity, action, rule]: [&str; 3], count: usize) {
         match (severity, action) {
             ("notice", _) => {}
+            _ if needs_confirmation(action, rule) => self.held += count,
             (_, "file_not_used") => self.files += count,
             ("error", "row_not_used" | "child_not_used") => self.rows += count,
-            (_, "held_back") => self.held += count,
             _ => {}
         }
+    }
+
+    #[must_use]
+    pub const fn has_held(self) -> bool {
+        self.held > 0
     }
 
     #[must_use]

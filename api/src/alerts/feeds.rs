@@ -64,9 +64,6 @@ fn stopped(days: &SourceDays, today: NaiveDate) -> Vec<Alert> {
 fn of_import(config: &Config, council: &CouncilCode, outcome: Outcome) -> Vec<Alert> {
     let Outcome { import, shortfall, general, unknown_workers } = outcome;
     let name = format!("The import of {}", local(import.finished_at.unwrap_or(import.created_at)));
-    if let Some(problem) = &import.problem {
-        return vec![Alert::new("import_failed", format!("{name} failed. {problem}"))];
-    }
     let folders = config.imports.folders.iter().filter(|it| it.council == *council);
     let mut reports =
         folders.map(|it| permanence_imports::folders::report_file(&it.path, import.id));
@@ -74,10 +71,21 @@ fn of_import(config: &Config, council: &CouncilCode, outcome: Outcome) -> Vec<Al
         Some(file) => file.display().to_string(),
         None => format!("its report with listImportIssues (import {})", import.id),
     };
+    let confirm =
+        match shortfall.has_held() && import.created_by == permanence_imports::folders::ACTOR {
+            true => " To confirm, run `permanence-export` or `permanence-import` with --confirm.",
+            false => "",
+        };
+    if let Some(problem) = &import.problem {
+        return vec![Alert::new(
+            "import_failed",
+            format!("{name} failed. {problem} Read {report}.{confirm}"),
+        )];
+    }
     let mut alerts = Vec::new();
     if !shortfall.is_empty() {
         let text = format!(
-            "{name} is incomplete: {shortfall}. Read {report}. Have the rows corrected in their source, and confirm held-back data that is right."
+            "{name} is incomplete: {shortfall}. Read {report}. Have the rows corrected in their source, or confirm held-back data that is right.{confirm}"
         );
         alerts.push(Alert::new("import_incomplete", text));
     }

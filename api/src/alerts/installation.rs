@@ -1,5 +1,6 @@
 //! The alerts that the files of this machine show: backups, the export, free space, and settings for tests.
 
+use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
@@ -31,7 +32,10 @@ pub(super) fn alerts(config: &Config) -> Vec<Alert> {
     alerts.extend(backup(config).filter(|_| !config.is_copy()));
     alerts.extend(full_disks(config));
     for folder in &config.imports.folders {
-        alerts.extend(modified(&folder.path.join(EXPORT_FAILED)).map(|at| {
+        let mark = folder.path.join(EXPORT_FAILED);
+        let is_running = File::open(&mark)
+            .is_ok_and(|it| matches!(it.try_lock_shared(), Err(TryLockError::WouldBlock)));
+        alerts.extend(modified(&mark).filter(|_| !is_running).map(|at| {
             let text = format!(
                 "The export of {} imported nothing. Read the cause with `journalctl -u permanence-export`, mend it, and run `permanence-export`.",
                 local(at)

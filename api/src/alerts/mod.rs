@@ -82,8 +82,17 @@ pub(crate) async fn of_councils(
     alerts
 }
 
+/// Joins the two lists. An export whose import failed needs no line of its own.
+pub(crate) fn joined(mut of_installation: Vec<Alert>, of_councils: Vec<Alert>) -> Vec<Alert> {
+    let is_explained = |export: &Alert| {
+        of_councils.iter().any(|it| it.code == "import_failed" && it.council == export.council)
+    };
+    of_installation.retain(|it| it.code != "export_failed" || !is_explained(it));
+    [of_installation, of_councils].concat()
+}
+
 async fn all(config: &Config, store: &Store, councils: &Councils, clock: Clock) -> Vec<Alert> {
-    [of_installation(config), of_councils(config, store, councils, clock).await].concat()
+    joined(of_installation(config), of_councils(config, store, councils, clock).await)
 }
 
 /// The alerts and the free space in the Prometheus text format.

@@ -50,12 +50,12 @@ enum Command {
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Check = options.command;
     let (mut loaded, mut warnings) = (None, secrets::open_files(config));
-    let mut alerts = alerts::of_installation(config);
+    let mut of_councils = None;
     let parts = [
         ("configuration", settings(config)),
         ("identity providers", providers(config)),
         ("plugins", councils(config, &mut loaded)),
-        ("database", database(config, loaded.as_ref(), &mut warnings, &mut alerts)),
+        ("database", database(config, loaded.as_ref(), &mut warnings, &mut of_councils)),
         ("read journal", reads(config)),
     ];
     warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
@@ -79,7 +79,9 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
             }
         }
     }
-    if alerts.is_empty() && failed == 0 {
+    let is_complete = of_councils.is_some();
+    let alerts = alerts::joined(alerts::of_installation(config), of_councils.unwrap_or_default());
+    if alerts.is_empty() && is_complete {
         writeln!(out, "ok      alerts: none")?;
     }
     for warning in warnings.into_iter().chain(alerts.iter().map(Alert::to_string)) {
@@ -169,7 +171,7 @@ fn database(
     config: &Config,
     councils: Option<&Councils>,
     warnings: &mut Vec<String>,
-    alerts: &mut Vec<Alert>,
+    alerts: &mut Option<Vec<Alert>>,
 ) -> Result<String, Failure> {
     runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
@@ -186,7 +188,7 @@ fn database(
                 warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
             }
             warnings.extend(unused_teams(config, councils, &store).await?);
-            alerts.extend(alerts::of_councils(config, &store, councils, config.clock()?).await);
+            *alerts = Some(alerts::of_councils(config, &store, councils, config.clock()?).await);
         }
         losses::compare(config, &store, true, warnings).await?;
         Ok("it can be read and written".to_owned())

@@ -163,7 +163,7 @@ impl Lines {
     fn add(&mut self, issue: Value) {
         let text = |name: &str| issue.get(name).and_then(Value::as_str).unwrap_or_default();
         let is = |name: &str, wanted: &str| text(name) == wanted;
-        self.shortfall.add(text("severity"), text("action"), 1);
+        self.shortfall.add(["severity", "action", "rule"].map(text), 1);
         for (count, severity) in self.listed.iter_mut().zip(["error", "warning"]) {
             *count += usize::from(is("severity", severity));
         }
@@ -191,7 +191,7 @@ impl Lines {
         let ([errors, warnings], [listed_errors, listed_warnings]) = (totals, self.listed);
         self.hidden =
             [errors.saturating_sub(listed_errors), warnings.saturating_sub(listed_warnings)];
-        self.shortfall.add("error", "row_not_used", self.hidden[0]);
+        self.shortfall.add(["error", "row_not_used", ""], self.hidden[0]);
     }
 }
 

@@ -35,7 +35,7 @@ const LOG_TARGET: &str = "permanence_api::imports::folders";
 
 /// The caller recorded in the audit trail for these imports.
 pub const ACTOR: &str = "system:import_folder";
-/// `permanence-export` leaves this in the folder while its last run has imported nothing.
+/// `permanence-export` keeps this folder locked while it runs, and leaves it behind if it has imported nothing.
 pub const EXPORT_FAILED: &str = ".export-failed";
 const CHUNK: usize = 256 << 10;
 const MAX_MAPPING_BYTES: u64 = 1 << 20;

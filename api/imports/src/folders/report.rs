@@ -33,21 +33,18 @@ impl Report<'_> {
     pub(super) async fn write(&self, folder: &Path) -> Result<(), ServiceError> {
         let mut text = Text::create(folder)?;
         text.add(self.head().await?)?;
-        if self.import.status == ImportStatus::Succeeded || self.has_files {
-            let of = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
-            let grave =
-                IssueFilter { severity: of(&["error", "warning"]), ..IssueFilter::default() };
-            let printed = IssueFilter { rule: of(&PRINTED_NOTICES), ..IssueFilter::default() };
-            let is_general = |it: &ImportIssue| it.line.is_none() && it.case_id.is_none();
-            // The issues about whole files explain many others.
-            self.issues(&grave, is_general, &mut text).await?;
-            self.issues(&printed, |_| true, &mut text).await?;
-            self.issues(&grave, |it| !is_general(it), &mut text).await?;
-            if self.has_files {
-                let notices = IssueFilter { severity: of(&["notice"]), ..IssueFilter::default() };
-                let is_other = |it: &ImportIssue| !PRINTED_NOTICES.contains(&it.rule.as_str());
-                self.issues(&notices, is_other, &mut text).await?;
-            }
+        let of = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
+        let grave = IssueFilter { severity: of(&["error", "warning"]), ..IssueFilter::default() };
+        let printed = IssueFilter { rule: of(&PRINTED_NOTICES), ..IssueFilter::default() };
+        let is_general = |it: &ImportIssue| it.line.is_none() && it.case_id.is_none();
+        // The issues about whole files explain many others.
+        self.issues(&grave, is_general, &mut text).await?;
+        self.issues(&printed, |_| true, &mut text).await?;
+        self.issues(&grave, |it| !is_general(it), &mut text).await?;
+        if self.has_files {
+            let notices = IssueFilter { severity: of(&["notice"]), ..IssueFilter::default() };
+            let is_other = |it: &ImportIssue| !PRINTED_NOTICES.contains(&it.rule.as_str());
+            self.issues(&notices, is_other, &mut text).await?;
         }
         Ok(text.finish()?)
     }
@@ -84,7 +81,9 @@ impl Report<'_> {
             let (mut issues, next) =
                 service::list_issues_for(services, caller, !has_files, id, filter, after, PAGE)
                     .await?;
-            issues.retain(&is_wanted);
+            // The problem of a held import begins with its own issue.
+            let problem = self.import.problem.as_deref().unwrap_or_default();
+            issues.retain(|it| is_wanted(it) && !problem.starts_with(&it.message));
             let ids: Vec<_> = issues.iter().filter_map(|issue| issue.case_id).collect();
             let read = async |conn: &mut Conn| case_list_by_ids(conn, &caller.council, &ids).await;
             let cases = self.services.store.read(read).await?;

@@ -55,10 +55,10 @@ use self::restrictions::list::Restricted;
 use self::restrictions::review::{self, Review};
 use self::writer::Writer;
 use crate::content::{Folder, remove, unpack, unpacked};
+use crate::latest::rules_to_confirm;
 use crate::progress::Stage;
 use crate::queue::release;
 use crate::record::{Import, ImportStatus};
-use crate::report::Line;
 use crate::service::without_content;
 use crate::staff::Staff;
 use crate::tables::parts::claims;
@@ -176,20 +176,22 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         && !sheets.iter().any(|it| review::is_named_as_list(&it.file))
         && let Some(line) = review::unreadable(&writer.import.files, reader.sections())
     {
-        return hold_all(writer, line).await;
+        writer.hold(line).await?;
+        return close_held(writer).await;
     }
     let mut review = restricted.as_deref().map(Review::new);
     if has_cases || declared.complete || review.is_some() {
         let holds = trial::holds(writer, matcher.clone(), reader, &earlier, &mut review).await?;
         reader = open(writer, &folder, &earlier, &matcher, holds).await?;
     }
-    let mut doubt = None;
+    let mut doubts = Vec::new();
     if let Some(mut review) = review {
         review.add_the_rest(writer).await?;
         if let Some(line) = review.hold().filter(|_| !confirmed) {
-            return hold_all(writer, line).await;
+            // It goes on without storing anything, so that its report has all that a confirmation would accept.
+            writer.hold(line).await?;
         }
-        (doubt, writer.unnamed) = (review.doubt(), review.unnamed);
+        (doubts, writer.unnamed) = (review.doubts(), review.unnamed);
     }
     writer.progress.stage = Stage::Writing;
     writer.progress.children = reader.children();
@@ -200,7 +202,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         now: writer.services.now(),
         today: writer.services.today(),
         refresh: reader.refresh(&earlier, confirmed),
-        dry_run: writer.import.dry_run,
+        dry_run: writer.stores_nothing(),
         redacted: Redacted::load(&writer.services.store, &writer.council).await?,
         disposed: Disposed::load(&writer.services.store, &writer.council).await?,
         staff: Arc::new(Staff::load(writer.services, &writer.council).await?),
@@ -233,7 +235,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if lacks_many && !confirmed {
         writer.lines(vec![Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()]).await?;
     }
-    let mut lines = Vec::from_iter(doubt);
+    let mut lines = doubts;
     if let Some(list) = &context.restricted {
         lines.extend(list.refused.iter().cloned());
         lines.push(review::total(list, writer.progress.checkpoint.counts.cases_restricted));
@@ -246,6 +248,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();
     sections.extend(plain::import(writer, &context, reader, sheets).await?);
+    if writer.held_because.is_some() {
+        return close_held(writer).await;
+    }
     let mut result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);
     if let Some(list) = &context.restricted {
         list.count_in(&mut result);
@@ -256,10 +261,18 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     writer.close(import).await
 }
 
-/// Ends an import that must write nothing, with this issue as its problem.
-async fn hold_all(writer: &mut Writer<'_>, line: Line) -> Result<(), Ended> {
-    let problem = Some(line.text.message.clone());
-    writer.lines(vec![line]).await?;
+/// Ends an import that was held back as a whole.
+async fn close_held(writer: &Writer<'_>) -> Result<(), Ended> {
+    let mut problem = writer.held_because.clone();
+    let mut others =
+        rules_to_confirm(&writer.services.store, &writer.council, writer.import.id).await?;
+    others.retain(|rule| rule != review::RESTRICTS_MANY);
+    if let Some(problem) = problem.as_mut().filter(|_| !others.is_empty()) {
+        *problem += &format!(
+            " A confirmation would also accept this, so first read the report: {}.",
+            Vec::from_iter(others).join(", ")
+        );
+    }
     writer.close(Import { status: ImportStatus::Failed, problem, ..writer.import.clone() }).await
 }
 

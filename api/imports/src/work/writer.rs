@@ -41,6 +41,8 @@ pub(crate) struct Writer<'a> {
     pub(crate) references: Vec<String>,
     /// The keys of the references of restricted records. The report names no such child, also if they have no case.
     pub(crate) unnamed: HashSet<String>,
+    /// Why the whole import is held back.
+    pub(crate) held_because: Option<String>,
     places: Places,
     statistics_at: u32,
 }
@@ -59,6 +61,7 @@ impl<'a> Writer<'a> {
             plan_texts: Vec::new(),
             references: Vec::new(),
             unnamed: HashSet::new(),
+            held_because: None,
             statistics_at: FIRST_STATISTICS,
             import,
         }
@@ -114,7 +117,7 @@ impl<'a> Writer<'a> {
         progress.checkpoint = next;
         import.progress = progress.document();
         import.updated_at = permanence_store::clock::Clock::System.now();
-        let (council, dry_run) = (self.council.clone(), import.dry_run);
+        let (council, dry_run) = (self.council.clone(), self.stores_nothing());
         let to_restrict = std::mem::take(&mut changes.to_restrict);
         let is_protected = !dry_run && !to_restrict.is_empty();
         let (caller, now) = (self.caller(), self.services.now());
@@ -139,6 +142,16 @@ impl<'a> Writer<'a> {
         self.import.version = import.version;
         self.progress = progress;
         Ok(())
+    }
+
+    pub(crate) const fn stores_nothing(&self) -> bool {
+        self.import.dry_run || self.held_because.is_some()
+    }
+
+    /// Holds back the whole import with this issue.
+    pub(crate) async fn hold(&mut self, line: Line) -> Result<(), Ended> {
+        self.held_because = Some(line.text.message.clone());
+        self.lines(vec![line]).await
     }
 
     /// Adds issues about the whole import.

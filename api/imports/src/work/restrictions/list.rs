@@ -83,6 +83,11 @@ impl Restricted {
         self.rows_used == 0
     }
 
+    pub(super) fn has_only_legacy_ids(&self) -> bool {
+        let [person, legacy] = &self.ids;
+        person.is_empty() && !legacy.is_empty()
+    }
+
     pub(super) fn keys(&self) -> impl Iterator<Item = &String> {
         self.ids.iter().flatten()
     }

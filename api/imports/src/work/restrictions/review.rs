@@ -17,6 +17,8 @@ use crate::work::matching::child_with;
 use crate::work::stored::{SOURCES, next_cases};
 use crate::work::writer::Writer;
 
+pub(crate) const RESTRICTS_MANY: &str = "restricts_many";
+
 /// The name that the export gives the list.
 const FILE: &str = "restricted.csv";
 
@@ -35,6 +37,8 @@ pub(crate) struct Review<'a> {
     has_match: bool,
     /// Whether an earlier list had a child. The first list brings the restrictions of many years.
     has_earlier: bool,
+    /// The numbers of children in care with and without a legacy id.
+    legacy_ids: (usize, usize),
     seen: HashSet<CaseId>,
     /// The keys of the references under which the report must not name anyone.
     pub(crate) unnamed: HashSet<String>,
@@ -48,6 +52,7 @@ impl<'a> Review<'a> {
             in_care: Share::default(),
             has_match: false,
             has_earlier: false,
+            legacy_ids: (0, 0),
             seen: HashSet::new(),
             unnamed: list.keys().cloned().collect(),
         }
@@ -83,6 +88,13 @@ impl<'a> Review<'a> {
                 (self.list.has_child(child), last.any(|it| it.ended_on.is_none()))
             }
         };
+        match &child.ssd_ids {
+            [Some(_), Some(_)] if is_in_care => self.legacy_ids.0 += 1,
+            [Some(_), None] if is_in_care && !case.is_some_and(|it| it.restricted) => {
+                self.legacy_ids.1 += 1
+            }
+            _ => {}
+        }
         for share in
             [Some(&mut self.all), is_in_care.then_some(&mut self.in_care)].into_iter().flatten()
         {
@@ -119,20 +131,30 @@ impl<'a> Review<'a> {
         })
     }
 
-    /// The warning about a list that cannot be right.
-    pub(crate) fn doubt(&self) -> Option<Line> {
-        let message = match self.list.is_empty() {
+    /// The warnings about a list that may leave a restricted record open.
+    pub(crate) fn doubts(&self) -> Vec<Line> {
+        let (with_id, without) = self.legacy_ids;
+        let unlistable = (self.list.has_only_legacy_ids() && with_id > 0 && without > 0).then(|| {
+            format!(
+                "Children in care without a pers_legacy_id: {without}. The list of restricted records cannot name them, so their cases are open. Have that id filled in, or let the query return {}.",
+                HEADINGS[0]
+            )
+        });
+        let warning = |message: String| {
+            line(Severity::Warning, Action::ValueNotUsed).saying("restrictions_unmatched", &message)
+        };
+        self.mismatch().into_iter().chain(unlistable).map(warning).collect()
+    }
+
+    fn mismatch(&self) -> Option<String> {
+        Some(match self.list.is_empty() {
             true if self.has_earlier => "The list of restricted records is empty, but an earlier list had children. Check the query: until it is mended, a record that the case system restricts is open here.".to_owned(),
             false if !self.has_match => format!(
                 "No id in the list of restricted records belongs to anyone in the files or to a case, so nothing was restricted. Check that the query returns the id that its heading names: {} or {}.",
                 HEADINGS[0], HEADINGS[1]
             ),
             _ => return None,
-        };
-        Some(
-            line(Severity::Warning, Action::ValueNotUsed)
-                .saying("restrictions_unmatched", &message),
-        )
+        })
     }
 }
 

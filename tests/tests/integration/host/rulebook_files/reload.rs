@@ -337,12 +337,11 @@ async fn bookings_and_decisions_under_the_law_alone_survive_the_policy() {
     deploy();
     let database = TestDatabase::sqlite();
     let server = home.serve(&database, &[]);
-    let list = LIST_8
-        .replace("Type\n", "Type,Date of Latest Statutory Review\n")
-        .replace("U4\n", "U4,01/06/2025\n");
+    let list = "Child Unique ID,Date of Birth,Date Started to be Looked After,Child's Legal Status,Placement Type,\
+        Date of Latest Statutory Review,Date Ceased to be Looked After\n0071,01/02/2016,03/03/2025,C2,U4,01/06/2025,\n";
     let files = [json!({ "name": "list 8 2026-03-02.csv", "content": list })];
     server.by(Role::IntegrationClient).import_files(files).await;
-    let findings = server.read("/exceptions").await.to_string();
+    let findings = server.read("/overdue-children").await["items"].to_string();
     assert!(findings.contains("ENG-") && !findings.contains("PERMANENCE-PANEL"), "{findings}");
 
     let sitting = server.sitting("permanence_panel", "2026-03-02").await;
@@ -367,6 +366,9 @@ async fn bookings_and_decisions_under_the_law_alone_survive_the_policy() {
     deploy();
     server.reloads().await;
     assert_eq!(server.read("/decisions").await, decisions);
-    assert_eq!(server.read(&bookings[0]).await["requestType"], "permanent_fostering_match");
+    assert_eq!(
+        server.read(&bookings[0]).await["booking"]["requestType"],
+        "permanent_fostering_match"
+    );
     server.decide(&bookings[1], "deferred").await;
 }

@@ -11,7 +11,7 @@ use tempfile::TempDir;
 
 use super::sqlcmd::{self, TABLES, fill_tables};
 use crate::databases::TestDatabase;
-use crate::support::{Process, text};
+use crate::support::{Process, text, wait_until};
 
 const LOGIN: &str = "SSD_SERVER=sql\nSSD_DATABASE=reports\nSSD_USER=panels\nSSD_PASSWORD=s3cret\nSSD_SCHEMA=SSD_SCHEMA\n";
 const QUERY: &str =
@@ -73,16 +73,21 @@ impl Pilot {
         fs::write(file, lines.join("\n") + "\n").unwrap();
     }
 
-    /// Checks the exit status, and that only reports are left. Returns what the script printed.
-    #[track_caller]
-    fn run(&self, script: &str, arguments: &[&str], status: i32) -> String {
+    fn command(&self, script: &str, arguments: &[&str]) -> Command {
         let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../api/package");
         let path = format!("{}:{}", self.home.path().display(), std::env::var("PATH").unwrap());
         let mut command = Command::new(scripts.join(script));
         command.args(arguments).current_dir(&self.home).env("PATH", path);
         command.env("TABLES", self.home.path()).env("TMPDIR", self.path("exports"));
         let patience = if self.server.is_some() { "120" } else { "1" };
-        let output = command.env("PERMANENCE_IMPORT_TAKE_SECONDS", patience).output().unwrap();
+        command.env("PERMANENCE_IMPORT_TAKE_SECONDS", patience);
+        command
+    }
+
+    /// Checks the exit status, and that only reports are left. Returns what the script printed.
+    #[track_caller]
+    fn run(&self, script: &str, arguments: &[&str], status: i32) -> String {
+        let output = self.command(script, arguments).output().unwrap();
         let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert_eq!(output.status.code(), Some(status), "{printed}");
         let others = ["import", "exports", "-type", "f", "!", "-name", "report.txt"];
@@ -171,12 +176,39 @@ async fn a_failed_export_imports_nothing_and_is_an_alert_until_one_succeeds() {
 }
 
 #[tokio::test]
+async fn a_killed_export_is_an_alert_and_the_next_one_deletes_its_files() {
+    let pilot = Pilot::new();
+    // The last query waits for this pipe.
+    fs::remove_file(pilot.path("restricted")).unwrap();
+    assert!(Command::new("mkfifo").arg(pilot.path("restricted")).status().unwrap().success());
+    let mut running =
+        pilot.command("permanence-export", &["--settings", "export.conf"]).spawn().unwrap();
+    let pipe = fs::File::create(pilot.path("restricted")).unwrap();
+    assert_eq!(pilot.alerts(), [""; 0]);
+    running.kill().unwrap();
+    running.wait().unwrap();
+    drop(pipe);
+    // The shell of that query has the lock until it ends.
+    wait_until(60, async || pilot.alerts().pop().ok_or_else(|| "no alert".to_owned())).await;
+    assert_eq!(fs::read_dir(pilot.path("exports")).unwrap().count(), 1);
+
+    fs::remove_file(pilot.path("restricted")).unwrap();
+    pilot.restrict(&["7002"]);
+    pilot.export(&[], 0);
+    assert_eq!(pilot.alerts(), [""; 0]);
+}
+
+#[tokio::test]
 async fn a_query_that_restricts_everyone_waits_for_a_confirmation() {
     let pilot = Pilot::new();
     pilot.restrict(&["7001", "7002", "7003"]);
     assert!(pilot.export(&[], 1).contains("would restrict 3 of 4 cases"));
     assert!(pilot.visible().await.is_empty());
-    assert!(pilot.alerts().iter().any(|it| it.contains("would restrict 3 of 4")));
+    let alerts = pilot.alerts();
+    assert!(
+        alerts.len() == 1 && alerts[0].contains("3 of 4") && alerts[0].contains("--confirm"),
+        "{alerts:?}"
+    );
     pilot.export(&["--confirm"], 0);
     assert_eq!((pilot.visible().await, pilot.alerts()), (vec!["7004".to_owned()], vec![]));
 }

@@ -5,7 +5,8 @@ use crate::on_both_databases;
 
 const ROLE: &str = "independent_reviewing_officer";
 const STAFF: &str = "User ID,Name,Registration number\n\
-    iro-lee,Lee Madeup,4200\niro-kit,Kit Invented,4201\niro-max,Max Sample,\n";
+    iro-lee,Lee Madeup,4200\niro-kit,Kit Invented,4201\niro-max,Max Sample,\n\
+    worker-1,Sam Pretend,4101\nworker-2,Jo Notreal,4102\n";
 
 /// Lee reviews S1 and S4.
 fn with_officers() -> Extract {

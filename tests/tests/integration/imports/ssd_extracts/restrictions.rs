@@ -17,7 +17,7 @@ impl Extract {
 fn children(count: usize) -> Extract {
     let rows = |row: fn(usize) -> String| (1..=count).map(row).collect::<String>();
     let people = rows(|it| format!("{it},{},F,2015-01-{:02}\n", it + 1, it % 28 + 1));
-    let episodes = rows(|it| format!("e{it},{it},c{it},2025-12-01,S,\n"));
+    let episodes = rows(|it| format!("e{it},{it},c{it},2025-12-01,S,,\n"));
     Extract(BTreeMap::from([
         (
             "person",
@@ -29,7 +29,7 @@ fn children(count: usize) -> Extract {
             "episodes",
             format!(
                 "clae_cla_episode_id,clae_person_id,clae_cla_id,clae_cla_episode_start_date,clae_cla_episode_start_reason,\
-            clae_cla_episode_ceased_date\n{episodes}"
+            clae_cla_episode_ceased_date,clae_cla_episode_ceased_reason\n{episodes}"
             ),
         ),
     ]))
@@ -150,6 +150,38 @@ on_both_databases!(
         council.send(first(25).files(3), &["confirm"]).await;
         council.partial(&first(26), 4).await;
         assert_eq!(council.restricted().await.len(), 26);
+    }
+
+    async fn a_held_import_names_all_that_its_confirmation_would_accept(database: &TestDatabase) {
+        let council = Council::empty(database, &[]).await;
+        council.partial(&children(60).restricting(BY_PERSON_ID, &["60"]), 2).await;
+        let ids: Vec<String> = (1..=12).map(|it| it.to_string()).collect();
+        let mut night = children(60)
+            .restricting(BY_PERSON_ID, &ids.iter().map(String::as_str).collect::<Vec<_>>());
+        for child in 20..50 {
+            night = night.replace(
+                &format!("c{child},2025-12-01,S,,"),
+                &format!("c{child},2025-12-01,S,2026-03-02,E4A"),
+            );
+        }
+        assert!(
+            council.held(&night, 3).await.ends_with("first read the report: many_children_leave.")
+        );
+        assert_eq!(council.restricted().await, ["61"]);
+    }
+
+    async fn a_child_whom_the_list_cannot_name_is_a_warning(database: &TestDatabase) {
+        let council = Council::empty(database, &[]).await;
+        council.partial(&children(30), 2).await;
+        let newcomer = children(30)
+            .add("person", "77,NULL,F,2016-05-04")
+            .add("episodes", "e77,77,c77,2026-03-02,S,,");
+        let report = council.partial(&newcomer.clone().restricting(BY_LEGACY_ID, &["2"]), 3).await;
+        assert!(
+            text(&report.line("restrictions_unmatched")["message"]).contains("pers_legacy_id: 1.")
+        );
+        let report = council.partial(&newcomer.restricting(BY_PERSON_ID, &["1"]), 4).await;
+        assert!(!report.has("restrictions_unmatched"));
     }
 
     async fn a_restricted_child_whose_rows_are_refused_is_not_named(database: &TestDatabase) {
