@@ -49,7 +49,7 @@ fn write(config: &Config, alerts: &[Alert]) -> io::Result<()> {
 
 /// Keeps the file up to date for as long as the server runs. A failed write is repeated, and a full disk has its own alert.
 pub(crate) async fn watch_forever(config: Config, services: Services) {
-    let mut watch = Watch::new(&config, Clock::System.now());
+    let mut watch = Watch::new(config.jobs.run_every_minutes, Clock::System.now());
     let (mut written, mut asked) = (None, watch.started);
     loop {
         let now = Clock::System.now();
@@ -94,8 +94,8 @@ struct Watch {
 }
 
 impl Watch {
-    fn new(config: &Config, now: DateTime<Utc>) -> Self {
-        let minutes = i64::from(u32::try_from(config.jobs.run_every_minutes).unwrap_or(u32::MAX));
+    fn new(run_every_minutes: u64, now: DateTime<Utc>) -> Self {
+        let minutes = i64::from(u32::try_from(run_every_minutes).unwrap_or(u32::MAX));
         Self {
             started: now,
             jobs_within: (minutes > 0).then(|| TimeDelta::minutes(minutes.max(60) * 3)),
@@ -109,16 +109,25 @@ impl Watch {
 
     fn look(&mut self, services: &Services, now: DateTime<Utc>) -> Vec<Alert> {
         let mut alerts = self.of_work(services, now);
-        alerts.extend(self.of_requests(services, now));
+        let failures = services.failures();
+        let [internal, unavailable] =
+            [&failures.internal, &failures.unavailable].map(|it| it.load(Ordering::Relaxed));
+        alerts.extend(self.of_requests(internal, unavailable, now));
         alerts.extend(of_rules_and_log(services));
-        let mut since = HashMap::new();
-        for (alert, limit) in self.passing(services) {
+        alerts.extend(self.lasting(self.passing(services), now));
+        alerts
+    }
+
+    /// The failures that have lasted for their time without a break.
+    fn lasting(&mut self, failures: Vec<(Alert, TimeDelta)>, now: DateTime<Utc>) -> Vec<Alert> {
+        let before = std::mem::take(&mut self.since);
+        let mut alerts = Vec::new();
+        for (alert, limit) in failures {
             let key = alert.to_string();
-            let begun = self.since.get(&key).copied().unwrap_or(now);
-            since.insert(key, begun);
+            let begun = before.get(&key).copied().unwrap_or(now);
+            self.since.insert(key, begun);
             alerts.extend((now - begun >= limit).then_some(alert));
         }
-        self.since = since;
         alerts
     }
 
@@ -145,9 +154,10 @@ impl Watch {
         .collect()
     }
 
-    fn of_requests(&mut self, services: &Services, now: DateTime<Utc>) -> Vec<Alert> {
-        self.internal.note(services.failures().internal.load(Ordering::Relaxed), now);
-        self.unavailable.note(services.failures().unavailable.load(Ordering::Relaxed), now);
+    /// Takes the numbers of responses with status 500 and 503 since the start.
+    fn of_requests(&mut self, internal: u64, unavailable: u64, now: DateTime<Utc>) -> Vec<Alert> {
+        self.internal.note(internal, now);
+        self.unavailable.note(unavailable, now);
         let long = self.unavailable.run.filter(|(first, last)| *last - *first >= REFUSING.0);
         self.refused_at = long.map(|(_, last)| last).or(self.refused_at);
         let alert = |(at, code, what): (Option<DateTime<Utc>>, &str, &str)| {
@@ -231,4 +241,49 @@ fn of_rules_and_log(services: &Services) -> Vec<Alert> {
     on.map(|(_, code, what, advice)| Alert::new(code, format!("{what} {advice}")))
         .chain(missing)
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn minute(number: i64) -> DateTime<Utc> {
+        DateTime::UNIX_EPOCH + TimeDelta::minutes(number)
+    }
+
+    fn codes(alerts: Vec<Alert>) -> Vec<String> {
+        alerts.into_iter().map(|it| it.code).collect()
+    }
+
+    #[test]
+    fn an_internal_error_is_listed_for_a_day() {
+        let mut watch = Watch::new(60, minute(0));
+        assert_eq!(watch.of_requests(0, 0, minute(1)), []);
+        for at in [2, 2 + 23 * 60] {
+            assert_eq!(codes(watch.of_requests(1, 0, minute(at))), ["internal_errors"]);
+        }
+        assert_eq!(watch.of_requests(1, 0, minute(2 + 24 * 60)), []);
+    }
+
+    #[test]
+    fn refused_requests_are_listed_only_if_they_go_on() {
+        let mut watch = Watch::new(60, minute(0));
+        for (count, at) in (1..).zip([1, 2, 3, 10, 11, 12, 13, 14]) {
+            assert_eq!(watch.of_requests(0, count, minute(at)), [], "minute {at}");
+        }
+        assert_eq!(codes(watch.of_requests(0, 9, minute(15))), ["requests_refused"]);
+        assert_eq!(codes(watch.of_requests(0, 10, minute(600))), ["requests_refused"]);
+        assert_eq!(watch.of_requests(0, 10, minute(15 + 24 * 60)), []);
+    }
+
+    #[test]
+    fn a_failure_that_passes_by_itself_is_not_listed() {
+        let mut watch = Watch::new(60, minute(0));
+        let failing = || vec![(Alert::new("folder_failing", "It cannot be read."), GRACE)];
+        for (failures, at) in [(failing(), 0), (failing(), 9), (vec![], 10), (failing(), 11)] {
+            assert_eq!(watch.lasting(failures, minute(at)), [], "minute {at}");
+        }
+        assert_eq!(codes(watch.lasting(failing(), minute(21))), ["folder_failing"]);
+        assert_eq!(watch.lasting(vec![], minute(22)), []);
+    }
 }
