@@ -97,8 +97,11 @@ const HEADINGS: &str =
 fn allocations(children: &[&str], siblings: &[&str]) -> BTreeMap<String, String> {
     let (mut rows, mut of_siblings) = (BTreeMap::new(), None);
     let staff = WORKERS.iter().cycle().zip(OFFICERS.iter().cycle());
+    // The second sibling takes the first one's family name, so no later child may have that name.
+    let taken = invented_names().next_tuple().map(|((_, family), (given, _))| (given, family));
+    let names = invented_names().filter(|name| Some(*name) != taken);
     for ((child, (given, family)), ((worker, team), officer)) in
-        children.iter().zip(invented_names()).zip(staff)
+        children.iter().zip(names).zip(staff)
     {
         let manager = MANAGERS.iter().find(|(_, own)| own == team).map_or("", |(id, _)| id);
         let mut shared = format!("{family},{worker},{team},{manager},{officer}");

@@ -25,19 +25,19 @@ impl Screens {
         let Some(folder) = given.map(Path::to_owned).or_else(beside_program) else {
             return Ok(None);
         };
+        if !folder.join(INDEX).is_file() {
+            let folder = folder.display();
+            return Err(format!(
+                "{folder} has no {INDEX}; name the folder of the build for the sandbox"
+            ));
+        }
         let mut files = HashMap::new();
         for below in ["", "assets/"] {
             read(&folder, below, &mut files).map_err(|cause| {
-                format!("the screens in {} cannot be read: {cause}", folder.display())
+                format!("{} cannot be read: {cause}", folder.join(below).display())
             })?;
         }
-        match files.contains_key(INDEX) {
-            true => Ok(Some(Self(files))),
-            false => Err(format!(
-                "{} has no {INDEX}; name the folder of the build for the sandbox",
-                folder.display()
-            )),
-        }
+        Ok(Some(Self(files)))
     }
 }
 

@@ -23,6 +23,9 @@ const BOOKED: (usize, usize) = (2, 4);
 /// The request for a panel that hears every type.
 const ANY_REQUEST: &str = "permanence_plan_tracking";
 
+/// Words in the requests that suit a child who waits for long-term foster carers, the best first.
+const SUITABLE: [&str; 3] = ["fostering", "tracking", "advice"];
+
 /// The id of a case, and the user id of its social worker.
 type Child = (String, String);
 
@@ -161,19 +164,22 @@ impl Staff<'_> {
         Ok(())
     }
 
-    /// The next free sitting of the first panel, and the requests that this panel hears.
+    /// The next free sitting of the first panel, and the requests that this panel hears. The large council takes the panel and the
+    /// request that suit its children best.
     async fn next_sitting(&self) -> Result<(Value, Vec<Value>), Failure> {
         let council = self.administrator.get(self.base).await?;
-        let panel = list(council.get("panels")).next().ok_or("the policy has no panel")?;
+        let rank = |request: &Value| {
+            let is_about = |word: &&str| request.as_str().is_some_and(|it| it.contains(word));
+            SUITABLE.iter().position(is_about).filter(|_| self.is_large).unwrap_or(usize::MAX)
+        };
+        let panel = list(council.get("panels"))
+            .min_by_key(|it| list(it.get("requestTypes")).map(rank).min().unwrap_or(usize::MAX))
+            .ok_or("the policy has no panel")?;
         let mut requests: Vec<Value> = list(panel.get("requestTypes")).cloned().collect();
         if requests.is_empty() {
             requests.push(json!(ANY_REQUEST));
         }
-        if self.is_large {
-            // Its booked children wait for long-term foster carers.
-            let is_about = |it: &Value, word| it.as_str().is_some_and(|it| it.contains(word));
-            requests.sort_by_key(|it| (!is_about(it, "fostering"), !is_about(it, "tracking")));
-        }
+        requests.sort_by_key(rank);
         let request = requests.first().and_then(Value::as_str).unwrap_or_default();
         let (base, code) = (self.base, text(panel, "code").unwrap_or_default());
         let path = format!("{base}/next-free-sitting?panel={code}&requestType={request}");

@@ -57,11 +57,7 @@ async fn without_screens_the_first_page_says_how_to_get_them() {
     assert!(page.text.contains("href=\"/docs/\"") && page.text.contains("./demo --screens"));
     sandbox.stop();
     let refused = Sandbox::command(home.path(), &["--screens", "nowhere"]).output().unwrap();
-    assert!(
-        String::from_utf8(refused.stderr)
-            .unwrap()
-            .contains("the screens in nowhere cannot be read")
-    );
+    assert!(String::from_utf8(refused.stderr).unwrap().contains("nowhere has no index.html"));
 }
 
 /// Returns the clauses of the overdue rows, after today's sitting has been held.
@@ -78,6 +74,9 @@ async fn look_at(arguments: &[&str]) -> BTreeSet<String> {
     let distinct =
         |name: &str| children.iter().map(|it| text(&it[name])).collect::<BTreeSet<_>>().len();
     assert_eq!([children.len(), distinct("team"), distinct("socialWorkerName")], [150, 3, 9]);
+    let names: BTreeSet<_> =
+        children.iter().map(|it| [text(&it["givenName"]), text(&it["familyName"])]).collect();
+    assert_eq!(names.len(), 150);
     let of_manager = sandbox.by(Role::TeamManager).all("/overdue-children?list=tracker").await;
     assert!((40..60).contains(&of_manager.len()), "{}", of_manager.len());
     let case = head.get(&format!("/cases/{}", text(&children[0]["caseId"]))).ok().await;

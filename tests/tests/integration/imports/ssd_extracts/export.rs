@@ -158,7 +158,7 @@ async fn a_failed_export_imports_nothing_and_is_an_alert_until_one_succeeds() {
     fails(&pilot, "must return one column, named restricted_legacy_id");
     pilot.configure(LOGIN);
     fails(&pilot, "set RESTRICTED_QUERY");
-    pilot.configure(&format!("{LOGIN}SSD_PASWORD=s3cret\n"));
+    pilot.configure(&format!("{LOGIN}SSD_SECRET=s3cret\n"));
     fails(&pilot, "line 7 of export.conf is not a known setting");
     pilot.configure(&format!("{LOGIN}RESTRICTED_QUERY = 'none'\r\n"));
     fs::set_permissions(pilot.path("export.conf"), fs::Permissions::from_mode(0o640)).unwrap();
