@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use utoipa::ToSchema;
 
 /// Members that say what a client can do next, and nothing about the record.
-const LEFT_OUT: [&str; 5] = ["etag", "operations", "notOffered", "nextOperation", "step"];
+const LEFT_OUT: [&str; 6] = ["etag", "operations", "notOffered", "nextOperation", "step", "signAs"];
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.

@@ -6,6 +6,7 @@ use permanence_cases::views::ChildName;
 use permanence_core::{Code, Effect, Finding};
 use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_panel::people::names::Names;
+use permanence_panel::posts::record::OnBehalf;
 use permanence_panel::posts::service::Posts;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
@@ -95,6 +96,11 @@ pub struct ExceptionReportView {
     #[schema(value_type = Option<Vec<UnofferedOperation>>)]
     #[value(None)]
     pub not_offered: Option<NotOffered>,
+    /// The posts that still have to sign, and that the caller holds or may record a signature for.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["team_manager"]))]
+    #[value(awaited(report).map(String::from).collect())]
+    pub sign_as: Vec<String>,
 }
 
 /// A signature on a report.
@@ -158,6 +164,11 @@ fn warnings(report: &ExceptionReport) -> Vec<Finding> {
     report.signatures.iter().filter(stands).filter_map(warning).collect()
 }
 
+/// An entry of the policy's answer can name alternatives, joined by `|`.
+fn awaited(report: &ExceptionReport) -> impl Iterator<Item = &str> {
+    report.sign_off.missing.iter().flat_map(|entry| entry.as_str().split('|'))
+}
+
 fn operations(report: &ExceptionReport) -> Operations {
     Operations::checked([("signOffExceptionReport", Right::ExceptionsWrite, signable(report))])
 }
@@ -184,6 +195,13 @@ impl ExceptionReportView {
         view.operations.require(
             posts.map(|it| ("signOffExceptionReport", may_sign(context, report, names, it))),
         );
+        if let Some(posts) = posts {
+            let case = names.case(report.case_id);
+            view.sign_as.retain(|post| {
+                let note = Code::new(post).ok().and_then(|post| posts.on_behalf(&post, case));
+                OnBehalf::check(context, note.as_slice(), "/role").is_ok()
+            });
+        }
         view
     }
 }

@@ -36,7 +36,7 @@ const FIELDS: &[(&str, &str)] = &[
         "roles",
         "addedBy approvals assignedTo awaits chair chairRole decidedBy fromLead givenBy lead post posts ratifiedBy
         requestedBy responsibleRole role roles sentTo submittedBy substituteFor toLead Escalation.to NewFollowUp.to
-        ReportDefinition.writtenBy SignOffView.missing",
+        ExceptionReportView.signAs ReportDefinition.writtenBy SignOffView.missing",
     ),
     (SERVER, "actorRole CallerProfile.roles ChecklistEntryView.keptAs"),
     ("sessions", "session PanelSessionView.code"),

@@ -111,6 +111,7 @@ async fn a_person_who_has_signed_a_report_is_not_offered_a_second_signature() {
     {
         let report = day.get(role, &path).ok().await;
         assert_eq!(report["notOffered"] == json!([]), is_offered, "{report}");
+        assert_eq!(report["signAs"], json!(Vec::from_iter(is_offered.then_some(role.as_str()))));
         let request =
             day.post(role, &format!("{path}/signatures"), json!({ "role": role.as_str() }));
         assert_eq!(request.if_match(&text(&report["etag"])).await.status == 200, is_offered);

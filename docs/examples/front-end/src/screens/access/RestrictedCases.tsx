@@ -11,8 +11,8 @@ export function RestrictedCases(): ReactElement {
   return (
     <Page title="Restricted and sealed cases" back={["/access", "Access to cases"]}>
       <p>
-        You manage access to {count(cases.length, "such case", "such cases")}. Choose a reference to see who can open the case, to
-        give access, or to lift the restriction.
+        You manage access to {count(cases.length, "such case", "such cases")}. Choose a reference to see who can open
+        the case, to give access, or to lift the restriction.
       </p>
       <ul className="govuk-list inline">
         {sorted.map(({ caseId, reference }) => (

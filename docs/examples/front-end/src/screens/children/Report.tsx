@@ -17,6 +17,7 @@ export function Report(): ReactElement {
   const report = useRead("report", () =>
     body(api.GET("/exception-reports/{reportId}", { params: { path: { reportId } } })),
   );
+  const { signAs } = report;
   const back = `/children/${report.caseId}`;
   // An entry can name alternatives, joined by "|".
   const awaited = report.signOff.missing.flatMap((entry) => entry.split("|"));
@@ -25,7 +26,7 @@ export function Report(): ReactElement {
   );
   const schema = object<Api["ExceptionReportSign"]>(
     {
-      role: { ...oneOf("Sign as", choices("roles", awaited)), default: awaited.length === 1 ? awaited[0] : undefined },
+      role: { ...oneOf("Sign as", choices("roles", signAs)), default: signAs.length === 1 ? signAs[0] : undefined },
       name: me.roles.includes("panel_administrator") && text("Who signed, if you record it for them"),
     },
     ["role"],
@@ -54,7 +55,7 @@ export function Report(): ReactElement {
         ]}
       />
       <Findings findings={report.findings} />
-      {awaited.length > 0 && (
+      {signAs.length > 0 && (
         <Offered by={report} operation="signOffExceptionReport">
           <Form schema={schema} etag={report.etag} button="Sign the report" cancel={back} save={save} />
         </Offered>
