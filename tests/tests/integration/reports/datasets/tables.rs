@@ -21,7 +21,8 @@ fn is_list(operation: &Operation) -> bool {
 /// Checks that each value of an item is in the column with its path as the name, as in the released versions.
 fn has_values(name: &str, value: &Value, head: &[String], line: &[String]) {
     if let Some(members) = value.as_object().filter(|members| !members.is_empty()) {
-        for (member, value) in members.iter().filter(|it| it.0 != "etag" && it.0 != "operations") {
+        let offers = ["etag", "operations", "signAs"];
+        for (member, value) in members.iter().filter(|it| !offers.contains(&it.0.as_str())) {
             has_values(format!("{name}.{member}").trim_start_matches('.'), value, head, line);
         }
         return;
