@@ -17,17 +17,17 @@ use crate::support::TestApp;
 const CASES: &str = "/v1/councils/derby/cases";
 /// The folder of the read journal in the manual.
 const READS: &str = "/var/lib/permanence/reads";
+/// The dump that the manual restores.
+const DUMP: &str = "permanence-2027-01-04.dump";
 
-/// Runs the documented commands that begin with this program and the one after it.
+/// Runs the manual's block of commands that has this program, without those that need the service's Linux user.
 async fn documented(program: &str, database: &TestDatabase, folder: &Path, reads: &Path) {
-    let manual = concat!(
-        include_str!("../../../../../docs/operations.md"),
-        include_str!("../../../../../docs/restoring.md")
-    );
-    let lines = manual.lines().filter_map(|line| line.trim_start().strip_prefix("$ "));
-    let commands: Vec<_> = lines.skip_while(|line| !line.starts_with(program)).take(2).collect();
-    assert_eq!(commands.len(), 2, "the manual has no {program}");
-    let script = commands.join("\n").replace(READS, reads.to_str().expect("a path"));
+    let mut blocks = include_str!("../../../../../docs/restoring.md").split("```");
+    let block = blocks.find(|it| it.contains(&format!("$ {program} "))).expect("a block");
+    let commands = block.lines().filter_map(|line| line.trim_start().strip_prefix("$ "));
+    let script = commands.filter(|it| !it.starts_with("sudo")).collect::<Vec<_>>().join("\n");
+    let script =
+        script.replace(READS, reads.to_str().expect("a path")).replace(DUMP, "permanence-*.dump");
     let path = format!("{}:{}", programs().display(), std::env::var("PATH").expect("a path"));
     let mut command = Command::new("sh");
     command.args(["-ec", &script]).current_dir(folder).env("PATH", path).env("URL", database.url());
