@@ -37,7 +37,7 @@ pub(super) fn alerts(config: &Config) -> Vec<Alert> {
             .is_ok_and(|it| matches!(it.try_lock_shared(), Err(TryLockError::WouldBlock)));
         alerts.extend(modified(&mark).filter(|_| !is_running).map(|at| {
             let text = format!(
-                "The export of {} imported nothing. Read the cause with `journalctl -u permanence-export`, mend it, and run `permanence-export`.",
+                "The export of {} imported nothing. Read the cause with `journalctl -u permanence-export`, fix it, and run `permanence-export`.",
                 local(at)
             );
             Alert::new("export_failed", text).of(&folder.council)
@@ -55,7 +55,7 @@ fn backup(config: &Config) -> Option<Alert> {
     let last = config.last_backup();
     if let Some(at) = modified(&config.failed_backup_file()).filter(|at| Some(*at) > last) {
         let text = format!(
-            "The backup of {} failed. Read the cause with `journalctl -u permanence-backup`, mend it, and run {TAKE_BACKUP}.",
+            "The backup of {} failed. Read the cause with `journalctl -u permanence-backup`, fix it, and run {TAKE_BACKUP}.",
             local(at)
         );
         return Some(Alert::new("backup_failed", text));

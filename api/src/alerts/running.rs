@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 use std::io::Write as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 use std::{fs, io};
@@ -31,8 +31,23 @@ fn file(config: &Config) -> PathBuf {
 }
 
 pub(super) fn read(config: &Config) -> Vec<Alert> {
-    let text = fs::read(file(config)).unwrap_or_default();
-    serde_json::from_slice(&text).unwrap_or_default()
+    read_file(&file(config))
+}
+
+/// There is no file while nothing is wrong. One that cannot be read must not count as an empty list.
+fn read_file(file: &Path) -> Vec<Alert> {
+    match fs::read(file).and_then(|text| Ok(serde_json::from_slice(&text)?)) {
+        Ok(alerts) => alerts,
+        Err(cause) if cause.kind() == io::ErrorKind::NotFound => Vec::new(),
+        Err(cause) => {
+            let text = format!(
+                "The running server's alerts in {} cannot be read ({}). Run the command as the server's user, or else restart the server.",
+                file.display(),
+                cause.kind()
+            );
+            vec![Alert::new("alerts_unreadable", text)]
+        }
+    }
 }
 
 fn write(config: &Config, alerts: &[Alert]) -> io::Result<()> {
@@ -253,6 +268,17 @@ mod tests {
 
     fn codes(alerts: Vec<Alert>) -> Vec<String> {
         alerts.into_iter().map(|it| it.code).collect()
+    }
+
+    #[test]
+    fn a_damaged_file_is_not_an_empty_list() -> io::Result<()> {
+        let folder = tempfile::tempdir()?;
+        let file = folder.path().join("alerts.json");
+        assert_eq!(read_file(&file), []);
+        fs::write(&file, "[{")?;
+        assert_eq!(codes(read_file(&file)), ["alerts_unreadable"]);
+        assert_eq!(codes(read_file(folder.path())), ["alerts_unreadable"]);
+        Ok(())
     }
 
     #[test]
