@@ -148,7 +148,7 @@ impl<'a> Review<'a> {
 
     fn mismatch(&self) -> Option<String> {
         Some(match self.list.is_empty() {
-            true if self.has_earlier => "The list of restricted records is empty, but an earlier list had children. Check the query: until it is mended, a record that the case system restricts is open here.".to_owned(),
+            true if self.has_earlier => "The list of restricted records is empty, but an earlier list had children. Check the query: until it is fixed, a record that the case system restricts is open here.".to_owned(),
             false if !self.has_match => format!(
                 "No id in the list of restricted records belongs to anyone in the files or to a case, so nothing was restricted. Check that the query returns the id that its heading names: {} or {}.",
                 HEADINGS[0], HEADINGS[1]

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use chrono::{Days, Utc};
 
-/// Stands in for `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
+/// A fake `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
 const SQLCMD: &str = r#"#!/bin/bash
 [[ "$*" =~ ^-b\ -r0\ -W\ -s\ \|\ -Q\ .*FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
 "#;
