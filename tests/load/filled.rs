@@ -60,11 +60,17 @@ pub fn program(folder: &Path) -> Command {
 
 /// Migrates the database and starts the server.
 pub async fn start(database: &str, folder: &Path) -> Service {
+    start_with(database, folder, &[]).await
+}
+
+/// The same with more settings.
+pub async fn start_with(database: &str, folder: &Path, settings: &[(&str, &str)]) -> Service {
     let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
     let command = |arguments: &[&str]| {
         let mut command = program(folder);
         command
             .args(arguments)
+            .envs(settings.iter().copied())
             .env("PERMANENCE__DATABASE__URL", database)
             .env("PERMANENCE__SERVER__PORT", port.to_string())
             .env("PERMANENCE__LOG__FILTER", "warn");

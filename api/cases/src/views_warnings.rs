@@ -4,7 +4,7 @@ use permanence_api_macros::dto;
 use permanence_core::care::Doubt;
 
 /// A contradiction in the child's records, which is on the list `questions` until it is settled. For a care event it can also be
-/// a value that no rule can use.
+/// a value that no rule can use, and for a task an assignee who cannot see the child.
 #[dto]
 pub struct RecordWarning {
     /// Its code, as on that list or in the issues of a sync.

@@ -14,7 +14,7 @@ const LEFT_OUT: [&str; 6] = ["etag", "operations", "notOffered", "nextOperation"
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 14] = [
+const APPENDED: &[(&str, &str)] = &[
     ("BookingSummary", "heldOn"),
     ("BookingSummary", "about"),
     ("CareEventView", "counts"),
@@ -24,11 +24,16 @@ const APPENDED: [(&str, &str); 14] = [
     ("CaseView", "warnings"),
     ("DecisionSummary", "requestType"),
     ("DecisionSummary", "rationale"),
+    ("FollowUpView", "warnings"),
+    ("OverdueChild", "reason.list"),
+    ("OverdueChild", "reason.title"),
+    ("OverdueChild", "reason.overdueFor"),
     ("RedactionView", "preview.discussionLeftTo"),
     ("TaskView", "schema"),
     ("TaskView", "openDays"),
     ("TaskView", "id"),
     ("TaskView", "title"),
+    ("TaskView", "followUp.warnings"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

@@ -18,6 +18,9 @@ use crate::model::world::{SIBLINGS, World};
 const DAILY_LISTS: &[&str] = &["/cases", "/overdue-children"];
 
 const OTHER_LISTS: &[&str] = &[
+    "/overdue-children?list=in_care",
+    "/overdue-children?list=to_do",
+    "/weekly-changes",
     "/exceptions",
     "/tasks",
     "/actions",

@@ -5,4 +5,5 @@ pub mod routes_case;
 pub(crate) mod views;
 mod views_case;
 mod views_parts;
+mod views_story;
 pub(crate) mod views_timeline;

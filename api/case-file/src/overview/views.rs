@@ -10,12 +10,14 @@ use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::routes::ExceptionView;
 use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_drift::weekly::views::OverdueReason;
+use permanence_drift::weekly::views_child::ChildStep;
 use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
 use uuid::Uuid;
 
+use super::views_story::CarePicture;
 use super::views_timeline::CareTimeline;
 use crate::facts::routes::CaseFactView;
 
@@ -72,4 +74,21 @@ pub struct CaseOverview {
     /// The warnings of long waits and the gaps in the records, as in `listOverdueChildren`. They are not among `exceptions`.
     #[rule(items(0, 200))]
     pub other_reasons: Option<Vec<OverdueReason>>,
+    /// The child's reasons on all weekly lists, the gravest first and each step once; null without `exceptions.read`.
+    #[rule(items(0, 200))]
+    pub steps: Option<Vec<ChildStep>>,
+    /// The child's life as a picture; null if no time in care is on record.
+    pub picture: Option<CarePicture>,
+    /// The plan for permanence as the weekly page words it, such as "Adoption", "None" or "Not known"; null without `stage`.
+    #[rule(len(1, 200))]
+    #[schema(example = "Adoption")]
+    pub plan_label: Option<String>,
+    /// The child's whole wait for a permanent home, as in `listOverdueChildren`.
+    #[rule(len(1, 80))]
+    #[schema(example = "2 years 3 months")]
+    pub waiting_for: Option<String>,
+    /// The day of the latest statutory review; null without `stage`.
+    pub last_review_on: Option<NaiveDate>,
+    /// The last day in law for the next one; null without `stage`, and if the records do not show it.
+    pub next_review_due_on: Option<NaiveDate>,
 }

@@ -21,6 +21,8 @@ use permanence_drift::trackers::lists as trackers;
 use permanence_drift::trackers::record::EntryFilter;
 use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_drift::weekly::views::OverdueReason;
+use permanence_drift::weekly::views_child::ChildStep;
+use permanence_drift::weekly::words;
 use permanence_http::Reply;
 use permanence_panel::bookings::lists as bookings;
 use permanence_panel::bookings::record::BookingFilter;
@@ -45,6 +47,7 @@ use tokio::try_join;
 
 use super::views::CaseOverview;
 use super::views_case::case_view;
+use super::views_story::{CarePicture, next_review_due_on};
 use super::views_timeline::CareTimeline;
 use crate::facts::known::of_sheet;
 use crate::facts::routes::CaseFactView;
@@ -72,6 +75,9 @@ struct DriftPart {
     progress: Option<Progress>,
     exceptions: Option<Vec<ExceptionView>>,
     other_reasons: Option<Vec<OverdueReason>>,
+    steps: Option<Vec<ChildStep>>,
+    waiting_for: Option<String>,
+    next_review_due_on: Option<NaiveDate>,
     assessments: [Option<Assessment>; 3],
     reports: Option<Vec<ExceptionReportView>>,
     entries: Option<Vec<TrackerEntryView>>,
@@ -96,6 +102,7 @@ pub(super) async fn overview(
         case.not_offered = Some(case.operations.not_offered());
     }
     let [route, plan, tracking] = drift.assessments;
+    let (progress, dictionary) = (drift.progress.as_ref(), context.policy(today)?.dictionary());
     Ok(CaseOverview {
         id: case.id,
         etag: case.etag.clone(),
@@ -107,8 +114,14 @@ pub(super) async fn overview(
             .collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(sheet, context.council.has_tracking_day()),
-        stage: drift.progress.as_ref().map(|it| it.stage),
-        stage_since: drift.progress.and_then(|it| it.since),
+        stage: progress.map(|it| it.stage),
+        stage_since: progress.and_then(|it| it.since),
+        picture: CarePicture::of(sheet),
+        plan_label: progress.map(|it| words::plan(it, dictionary.vocabulary())),
+        waiting_for: drift.waiting_for,
+        last_review_on: progress.and_then(|it| it.last_review_on),
+        next_review_due_on: progress.and(drift.next_review_due_on),
+        steps: drift.steps,
         bookings: panel.bookings,
         decisions: panel.decisions,
         tasks: panel.tasks,
@@ -178,8 +191,9 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
     let reports = ReportFilter { case_id: Some(case.id), ..ReportFilter::default() };
     let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
-    let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
-    let (found, (reports, _), (entries, _), answers) = try_join!(
+    let capabilities =
+        [Capability::Routing, Capability::PlanCheck, Capability::Tracking, Capability::Checkpoints];
+    let (found, (reports, _), (entries, _), [answers @ .., due_dates]) = try_join!(
         Box::pin(exceptions_of_child(context, sheet.child.clone(), &question, &sight)),
         exception_reports::list(context, reports, None, MAX_ENTRIES),
         trackers::list(context, entries, None, MAX_ENTRIES),
@@ -190,6 +204,9 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
     Ok(DriftPart {
         has_nothing_to_report: !found.is_reportable,
         progress: found.listed.as_ref().and_then(|it| it.tracked.progress.clone()),
+        steps: found.listed.as_ref().map(|it| ChildStep::all(it, &sight, today, policy)),
+        waiting_for: found.listed.as_ref().and_then(|it| it.tracked.waiting_for()),
+        next_review_due_on: next_review_due_on(&due_dates),
         other_reasons: found
             .listed
             .map(|it| OverdueReason::without_finding(&it, &sight, today, policy)),

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use chrono::{Datelike as _, NaiveDate};
 use permanence_cases::child::Child;
 use permanence_core::Finding;
+use permanence_core::weekly::Window;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::people::names::Names;
@@ -74,7 +75,8 @@ pub async fn exceptions_of_child(
     question: &ExceptionQuestion,
     sight: &Sight,
 ) -> Result<ChildDrift, ServiceError> {
-    let cases = Selection::of_children(context, vec![child], question.as_of).await?;
+    let window = Window { as_of: question.as_of, weeks: Window::WEEKS };
+    let cases = Selection::of_children(context, vec![child], window).await?;
     let listed = cases.groups.iter().find_map(|it| it.entries().next().cloned());
     let is_reportable = listed.as_ref().is_some_and(|it| it.is_reportable);
     let (exceptions, _) = page_of(context, &cases, question, sight).await?;

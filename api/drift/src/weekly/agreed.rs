@@ -1,56 +1,69 @@
-//! What was agreed for each child on a server: the next open action that a person typed.
+//! What was agreed for each child on a server: the open actions that a person typed.
 
 use std::collections::HashMap;
 
+use itertools::Itertools as _;
 use permanence_core::contract::code::OTHER_ACTION;
-use permanence_panel::follow_ups::record::{
-    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding,
-};
-use permanence_panel::follow_ups::store::follow_up_list;
+use permanence_core::rulebook::Policy;
+use permanence_http::Reply;
+use permanence_http::auth::{Authz, scope};
+use permanence_panel::follow_ups::record::FollowUp;
+use permanence_panel::follow_ups::store::open_actions_of_cases;
 use permanence_panel::people::names::Names;
 use permanence_service::codes::label;
-use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::CaseId;
+use permanence_store::StoreError;
+use permanence_store::ids::{CaseId, PersonId};
 
 use super::lists::Weekly;
 use super::notes::{Note, Notes};
 
-/// `context` has the reader's scope for the records of panels.
-pub(super) async fn agreed(
-    context: &CouncilContext,
-    lists: &Weekly,
-) -> Result<Notes, ServiceError> {
-    let (today, seal) = (context.services.today(), context.work().seal().await?);
-    let filter =
-        FollowUpFilter { status: vec![FollowUpStanding::Open], today, ..FollowUpFilter::default() };
-    let read = context.work().list(async move |conn, caller| {
-        let (kind, all) = (FollowUpKind::Action, (None, i64::MAX));
-        follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, all).await
-    });
-    let is_typed =
-        |it: &FollowUp| it.code == *OTHER_ACTION || it.details().set_by_panel == Some(true);
-    let mut next: HashMap<CaseId, FollowUp> = HashMap::new();
-    // The list has the earliest due date first.
-    for action in read.await?.into_iter().filter(|it| is_typed(it) && !seal.hides(it.id.untyped()))
-    {
-        if let Some(id) = action.case_id {
-            next.entry(id).or_insert(action);
-        }
+/// The actions of each child, the earliest due date first.
+#[derive(Default)]
+pub(super) struct Agreed(HashMap<CaseId, Vec<FollowUp>>);
+
+impl Agreed {
+    /// Those on these cases that the caller may read as tasks.
+    pub(super) async fn load(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<Self> {
+        let reader = who.if_permitted::<scope::PanelRead>().await?;
+        let Some(reader) = reader.filter(|_| !ids.is_empty()) else { return Ok(Self::default()) };
+        let context = reader.context()?;
+        let read = context.work().shown(async move |conn, caller, seal| {
+            let mut all = open_actions_of_cases(conn, &caller.council, &caller.scope, &ids).await?;
+            all.retain(|it| is_typed(it) && !seal.hides(it.id.untyped()));
+            Ok::<_, StoreError>(all)
+        });
+        Ok(Self(read.await?.into_iter().filter_map(|it| Some((it.case_id?, it))).into_group_map()))
     }
-    let assignees: Vec<_> = next.values().filter_map(|it| it.assignee_id).collect();
-    let (names, policy) = (Names::load(context, [], assignees, []).await?, context.policy(today)?);
-    let note = |action: &FollowUp| {
-        let assignee = action.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
-        let post = action.responsible_role.as_ref().map(|it| label(policy, it.as_str()));
-        let text = action.details().description.flatten();
-        Note {
-            text: text.unwrap_or_else(|| label(policy, action.code.as_str())),
-            who: assignee.or(post).unwrap_or_default(),
-            by: action.due_on,
-        }
-    };
-    let of_children = lists
-        .children()
-        .filter_map(|child| Some((child.case.reference.clone(), note(next.get(&child.case.id)?))));
-    Ok(of_children.collect())
+
+    pub(super) fn assignees(&self) -> Vec<PersonId> {
+        self.0.values().flatten().filter_map(|it| it.assignee_id).collect()
+    }
+
+    pub(super) fn of(&self, id: CaseId) -> &[FollowUp] {
+        self.0.get(&id).map_or(&[], Vec::as_slice)
+    }
+
+    /// The next action of each child, for the weekly page.
+    pub(super) fn notes(&self, lists: &Weekly, names: &Names, policy: &Policy) -> Notes {
+        let notes = lists.children().filter_map(|child| {
+            let next = self.of(child.case.id).first()?;
+            Some((child.case.reference.clone(), note(next, names, policy)))
+        });
+        notes.collect()
+    }
+}
+
+fn is_typed(action: &FollowUp) -> bool {
+    action.code == *OTHER_ACTION || action.details().set_by_panel == Some(true)
+}
+
+pub(super) fn note(action: &FollowUp, names: &Names, policy: &Policy) -> Note {
+    let assignee = action.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
+    let post = action.responsible_role.as_ref().map(|it| label(policy, it.as_str()));
+    let text = action.details().description.flatten();
+    Note {
+        text: text.unwrap_or_else(|| label(policy, action.code.as_str())),
+        who: assignee.or(post).unwrap_or_default(),
+        by: action.due_on,
+    }
 }

@@ -4,50 +4,25 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Bound;
 use std::sync::Arc;
 
-use chrono::{NaiveDate, TimeDelta};
+use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_api_macros::dto;
 use permanence_core::ClauseId;
 use permanence_core::facts::Dictionary;
 use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Stage, Window};
 use permanence_panel::people::names::Names;
 use permanence_store::ids::CaseId;
-use strum::VariantArray;
+use strum::VariantArray as _;
 
 use super::families::Families;
+use super::gravity::order_of_wait;
+pub use super::kinds::ListKind;
 pub use super::missing::MissingFact;
 use super::missing::{Counts, EARLIER_STEPS, missing_facts};
-use super::snapshot::{Listed, Snapshot};
+use super::snapshot::{Listed, Snapshot, counts_in};
 use crate::steps::Step;
 use crate::steps::sight::Sight;
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
-
-/// A list of children.
-#[dto(code)]
-#[derive(VariantArray)]
-pub enum ListKind {
-    /// A time limit is known to have run out.
-    Overdue,
-    /// A time limit ends within `weeks`, or has just ended after the last day of the data.
-    DueSoon,
-    /// A matter is overdue that was not on the day `since`.
-    New,
-    /// A matter that was overdue on the day `since` has ended.
-    Resolved,
-    /// A delay is accepted until a review date.
-    Accepted,
-    /// The records do not show whether a time limit was met.
-    MissingData,
-    /// The newest complete file lacks the child. Such children are on no other list, and do not count as checked.
-    NotInFiles,
-    /// Every child in care, by stage. Within a stage, the child who has been in it longest comes first.
-    Tracker,
-    /// A warning of drift applies. The child who has waited for the largest part of their life comes first.
-    WaitingLongest,
-    /// The record probably has a gap, such as no plan beside a long-term placement, or years with one carer and no long-term code.
-    Questions,
-}
 
 pub struct Weekly {
     pub window: Window,
@@ -81,6 +56,7 @@ pub(crate) struct Lists {
     /// The number of children for whom each clause was not checked.
     unchecked: BTreeMap<ClauseId, usize>,
     overdue_in_law: usize,
+    figures: [usize; 6],
     checked: usize,
     known_to: Option<NaiveDate>,
     /// The number of children in care, by the last day of their oldest data.
@@ -188,20 +164,27 @@ impl Weekly {
     /// The list `waiting_longest` in [the order of the page](super::words::ORDER_OF_WAITING), with siblings together.
     pub fn waiting(&self) -> Vec<Row<'_>> {
         let (mut rows, as_of) = (self.rows(ListKind::WaitingLongest), self.window.as_of);
-        rows.sort_by_key(|Row { child, main, .. }| {
-            let due_on =
-                child.tracked.wait.as_ref().and_then(|it| {
-                    it.due_on?.checked_add_signed(TimeDelta::days(it.doubtful_days))
-                });
-            (
-                !child.tracked.has_lost_home(),
-                due_on.is_none()
-                    && child.tracked.state()
-                        != Some(permanence_core::weekly::WaitState::Unconfirmed),
-                Rank::by_wait(due_on.or(main.due_on).unwrap_or(as_of), &child.situation, as_of),
-            )
-        });
+        rows.sort_by_key(|row| order_of_wait(row.child, row.main, as_of));
         self.families.together(rows, |row| row.child.case.id)
+    }
+
+    /// A row for each child for whom a function picks reasons, in no order.
+    pub(super) fn rows_with<'a>(
+        &'a self,
+        pick: impl Fn(&'a Entry) -> Vec<&'a Reason>,
+    ) -> Vec<Row<'a>> {
+        let row = |it: &'a ListedChild| {
+            let mut reasons = pick(&it.child).into_iter();
+            let (main, rank) = (reasons.next()?, Rank::by_day(None));
+            Some(Row {
+                child: &it.child,
+                main,
+                further: reasons.collect(),
+                is_new: it.is_new(),
+                rank,
+            })
+        };
+        self.parts.iter().flat_map(|part| &part.all).filter_map(row).collect()
     }
 
     /// Every case, also those on no list.
@@ -252,6 +235,11 @@ impl Weekly {
 
     pub fn count(&self, list: ListKind) -> usize {
         self.of(list).map(BTreeMap::len).sum()
+    }
+
+    /// The figures of the first sheet, in the order of their names.
+    pub(super) fn figures(&self) -> [usize; 6] {
+        std::array::from_fn(|at| self.parts.iter().filter_map(|part| part.figures.get(at)).sum())
     }
 
     /// Number of children with an overdue legal duty.
@@ -308,6 +296,8 @@ impl Lists {
             usize::from(child.is_listed && (is_involved || child.now != Assessment::default()));
         self.overdue_in_law +=
             usize::from(child.now.overdue.iter().any(|it| it.basis == Basis::Law));
+        let figures = self.figures.iter_mut().zip(counts_in(&child.tracked, &child.now));
+        figures.for_each(|(sum, counts)| *sum += usize::from(counts));
         self.known_to = self.known_to.max(child.situation.known_to.filter(|_| child.is_listed));
         self.missing.add(child);
         self.unseen.extend(&child.tracked.unseen);
@@ -349,6 +339,9 @@ impl ListedChild {
             ListKind::Tracker => &[tracked.stage.as_slice(), &tracked.waiting, &now.overdue],
             ListKind::WaitingLongest => &[&tracked.waiting],
             ListKind::Questions => &[&tracked.questions],
+            ListKind::Breaches | ListKind::InCare | ListKind::NoPermanentHome | ListKind::ToDo => {
+                &[]
+            }
         };
         let mut reasons = reasons.iter().copied().flatten().filter(|reason| keep(child, reason));
         let main = reasons.next()?;
@@ -361,8 +354,11 @@ impl ListedChild {
             }
             _ => Rank::by_delay(main, &child.situation, as_of),
         };
-        let is_new = compared.is_some_and(|it| !it.new.is_empty());
-        Some(Row { child, main, further: reasons.collect(), is_new, rank })
+        Some(Row { child, main, further: reasons.collect(), is_new: self.is_new(), rank })
+    }
+
+    fn is_new(&self) -> bool {
+        self.compared.as_ref().is_some_and(|it| !it.new.is_empty())
     }
 }
 

@@ -2,25 +2,35 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_core::identifier::spellings;
-use permanence_core::weekly::{Rank, Window};
+use permanence_core::weekly::{Rank, Stage, Window};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
-use permanence_http::{Listing, Query, Reply, Routes};
+use permanence_http::{Listing, Page, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
+use serde::Serialize;
 
-use super::agreed::agreed;
-use super::lists::{ListKind, Row};
-use super::notes::Notes;
+use super::agreed::Agreed;
+use super::filters::Children;
+use super::gravity;
+use super::lists::{ListKind, Row, Weekly};
+use super::meeting::{RowKey, Wanted};
 use super::page::NameStyle;
-use super::service::{WeeklyQuestion, add_for_page, has_open, weekly};
+use super::reader::Reader;
+use super::service::add_for_page;
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
-use crate::steps::views::sight_of;
 use crate::weekly::caseload::A_WEEK;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_overdue_children);
+    super::routes_figures::configure(routes);
+}
+
+/// An order of the children on a list.
+#[dto(code)]
+pub enum ListOrder {
+    /// As on the first sheet of the weekly page: the gravest kind of breach first. Each row begins with its gravest reason.
+    Gravity,
 }
 
 /// Filters of the weekly list.
@@ -59,6 +69,28 @@ pub struct ListOverdueChildren {
     pub page_one: bool,
     /// With `pageOne`: what to show beside each reference. Default: nothing.
     pub names: Option<NameStyle>,
+    /// Only children at this stage. Repeat the parameter for several.
+    #[rule(items(0, 20))]
+    pub stage: Vec<Stage>,
+    /// Only the caller's children: those whose case names them in any post, such as reviewing officer, those for whom they cover
+    /// a colleague, and those of the teams that they manage.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub mine: bool,
+    /// Only children who have no social worker.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub without_worker: bool,
+    /// Only children who have no team.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub without_team: bool,
+    /// Only the reasons about this matter, the gravest first. It does not change `summary`.
+    #[rule(len(1, 80))]
+    #[schema(example = "statutory_review")]
+    pub matter: Option<String>,
+    /// The order of the children. Default: the list's own order.
+    pub sort: Option<ListOrder>,
 }
 
 /// Get the weekly list
@@ -71,6 +103,9 @@ pub struct ListOverdueChildren {
 ///
 /// The list `tracker` has every child in care with their stage. `waiting_longest` has those who have waited too long, and begins
 /// with the longest wait as a share of the child's life.
+///
+/// For a meeting, send `sort=gravity`. The lists `breaches`, `in_care`, `no_permanent_home` and `to_do` always have that order.
+/// A row has the open actions that were `agreed` for the child, if you may read the child's tasks.
 ///
 /// Each page has a `summary` with the counts of the lists, the missing facts and the last day of the data. New and resolved
 /// findings are counted only if the list is compared with an earlier day: see `since`.
@@ -100,68 +135,111 @@ async fn list_overdue_children(
     query: Query<ListOverdueChildren>,
     listing: Listing,
 ) -> Reply<WeeklyAnswer> {
-    let context = who.context()?;
-    let after: Option<(Rank, String)> = listing.after(&query.0)?;
     let usual = if query.fact.is_some() { ListKind::MissingData } else { ListKind::Overdue };
     let list = query.list.unwrap_or(usual);
-    let as_of = query.as_of.unwrap_or_else(|| who.services().today());
-    if query.since.is_some_and(|since| since > as_of) {
-        let message = "`since` must not be after the day of the list.";
-        return Err(Problem::bad_query("/since", "out_of_range", message));
-    }
-    if query.fill_in && query.list.is_some_and(|list| list != ListKind::MissingData) {
-        let message = "Only the list `missing_data` can be filled in.";
-        return Err(Problem::bad_query("/fillIn", "invalid_value", message));
-    }
-    if query.page_one && (query.fill_in || query.list.is_some() || query.fact.is_some()) {
-        let message = "The weekly page has all lists: leave out `list`, `fact` and `fillIn`.";
-        return Err(Problem::bad_query("/pageOne", "invalid_value", message));
-    }
-    if query.names.is_some() && !query.page_one {
-        let message = "Only the weekly page has this choice: add `pageOne=true`.";
-        return Err(Problem::bad_query("/names", "invalid_value", message));
-    }
-    let compares = query.page_one || matches!(list, ListKind::New | ListKind::Resolved);
-    let question = WeeklyQuestion {
-        window: Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) },
-        since: query.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares)),
-        social_worker: spellings(&query.social_worker),
-        team: spellings(&query.team),
+    query.check()?;
+    let is_by_gravity = list.is_combined() || query.sort.is_some() || query.matter.is_some();
+    let (after, after_key): (Option<(Rank, String)>, Option<RowKey>) = match is_by_gravity {
+        true => (None, listing.after(&query.0)?),
+        false => (listing.after(&query.0)?, None),
     };
-    let mut lists = weekly(&context, question).await?;
-    lists.sight = sight_of(&who).await?;
-    lists.is_complete = !has_open(&context, who.limits().omitted.clone()).await?;
-    if let Some(fact) = &query.fact
-        && lists.missing.iter().all(|missing| missing.name != *fact)
-        && context.policy(as_of)?.dictionary().by_wire_name(fact).is_none()
+    let (context, as_of) = (who.context()?, query.as_of.unwrap_or_else(|| who.services().today()));
+    let compares = query.page_one || matches!(list, ListKind::New | ListKind::Resolved);
+    let since = query.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares));
+    let reader = match query.mine || list == ListKind::ToDo {
+        true => Some(Box::pin(Reader::of(&who)).await?),
+        false => None,
+    };
+    let children = Children {
+        social_worker: &query.social_worker,
+        team: &query.team,
+        stage: &query.stage,
+        without_worker: query.without_worker,
+        without_team: query.without_team,
+        of: reader.as_ref().filter(|_| query.mine),
+    };
+    let window = Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) };
+    let mut lists = Box::pin(children.lists(&who, window, since)).await?;
+    let (policy, fact) = (context.policy(as_of)?, query.fact.as_deref());
+    if let Some(fact) = fact
+        && lists.missing.iter().all(|missing| missing.name != fact)
+        && policy.dictionary().by_wire_name(fact).is_none()
     {
         let message = "The council has no fact with this name.";
         return Err(Problem::bad_query("/fact", "unknown_fact", message));
     }
     if query.fill_in {
-        return Ok(WeeklyAnswer::fill_in(&lists, query.fact.as_deref()));
+        return Ok(WeeklyAnswer::fill_in(&lists, fact));
     }
     if query.page_one {
         add_for_page(&context, &mut lists).await?;
-        let notes = match who.if_permitted::<scope::PanelRead>().await? {
-            Some(of_panels) => Box::pin(agreed(&of_panels.context()?, &lists)).await?,
-            None => Notes::new(),
-        };
-        return Ok(WeeklyAnswer::page_one(&lists, &notes, context.policy(as_of)?, query.names));
+        let listed = lists.children().filter(|it| it.is_on_a_list()).map(|it| it.case.id);
+        let agreed = Box::pin(Agreed::load(&who, listed.collect())).await?;
+        let names = Names::load(&context, [], agreed.assignees(), []).await?;
+        let notes = agreed.notes(&lists, &names, policy);
+        return Ok(WeeklyAnswer::page_one(&lists, &notes, policy, query.names));
     }
-    let limit = usize::from(query.limit);
-    let rows = match &query.fact {
+    let reader = reader.as_ref().filter(|_| list == ListKind::ToDo);
+    let wanted = Wanted { list, fact, matter: query.matter.as_deref(), reader, policy };
+    let (listing, limit) = (listing.complete(lists.is_complete), usize::from(query.limit));
+    if is_by_gravity {
+        let mut rows = lists.gravest_first(&wanted);
+        rows.retain(|(key, _)| Some(key) > after_key.as_ref());
+        let page = Box::pin(page_of(&who, (&lists, &wanted), rows, (&listing, limit))).await?;
+        return Ok(WeeklyAnswer::page(page, &lists, gravity::RULE));
+    }
+    let rows = match fact {
         Some(fact) => lists.lacking(list, fact),
         None => lists.rows_after(list, after.as_ref(), limit + 1),
     };
     let after = after.as_ref().map(|(rank, reference)| (*rank, reference.as_str()));
-    let mut rest = rows.iter().filter(|row| Some(row.key()) > after);
-    let shown: Vec<&Row<'_>> = rest.by_ref().take(limit).collect();
-    let next = rest.next().and(shown.last()).map(|row| row.key());
-    let workers: Vec<String> =
-        shown.iter().filter_map(|row| row.child.case.social_worker.clone()).collect();
-    let (names, policy) = (Names::load(&context, [], [], workers).await?, context.policy(as_of)?);
-    let view = |row: &&Row<'_>| OverdueChild::new(row, list, &lists, policy, &names);
-    let page = listing.complete(lists.is_complete).page(shown.iter().map(view), next)?;
-    Ok(WeeklyAnswer::page(page, &lists))
+    let rows = rows.into_iter().map(|row| (row.key(), row)).filter(|(key, _)| Some(*key) > after);
+    let page =
+        Box::pin(page_of(&who, (&lists, &wanted), rows.collect(), (&listing, limit))).await?;
+    Ok(WeeklyAnswer::page(page, &lists, Rank::RULE))
+}
+
+impl ListOverdueChildren {
+    /// Rejects parameters that contradict each other.
+    fn check(&self) -> Reply<()> {
+        let picks_rows = self.matter.is_some() || self.sort.is_some();
+        let (pointer, message) = match () {
+            () if self.fill_in && self.list.is_some_and(|list| list != ListKind::MissingData) => {
+                ("/fillIn", "Only the list `missing_data` can be filled in.")
+            }
+            () if self.page_one && (self.fill_in || self.list.is_some() || self.fact.is_some()) => {
+                (
+                    "/pageOne",
+                    "The weekly page has all lists: leave out `list`, `fact` and `fillIn`.",
+                )
+            }
+            () if self.names.is_some() && !self.page_one => {
+                ("/names", "Only the weekly page has this choice: add `pageOne=true`.")
+            }
+            () if picks_rows && (self.page_one || self.fill_in) => (
+                if self.page_one { "/pageOne" } else { "/fillIn" },
+                "This file has its own rows and order: leave out `matter` and `sort`.",
+            ),
+            () => return Ok(()),
+        };
+        Err(Problem::bad_query(pointer, "invalid_value", message))
+    }
+}
+
+/// The first of some sorted rows, each of which comes with its cursor.
+async fn page_of<K: Serialize>(
+    who: &Authz<scope::ExceptionsRead>,
+    (lists, wanted): (&Weekly, &Wanted<'_>),
+    mut rows: Vec<(K, Row<'_>)>,
+    (listing, limit): (&Listing, usize),
+) -> Reply<Page<OverdueChild>> {
+    let has_more = rows.len() > limit;
+    rows.truncate(limit);
+    let cases = || rows.iter().map(|(_, row)| &row.child.case);
+    let agreed = Agreed::load(who, cases().map(|it| it.id).collect()).await?;
+    let workers: Vec<String> = cases().filter_map(|it| it.social_worker.clone()).collect();
+    let names = Names::load(&who.context()?, [], agreed.assignees(), workers).await?;
+    let views =
+        rows.iter().map(|(_, row)| OverdueChild::new(row, (lists, wanted), &names, &agreed));
+    listing.page(views, rows.last().filter(|_| has_more).map(|(key, _)| key))
 }

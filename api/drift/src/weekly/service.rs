@@ -17,7 +17,7 @@ use permanence_store::ids::CaseId;
 use super::caseload::Selection;
 use super::caseload::group::Group;
 use super::families::Families;
-use super::lists::{Lists, Weekly};
+use super::lists::{Entry, Lists, Weekly};
 use super::notes::Carried;
 use super::refused::refused_rows;
 use super::store::{ReportOn, case_ids, is_of_law, merged_since};
@@ -50,9 +50,22 @@ pub async fn weekly(
     context: &CouncilContext,
     question: WeeklyQuestion,
 ) -> Result<Weekly, ServiceError> {
+    weekly_of_some(context, question, None::<fn(&Entry) -> bool>).await
+}
+
+/// The same, for only the children who pass a test.
+pub(super) async fn weekly_of_some(
+    context: &CouncilContext,
+    question: WeeklyQuestion,
+    keep: Option<impl Fn(&Entry) -> bool>,
+) -> Result<Weekly, ServiceError> {
     catch_up(context, About::Council, Extent::Status).await?;
     let has_closed = question.since.unwrap_or(question.window.as_of) < context.services.today();
-    lists(context, &Selection::of(context, &question, has_closed).await?, &question).await
+    let mut cases = Selection::of(context, &question, has_closed).await?;
+    if let Some(keep) = keep {
+        Box::pin(cases.narrow(keep)).await?;
+    }
+    lists(context, &cases, &question).await
 }
 
 /// The references of a council's cases.
@@ -107,8 +120,8 @@ pub async fn weekly_after(
     Ok(lists)
 }
 
-/// Adds what only a server's page needs.
-pub(super) async fn add_for_page(
+/// Adds what the week's changes, the cautions and the names of the workers need.
+pub(super) async fn add_for_figures(
     context: &CouncilContext,
     lists: &mut Weekly,
 ) -> Result<(), ServiceError> {
@@ -120,6 +133,15 @@ pub(super) async fn add_for_page(
     lists.refused_rows = refused_rows(context).await?;
     let workers = lists.children().filter_map(|it| it.case.social_worker.clone()).unique();
     lists.names = Names::load(context, [], [], workers.collect_vec()).await?;
+    Ok(())
+}
+
+/// Adds what a server's page needs.
+pub(super) async fn add_for_page(
+    context: &CouncilContext,
+    lists: &mut Weekly,
+) -> Result<(), ServiceError> {
+    add_for_figures(context, lists).await?;
     lists.families = Families::load(context, lists).await?;
     Ok(())
 }

@@ -118,6 +118,18 @@ impl Snapshot {
     }
 }
 
+/// Whether a child counts in each of the [`FIGURES`].
+pub(super) fn counts_in(tracked: &Tracked, now: &Assessment) -> [bool; 6] {
+    [
+        tracked.progress.is_some(),
+        tracked.state() == Some(WaitState::Waiting),
+        !tracked.waiting.is_empty(),
+        now.overdue.iter().any(|it| tracked.is_breach(it)),
+        !tracked.questions.is_empty(),
+        !(now.accepted.is_empty() && tracked.accepted.is_empty()),
+    ]
+}
+
 impl Listed {
     pub(super) fn of(tracked: &Tracked, now: &Assessment) -> Self {
         let matter = |(topic, reason): (Topic, &Reason)| Matter {
@@ -126,20 +138,12 @@ impl Listed {
             is_accepted: reason.accepted_until.is_some(),
             is_of_law: Some(reason.basis == Basis::Law),
         };
-        let mut duties = now.overdue.iter().filter(|it| !tracked.is_question(it));
         Self {
             has_home: tracked.state() == Some(WaitState::HasHome),
             matters: tracked.matters(now).map(matter).collect(),
             circumstances: tracked.present().map(|it| it.circumstances.clone()),
             last_row: None,
-            counts: [
-                tracked.progress.is_some(),
-                tracked.state() == Some(WaitState::Waiting),
-                !tracked.waiting.is_empty(),
-                duties.any(|it| it.basis == Basis::Law),
-                !tracked.questions.is_empty(),
-                !(now.accepted.is_empty() && tracked.accepted.is_empty()),
-            ],
+            counts: counts_in(tracked, now),
         }
     }
 

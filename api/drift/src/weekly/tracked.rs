@@ -103,6 +103,12 @@ impl Tracked {
         self.progress.as_ref().is_some_and(|it| it.unreviewed_loss_on.is_some())
     }
 
+    /// The whole wait in words, while the child has no permanent home.
+    #[must_use]
+    pub fn waiting_for(&self) -> Option<String> {
+        self.wait.as_ref().filter(|it| it.state == WaitState::Waiting).map(|it| it.words.clone())
+    }
+
     pub fn state(&self) -> Option<WaitState> {
         self.wait.as_ref().map(|it| it.state)
     }
@@ -124,6 +130,11 @@ impl Tracked {
         duties
             .chain(warnings.map(move |it| (topic(it), it)))
             .chain(questions.map(|it| (Topic::Question, it)))
+    }
+
+    /// Whether an overdue matter counts as a breach of the law.
+    pub(super) fn is_breach(&self, reason: &Reason) -> bool {
+        reason.basis == Basis::Law && !self.is_question(reason)
     }
 
     /// Whether an overdue matter is more likely a gap in the record.

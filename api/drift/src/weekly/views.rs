@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_cases::record::CaseStatus;
 use permanence_core::care::Doubt;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::rulebook::Policy;
@@ -13,12 +14,19 @@ use permanence_panel::people::names::Names;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
+use super::agreed::{Agreed, note};
 use super::caseload::entry::Entry;
+use super::gravity::{breach, delay};
 use super::lists::{ListKind, Row, Weekly};
+use super::meeting::Wanted;
+use super::notes::Note;
 use super::words::Basis;
-use crate::steps::Step;
 use crate::steps::sight::Sight;
 use crate::steps::views::NextStep;
+use crate::steps::{Step, UNLISTED_PLACEMENT};
+
+/// Maximum number of further agreed actions in a row.
+const MAX_AGREED: usize = 200;
 
 /// A child on the weekly list.
 #[dto]
@@ -85,10 +93,40 @@ pub struct OverdueChild {
     pub plan: Option<String>,
     /// The day of the latest statutory review.
     pub last_review_on: Option<NaiveDate>,
+    /// The child's whole wait for a permanent home, in words; null unless the child waits for one.
+    #[rule(len(1, 80))]
+    #[schema(example = "2 years 3 months")]
+    pub waiting_for: Option<String>,
+    /// On the list `to_do`, whether the row's steps are for the caller; null on other lists.
+    pub is_my_step: Option<bool>,
+    /// The open action that a person typed for the child and that is due first. Null if there is none that the caller may read.
+    pub agreed: Option<AgreedAction>,
+    /// The other such actions.
+    #[rule(items(0, 200))]
+    pub further_agreed: Vec<AgreedAction>,
+}
+
+/// An open action from `createAction`, or one that a panel set.
+#[dto]
+pub struct AgreedAction {
+    /// Id of the task, for `getTask`.
+    pub follow_up_id: Uuid,
+    /// What is to be done.
+    #[rule(len(0, 2000))]
+    #[schema(example = "Ask the aunt to see a solicitor.")]
+    pub text: String,
+    /// The name of the person who does it, or else the label of the responsible role.
+    #[rule(len(0, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub who: String,
+    /// Due date.
+    pub due_on: Option<NaiveDate>,
+    /// Whether that date is before the day of the list.
+    pub is_late: bool,
 }
 
 /// A reason for which a child is on a list: the findings of law and policy on one matter.
-#[dto(from(reason: &Reason, step: Option<&Step>, list: ListKind, as_of: NaiveDate, policy: &Policy))]
+#[dto(from(reason: &Reason, step: Option<&Step>, list: ListKind, own: ListKind, as_of: NaiveDate, policy: &Policy))]
 pub struct OverdueReason {
     /// The reason in one sentence. On the list `resolved` it is that of the day `since`.
     #[rule(len(1, 4000))]
@@ -145,6 +183,20 @@ pub struct OverdueReason {
     /// What to do, who does it, and with which operation; null on the list `resolved`.
     #[value(step.map(|it| NextStep::new(it, policy)))]
     pub step: Option<NextStep>,
+    /// The list that says what kind of reason it is, such as `overdue` or `due_soon`. It is `questions` for an overdue duty that
+    /// is probably a gap in the record, and `tracker` for a stage.
+    #[value(own)]
+    pub list: ListKind,
+    /// What it is about, in a few words.
+    #[rule(len(1, 200))]
+    #[schema(example = "No plan for permanence")]
+    #[value(title(reason, own))]
+    pub title: String,
+    /// The time since `dueOn` in words, with "at least" for a lower bound; null unless it is late.
+    #[rule(len(1, 80))]
+    #[schema(example = "6 weeks")]
+    #[value(delay(reason, as_of).filter(|_| shows_delay(own) && reason.days_overdue(as_of).is_some()))]
+    pub overdue_for: Option<String>,
 }
 
 impl OverdueReason {
@@ -156,34 +208,57 @@ impl OverdueReason {
         as_of: NaiveDate,
         policy: &Policy,
     ) -> Vec<Self> {
-        let view =
-            |(reason, list)| Self::new(reason, child.step(reason, sight), list, as_of, policy);
+        let view = |(reason, list)| {
+            Self::new(reason, child.step(reason, sight), list, child.list_of(reason), as_of, policy)
+        };
         child.reasons().without_finding().map(view).collect()
+    }
+
+    /// A reason as its own list shows it.
+    pub(super) fn of(
+        (child, reason): (&Entry, &Reason),
+        sight: &Sight,
+        as_of: NaiveDate,
+        policy: &Policy,
+    ) -> Self {
+        let own = child.list_of(reason);
+        Self::new(reason, child.step(reason, sight), own, own, as_of, policy)
     }
 }
 
 impl OverdueChild {
     pub(super) fn new(
         row: &Row<'_>,
-        list: ListKind,
-        lists: &Weekly,
-        policy: &Policy,
+        (lists, wanted): (&Weekly, &Wanted<'_>),
         names: &Names,
+        agreed: &Agreed,
     ) -> Self {
         let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
-        let report = ("createExceptionReport", Right::ExceptionsWrite, shows_delay(list));
+        let Wanted { list, policy, .. } = *wanted;
+        let shown_as = |it: &Reason| if list.is_combined() { row.child.list_of(it) } else { list };
+        let is_late = row.reasons().any(|it| shows_delay(shown_as(it)));
+        let report = ("createExceptionReport", Right::ExceptionsWrite, is_late);
         let is_confirmable = row.reasons().any(|it| Doubt::confirmable(it.code.as_str()).is_some());
         let confirm = (
             "confirmRecords",
             Right::ExceptionsAccept,
             is_confirmable && list != ListKind::Resolved,
         );
+        let agree = ("createAction", Right::ActionsWrite, case.status == CaseStatus::Open);
         let worker_name = case.social_worker.as_deref().and_then(|it| names.by_reference(it));
         let progress = row.child.tracked.progress.as_ref();
         let view = |reason: &Reason| {
-            let step = lists.step(row.child, reason).filter(|_| list != ListKind::Resolved);
-            OverdueReason::new(reason, step, list, as_of, policy)
+            let (step, own) = match list {
+                ListKind::Resolved => (None, list),
+                _ => (lists.step(row.child, reason), row.child.list_of(reason)),
+            };
+            OverdueReason::new(reason, step, shown_as(reason), own, as_of, policy)
         };
+        let mut agreed = agreed.of(case.id).iter().map(|action| {
+            let Note { text, who, by } = note(action, names, policy);
+            let is_late = by.is_some_and(|day| day < as_of);
+            AgreedAction { follow_up_id: action.id.into(), text, who, due_on: by, is_late }
+        });
         Self {
             case_id: case.id.into(),
             reference: case.reference.clone(),
@@ -198,14 +273,27 @@ impl OverdueChild {
             reason: view(row.main),
             further_reasons: row.further.iter().copied().map(view).collect(),
             is_new: lists.since.map(|_| row.is_new),
-            operations: Operations::of([report, confirm]).on(Some(case)),
+            operations: Operations::of([report, confirm, agree]).on(Some(case)),
             stage: progress.map(|it| it.stage),
             stage_since: progress.and_then(|it| it.since),
             in_care_since: progress.and_then(|it| it.in_care_since),
             has_plan: progress.and_then(|it| it.has_plan),
             plan: progress.and_then(|it| Some(it.option.as_ref()?.to_string())),
             last_review_on: progress.and_then(|it| it.last_review_on),
+            waiting_for: row.child.tracked.waiting_for(),
+            is_my_step: lists.is_readers(row.child, row.main, wanted),
+            agreed: agreed.next(),
+            further_agreed: agreed.take(MAX_AGREED).collect(),
         }
+    }
+}
+
+/// A breach has a manager's words, and any other reason the name of its matter.
+pub(super) fn title(reason: &Reason, own: ListKind) -> String {
+    let is_late = matches!(own, ListKind::Overdue | ListKind::Accepted | ListKind::Resolved);
+    match Basis::of(reason) == Basis::Law && (is_late || reason.code == UNLISTED_PLACEMENT) {
+        true => breach(reason),
+        false => reason.matter.label(),
     }
 }
 

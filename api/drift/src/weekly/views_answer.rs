@@ -42,8 +42,9 @@ pub(crate) enum WeeklyAnswer {
 
 impl WeeklyAnswer {
     /// A page of children with the counts of the lists.
-    pub(super) fn page(mut page: Page<OverdueChild>, lists: &Weekly) -> Self {
-        page.more.insert("summary".to_owned(), json!(OverdueSummary::from(lists)));
+    pub(super) fn page(mut page: Page<OverdueChild>, lists: &Weekly, order: &str) -> Self {
+        let summary = OverdueSummary { order: order.to_owned(), ..OverdueSummary::from(lists) };
+        page.more.insert("summary".to_owned(), json!(summary));
         Self::Page(page)
     }
 

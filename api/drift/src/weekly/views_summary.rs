@@ -76,6 +76,15 @@ pub struct OverdueSummary {
     /// steps here. These children are on no list for it.
     #[rule(items(0, 1000))]
     pub not_checked_clauses: Vec<UncheckedClauseCount>,
+    /// Children in care.
+    #[schema(example = 540)]
+    pub in_care: u32,
+    /// Those of them who wait for a permanent home.
+    #[schema(example = 310)]
+    pub no_permanent_home: u32,
+    /// Children with a breach of the law: those of `overdueInLaw` whose matter is not a question.
+    #[schema(example = 12)]
+    pub breaches: u32,
 }
 
 /// A clause that was not checked for some children.
@@ -131,6 +140,17 @@ pub struct MissingFactCount {
     pub not_checked: u32,
 }
 
+impl StageCount {
+    pub(super) fn all(lists: &Weekly) -> Vec<Self> {
+        let count = |(stage, children): (Stage, usize)| Self {
+            stage,
+            label: stage.label().to_owned(),
+            children: number(children),
+        };
+        lists.stages().map(count).collect()
+    }
+}
+
 impl OverdueSummary {
     /// All its numbers of children, but for the stages.
     pub(crate) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
@@ -141,7 +161,8 @@ impl OverdueSummary {
             .chain(lists)
             .chain(self.new_since.as_mut())
             .chain(self.resolved_since.as_mut())
-            .chain([&mut self.waiting_longest, &mut self.questions])
+            .chain([&mut self.waiting_longest, &mut self.questions, &mut self.breaches])
+            .chain([&mut self.in_care, &mut self.no_permanent_home])
             .chain(self.not_checked_clauses.iter_mut().map(|it| &mut it.children))
             .chain(
                 self.missing_facts
@@ -166,12 +187,11 @@ impl From<&Weekly> for OverdueSummary {
             clause: clause.to_string(),
             children: number(children),
         };
-        let stage = |(stage, children): (Stage, usize)| StageCount {
-            stage,
-            label: stage.label().to_owned(),
-            children: number(children),
-        };
+        let [in_care, no_permanent_home, _, breaches, ..] = lists.figures().map(number);
         Self {
+            in_care,
+            no_permanent_home,
+            breaches,
             as_of: lists.window.as_of,
             known_to: lists.known_to(),
             order: Rank::RULE.to_owned(),
@@ -188,7 +208,7 @@ impl From<&Weekly> for OverdueSummary {
             not_in_files: count(ListKind::NotInFiles),
             waiting_longest: count(ListKind::WaitingLongest),
             questions: count(ListKind::Questions),
-            stages: lists.stages().map(stage).collect(),
+            stages: StageCount::all(lists),
             not_checked: lists.not_checked(),
             old_data_ends_on: lists.older_than(STALE_AFTER).map(|(_, day)| day),
             not_checked_clauses: lists.unchecked_clauses().into_iter().map(clause).collect(),

@@ -66,7 +66,7 @@ pub struct ActionSet {
     #[rule(len(1, 2000))]
     #[schema(example = "Bring the care plan in line with the decision.")]
     pub description: Option<String>,
-    /// Role responsible for the action. Default: as in the council's policy.
+    /// Role responsible for the action. Default: as in the council's policy, or else the social worker if it has a `description`.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "team_manager")]
     pub responsible_role: Option<String>,

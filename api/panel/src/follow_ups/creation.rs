@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::tasks::default_due_on;
 use permanence_core::contract::{Output, Reading};
@@ -59,7 +60,8 @@ pub async fn arising(
     Ok(marked(policy, drafts))
 }
 
-/// An action set by the panel. If it names no responsible role, the policy's general role for actions is used.
+/// An action set by the panel. If it names no responsible role, it has the policy's general role for actions. Without that, one
+/// that a person typed is the social worker's.
 fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
     let said = Output::Responsible.code(policy, answer).known();
     let clauses = said.iter().flat_map(|_| Output::Responsible.clauses(policy, answer)).collect();
@@ -76,10 +78,11 @@ fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
         };
         details.insert(output.name().into(), value);
     }
+    let of_typed = action.description.as_ref().and_then(|_| Code::new(SOCIAL_WORKER).ok());
     Draft {
         kind: FollowUpKind::Action,
         code: action.action.clone(),
-        responsible_role: action.responsible_role.clone().or(said),
+        responsible_role: action.responsible_role.clone().or(said).or(of_typed),
         due_on: action.due_on,
         clauses,
         details,

@@ -1,6 +1,7 @@
 //! Follow-ups: actions, letters, records, distribution and notices.
 
 pub mod approval;
+mod assignees;
 pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;
@@ -22,6 +23,7 @@ pub mod routes;
 pub mod routes_completion;
 pub mod routes_management;
 pub mod routes_notices;
+mod routes_staff;
 pub mod service;
 pub(crate) mod siblings;
 pub(crate) mod staff;

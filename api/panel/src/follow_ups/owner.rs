@@ -63,6 +63,17 @@ impl<'a> Owner<'a> {
         Self::load(context, file, Part::Guards(context.services.now()), Some(sittings)).await
     }
 
+    /// Loads what decides on every recorded person's tasks about a case.
+    pub(super) async fn for_all_staff(
+        context: &'a CouncilContext,
+        case: &Case,
+        sitting: Option<SittingId>,
+    ) -> Result<Self, ServiceError> {
+        let (file, guards) = (PanelFile::of_cases([case.id]), Part::Guards(context.services.now()));
+        let owner = Self::without_accounts(context, file, guards).await?;
+        owner.with_accounts(context, Some(Vec::from_iter(sitting)), true).await
+    }
+
     /// Whether one task is the caller's.
     pub(crate) async fn is_of(
         context: &'a CouncilContext,
@@ -74,17 +85,28 @@ impl<'a> Owner<'a> {
 
     /// Whether a task is on the caller's own list.
     pub(crate) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
-        let list = self.list();
-        list.has_by_post(task, case) || (list.is_administrator() && list.is_stranded(task, case))
+        self.list().has(task, case)
     }
 
     pub(crate) fn as_holder(&self, context: &CouncilContext) -> Result<PostHolder, ServiceError> {
         PostHolder::new(context, self.me.clone())
     }
 
-    fn list(&self) -> List<'_> {
+    pub(super) fn list(&self) -> List<'_> {
         let staff = Staff { file: &self.file, accounts: &self.accounts, today: self.today };
         List { policy: self.policy, staff, me: &self.me }
+    }
+
+    pub(super) async fn without_accounts(
+        context: &'a CouncilContext,
+        file: PanelFile,
+        guards: Part,
+    ) -> Result<Self, ServiceError> {
+        let (today, claims) = (context.services.today(), context.services.access_as_of());
+        let file = file.read(context, [guards, Part::Claims(claims), Part::Staff, Part::Terms]);
+        let (file, policy) = (file.await?, context.policy(today)?);
+        let me = Candidate::calling(&file, &context.caller);
+        Ok(Self { policy, today, me, file, accounts: Accounts::default() })
     }
 
     /// `sittings` are those of the chair's tasks; `None` for all that have an open one.
@@ -94,11 +116,7 @@ impl<'a> Owner<'a> {
         guards: Part,
         sittings: Option<Vec<SittingId>>,
     ) -> Result<Self, ServiceError> {
-        let (today, claims) = (context.services.today(), context.services.access_as_of());
-        let file = file.read(context, [guards, Part::Claims(claims), Part::Staff, Part::Terms]);
-        let (file, policy) = (file.await?, context.policy(today)?);
-        let me = Candidate::calling(&file, &context.caller);
-        let owner = Self { policy, today, me, file, accounts: Accounts::default() };
+        let owner = Self::without_accounts(context, file, guards).await?;
         let is_administrator = owner.list().is_administrator();
         let may_chair =
             context.caller.rights.has(Right::PanelDecide) || owner.list().holds(PANEL_CHAIR);
@@ -162,6 +180,10 @@ impl<'a> Owner<'a> {
 }
 
 impl List<'_> {
+    pub(super) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+        self.has_by_post(task, case) || (self.is_administrator() && self.is_stranded(task, case))
+    }
+
     /// Whether a task is the person's by its assignment or its post.
     pub(crate) fn has_by_post(&self, task: &FollowUp, case: Option<&Case>) -> bool {
         let me = self.staff.file.person(&self.me.reference).map(|person| person.id);
@@ -230,7 +252,7 @@ impl List<'_> {
     }
 
     /// Whether the records show that none of those who are responsible for a task can do it.
-    fn is_stranded(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+    pub(super) fn is_stranded(&self, task: &FollowUp, case: Option<&Case>) -> bool {
         let staff = self.staff;
         // An administrator cannot decide who has access.
         if right_to_change(task) == Right::AccessManage {

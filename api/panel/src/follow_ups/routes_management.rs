@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::service::visible;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, once};
@@ -12,13 +13,16 @@ use permanence_http::values::{Reason, optional_code};
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Patch, Path, Reply, Routes, Tagged,
 };
+use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
+use super::assignees::warnings;
 use super::judgement::load_any;
 use super::management;
 use super::management::FollowUpChanges;
 use super::own::{self, CreatedAction, OwnAction};
+use super::routes::names;
 use super::routes_completion::shown;
 use super::routes_notices::FollowUpPath;
 use super::views::FollowUpView;
@@ -27,6 +31,7 @@ use crate::people::service::Named;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(create_action).add(update_follow_up).add(cancel_follow_up).add(escalate_follow_up);
+    super::routes_staff::configure(routes);
 }
 
 /// A task that no decision requires.
@@ -127,6 +132,9 @@ fn either<T>(by_id: Option<T>, by_reference: Option<T>) -> Reply<Option<T>> {
 /// For work that was agreed outside a panel's decision, on a case or for the whole council. The task has the kind `action` and
 /// the code `other_action`, and is on the to-do list until a user completes or cancels it. An id in `externalRefs` that another
 /// action has returns 409, so a repeated job creates no second task.
+///
+/// `listCaseStaff` returns the people to whom it can be given. If the assignee cannot see the child, the task is created with
+/// the warning `assignee_cannot_see_case`, which says who has it instead.
 #[op(post "/v1/councils/{council}/actions", tag = "Panel", also(409))]
 async fn create_action(
     who: Authz<scope::ActionsWrite>,
@@ -144,25 +152,32 @@ async fn create_action(
         None => None,
     };
     let name = assignee.as_ref().map(|person| person.name.clone());
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let offers = Arc::new(TaskOffers::unread(&context));
-    let answer = move |CreatedAction { action, case }: &CreatedAction| {
-        let mut view = FollowUpView::new(action, today).checked(action, case.as_ref(), &offers);
-        view.assignee_name.clone_from(&name);
-        if let Some(case) = case {
-            view = view.about(case);
-        }
-        let location = format!("/v1/councils/{council}/follow-ups/{}", action.id);
-        Ok(Created::new(view, location, action.version))
-    };
     let new = OwnAction {
         description: body.description,
         responsible_role: optional_code("/responsibleRole", body.responsible_role.as_ref())?,
         assignee,
         due_on: body.due_on,
     };
+    let (case_id, mut found) = (body.case_id.map(Into::into), Vec::new());
+    if let Some(id) = case_id.filter(|_| new.assignee.is_some()) {
+        let case = visible(&context.services, &context.caller, vec![id]).await?.pop();
+        let draft = new.clone().into_follow_up(case.as_ref(), context.services.now());
+        found = Box::pin(warnings(&context, &draft.map_err(ServiceError::from)?, case.as_ref()))
+            .await?;
+    }
+    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let offers = Arc::new(TaskOffers::unread(&context));
+    let answer = move |CreatedAction { action, case }: &CreatedAction| {
+        let mut view = FollowUpView::new(action, today).checked(action, case.as_ref(), &offers);
+        view.assignee_name.clone_from(&name);
+        view.warnings = (!found.is_empty()).then(|| found.clone());
+        if let Some(case) = case {
+            view = view.about(case);
+        }
+        let location = format!("/v1/councils/{council}/follow-ups/{}", action.id);
+        Ok(Created::new(view, location, action.version))
+    };
     let (once, created) = once(&key, &context.caller, answer);
-    let case_id = body.case_id.map(Into::into);
     created(own::create(&context, case_id, new, body.external_refs, once).await?)
 }
 
@@ -170,7 +185,8 @@ async fn create_action(
 ///
 /// Applies a JSON merge patch to an open task of any kind: the person who does it, the date on which they are reminded, and a due
 /// date where the policy gives none. The person finds it with `listTasks`. A task that is assigned to the child's social worker
-/// passes to the next social worker. A task from `createAction` or an import can also get another text or role.
+/// passes to the next social worker. A task from `createAction` or an import can also get another text or role. A new assignee who
+/// cannot see the child gets the warning `assignee_cannot_see_case`, which says who has the task instead.
 #[op(patch "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel", also(409))]
 async fn update_follow_up(
     who: Authz<scope::ActionsWrite>,
@@ -194,7 +210,16 @@ async fn update_follow_up(
         description: body.description,
         responsible_role: optional_code("/responsibleRole", body.responsible_role.as_ref())?,
     };
-    shown(&context, &management::update(&context, id, admits(version), changes).await?).await
+    let assigns = matches!(changes.assignee, Some(Some(_)));
+    let task = management::update(&context, id, admits(version), changes).await?;
+    let mut answer = shown(&context, &task).await?;
+    if assigns {
+        let names = names(&context, std::slice::from_ref(&task)).await?;
+        let case = task.case_id.and_then(|id| names.case(id));
+        let found = Box::pin(warnings(&context, &task, case)).await?;
+        answer.body.warnings = (!found.is_empty()).then_some(found);
+    }
+    Ok(answer)
 }
 
 /// Cancel a task

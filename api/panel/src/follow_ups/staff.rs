@@ -125,7 +125,7 @@ impl Staff<'_> {
     }
 
     /// Whether a role covers the whole council, or a case as the business of a chair.
-    fn covers(&self, role: Role, person: &str, case: Option<&Case>) -> bool {
+    pub(super) fn covers(&self, role: Role, person: &str, case: Option<&Case>) -> bool {
         let business = self.accounts.business.as_ref().filter(|_| role == Role::PanelChair);
         reach(role, Right::PanelRead).council
             && business.is_none_or(|it| it.has(Some(person), case.map(|it| it.id), None))

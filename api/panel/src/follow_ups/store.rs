@@ -10,6 +10,7 @@ use permanence_core::{Code, CouncilCode};
 use permanence_service::rights::Role;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use permanence_store::keyset::after;
+use permanence_store::of_cases::CASES;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
     ALL_ROWS, CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, among, load, on, page_by_id,
@@ -207,6 +208,33 @@ pub(crate) async fn follow_up_list_within(
             .filter_some(page.0, |(day, id)| after((dsl::due_key, dsl::id), (day, id)))
     })?;
     Ok(FollowUpRow::records(rows))
+}
+
+/// The open actions of those of these cases that are within the scope. Those of one case have the earliest due date first.
+pub async fn open_actions_of_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    ids: &[CaseId],
+) -> Result<Vec<FollowUp>, StoreError> {
+    use follow_ups::dsl;
+    let mut all = Vec::new();
+    for ids in ids.chunks(CASES) {
+        let rows: Vec<FollowUpRow> = load!(conn, {
+            let mut query = dsl::follow_ups
+                .filter(dsl::council.eq(council.as_str()))
+                .filter(dsl::case_id.eq_any(ids))
+                .filter(dsl::kind.eq(FollowUpKind::Action.as_str()))
+                .filter(dsl::status.eq(FollowUpState::Open.as_str()))
+                .order((dsl::due_key.asc(), dsl::id.asc()))
+                .select(FollowUpRow::as_select())
+                .into_boxed::<Db>();
+            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+            query
+        })?;
+        all.extend(FollowUpRow::records(rows));
+    }
+    Ok(all)
 }
 
 /// All actions of the council with this code.

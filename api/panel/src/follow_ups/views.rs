@@ -4,6 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_service::rights::Right;
@@ -109,6 +110,11 @@ pub struct FollowUpView {
     #[schema(value_type = Option<Vec<UnofferedOperation>>)]
     #[value(None)]
     pub not_offered: Option<NotOffered>,
+    /// Warnings about the person to whom the request gave the task. Only in the response to that request, and only if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 5))]
+    #[value(None)]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 impl FollowUpView {

@@ -67,6 +67,10 @@ pub struct ListTasks {
     pub sitting_id: Option<Uuid>,
     /// Only tasks of this decision.
     pub decision_id: Option<Uuid>,
+    /// Whether to leave out the notices that a task is overdue. Send it for a screen, which shows the late task itself.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub without_overdue_notices: bool,
 }
 
 /// List tasks
@@ -130,7 +134,7 @@ async fn list_tasks(
         &context,
         (owner.as_ref().filter(|_| query.mine), holder),
         manager.map(|it| it.scope_of(Right::AccessManage)),
-        &query.kind,
+        (&query.kind, query.without_overdue_notices),
         filter,
         after,
         query.limit,

@@ -20,7 +20,7 @@ use crate::duties;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
-    ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS,
+    ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, OVERDUE, TASKS,
 };
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{
@@ -70,7 +70,7 @@ pub(super) async fn list_of(
     context: &CouncilContext,
     (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
     managed: Option<CaseScope>,
-    kinds: &[FollowUpKind],
+    (kinds, without_overdue_notices): (&[FollowUpKind], bool),
     filter: FollowUpFilter,
     after: Option<TaskCursor>,
     limit: u16,
@@ -82,7 +82,8 @@ pub(super) async fn list_of(
         Box::pin(duties::actions::settle(context, today)).await?;
     }
     catch_up_within(context, &filter, scopes).await?;
-    let selection = Selection { holder, ..Selection::new(managed, kinds, filter) };
+    let selection =
+        Selection { holder, without_overdue_notices, ..Selection::new(managed, kinds, filter) };
     selected(context, owner, &selection, after, limit).await
 }
 
@@ -118,7 +119,9 @@ async fn selected(
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
-        tasks.extend(found.into_iter().filter(is_own));
+        let is_wanted =
+            |it: &Task| !(selection.without_overdue_notices && it.follow_up.code == *OVERDUE);
+        tasks.extend(found.into_iter().filter(is_wanted).filter(is_own));
         after = next;
         if after.is_none() || tasks.len() > usize::from(limit) {
             return Ok(whole_page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
@@ -137,6 +140,7 @@ struct Selection {
     merges: bool,
     /// The caller, if they get the council's tasks only by their posts.
     holder: Option<PostHolder>,
+    without_overdue_notices: bool,
 }
 
 impl Selection {
@@ -150,7 +154,7 @@ impl Selection {
         let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
         let managed =
             managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
-        Self { kinds, filter, managed, merges, holder: None }
+        Self { kinds, filter, managed, merges, holder: None, without_overdue_notices: false }
     }
 }
 
@@ -172,7 +176,7 @@ fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
 /// The next follow-ups. Each piece of work is there once.
 async fn next_batch(
     context: &CouncilContext,
-    Selection { kinds, filter, managed, merges, holder }: Selection,
+    Selection { kinds, filter, managed, merges, holder, .. }: Selection,
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {

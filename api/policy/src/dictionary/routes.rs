@@ -110,6 +110,8 @@ pub struct FactDescription {
     #[rule(len(1, 80))]
     #[schema(example = "adoptive_placement")]
     pub scope: String,
+    /// Whether to offer it for `putCaseFact`: a clause reads it, no record gives it, and it is not computed from other facts.
+    pub is_for_staff: bool,
 }
 
 /// List code lists
@@ -147,8 +149,8 @@ async fn list_codes(
 /// Returns the council's fact dictionary, sorted by name: each fact with its meaning and type, the clauses that read it and the
 /// records that give it. `listCaseFacts` returns the values for one child.
 ///
-/// Let users enter a fact directly only if its `recordedIn` is empty, because the other facts come from records such as care
-/// events.
+/// Let users enter a fact directly only if it has `isForStaff`, because the other facts come from records such as care events,
+/// or are computed.
 #[op(get "/v1/councils/{council}/facts", tag = "Councils")]
 async fn list_facts(
     who: Authz<scope::PolicyRead>,
@@ -195,14 +197,16 @@ impl CodeListView {
 
 impl FactDescription {
     fn of(policy: &Policy, name: &FactName, fact: &FactDefinition, clauses: Vec<String>) -> Self {
-        let dictionary = policy.dictionary();
+        let (dictionary, recorded_in) = (policy.dictionary(), places(policy, name));
+        let is_derived = dictionary.derived_from(name.as_str()).is_some();
         Self {
+            is_for_staff: !clauses.is_empty() && recorded_in.is_empty() && !is_derived,
             name: name.camel(),
             label: dictionary.label(name),
             meaning: fact.means.clone(),
             schema: dictionary.labelled_schema(&fact.kind),
             clauses,
-            recorded_in: places(policy, name),
+            recorded_in,
             scope: dictionary.scope(Scoped::Facts, name.as_str()).unwrap_or_default().code(),
         }
     }

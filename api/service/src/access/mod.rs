@@ -297,6 +297,19 @@ impl Services {
     }
 }
 
+/// The posts that a person has on cases today, also as cover. Being the social worker in one's own right is not among them.
+pub async fn posts_on_cases(
+    services: &Services,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<(CaseId, String)>, ServiceError> {
+    let (wanted, as_of) =
+        (OfPerson { person, posts: true, seats: false, sitting_id: None }, services.access_as_of());
+    let read = async |conn: &mut Conn| claims_of_person(conn, council, wanted, as_of).await;
+    let claims = services.store.read(read).await?.into_iter();
+    Ok(claims.filter(|it| it.holds_on(as_of.today)).map(|it| (it.case_id, it.post)).collect())
+}
+
 /// Returns the cases that a person may not read now, regardless of their roles.
 pub async fn hidden_cases(
     services: &Services,

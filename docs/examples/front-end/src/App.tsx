@@ -1,7 +1,7 @@
 // The address of each screen. Mail links to tasks, follow-ups/:id, sittings/:id and sittings/:id/minutes.
 import type { ReactElement } from "react";
 import { BrowserRouter, Route, Routes } from "react-router";
-import { council } from "./api/council";
+import { council, isManager } from "./api/council";
 import { Layout } from "./components/Layout";
 import { Page } from "./components/Page";
 import { AccessList } from "./screens/access/AccessList";
@@ -21,7 +21,8 @@ import { Recommend } from "./screens/bookings/Recommend";
 import { SendPaper } from "./screens/bookings/SendPaper";
 import { TakeOff } from "./screens/bookings/TakeOff";
 import { WithdrawDecision } from "./screens/bookings/WithdrawDecision";
-import { AddTask } from "./screens/children/AddTask";
+import { AcceptDelay } from "./screens/children/AcceptDelay";
+import { AgreeAction } from "./screens/children/AgreeAction";
 import { Book } from "./screens/children/Book";
 import { ChangeDetails } from "./screens/children/ChangeDetails";
 import { Child } from "./screens/children/Child";
@@ -51,15 +52,19 @@ import { SendMinutes } from "./screens/sittings/SendMinutes";
 import { Sitting } from "./screens/sittings/Sitting";
 import { Sittings } from "./screens/sittings/Sittings";
 import { WriteMinutes } from "./screens/sittings/WriteMinutes";
+import { Changes } from "./screens/week/Changes";
+import { Overview } from "./screens/week/Overview";
+import { Reports } from "./screens/week/Reports";
+import { WeeklyList } from "./screens/week/WeeklyList";
 import { AllTasks } from "./screens/work/AllTasks";
 import { CancelTask } from "./screens/work/CancelTask";
 import { ChangeTask } from "./screens/work/ChangeTask";
+import { Cover } from "./screens/work/Cover";
 import { MyWork } from "./screens/work/MyWork";
 import { Task } from "./screens/work/Task";
-import { WeeklyList } from "./screens/work/WeeklyList";
 import { WriteLetter } from "./screens/work/WriteLetter";
 
-if (location.pathname === "/") history.replaceState(null, "", `/${council.code}/tasks`);
+if (location.pathname === "/") history.replaceState(null, "", `/${council.code}/${isManager ? "overview" : "tasks"}`);
 
 export default function App(): ReactElement {
   if (location.pathname.split("/")[1] !== council.code)
@@ -68,10 +73,14 @@ export default function App(): ReactElement {
     <BrowserRouter basename={`/${council.code}`}>
       <Routes>
         <Route element={<Layout />}>
-          <Route index element={<MyWork />} />
+          <Route index element={isManager ? <Overview /> : <MyWork />} />
+          <Route path="overview" element={<Overview />} />
+          <Route path="changes" element={<Changes />} />
           <Route path="tasks" element={<MyWork />} />
           <Route path="all-tasks" element={<AllTasks />} />
           <Route path="weekly-list" element={<WeeklyList />} />
+          <Route path="reports" element={<Reports />} />
+          <Route path="cover" element={<Cover />} />
           <Route path="follow-ups/:id" element={<Task />} />
           <Route path="follow-ups/:id/letter" element={<WriteLetter />} />
           <Route path="follow-ups/:id/change" element={<ChangeTask />} />
@@ -86,9 +95,9 @@ export default function App(): ReactElement {
           <Route path="children/:id/event/:part" element={<CorrectEvent />} />
           <Route path="children/:id/form" element={<FillInForm />} />
           <Route path="children/:id/tracker" element={<Tracker />} />
-          <Route path="children/:id/task" element={<AddTask />} />
+          <Route path="children/:id/task" element={<AgreeAction />} />
           <Route path="children/:id/report" element={<WriteReport />} />
-          <Route path="children/:id/accept" element={<WriteReport accepts />} />
+          <Route path="children/:id/accept" element={<AcceptDelay />} />
           <Route path="children/:id/confirm" element={<ConfirmRecords />} />
           <Route path="children/:id/status" element={<CloseOrReopen />} />
           <Route path="children/:id/decision" element={<DecideUrgently />} />

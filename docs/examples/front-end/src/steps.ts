@@ -79,10 +79,28 @@ export function waysOfStep(step: Step, caseId: string): Way[] {
   const fact = wayOf("putCaseFact", { caseId });
   if (fact) ways.push(...step.facts.map((one) => ({ ...fact, name: `Enter: ${one.label}`, choice: one.name })));
   if (step.bookingId && can("panel.read")) ways.push({ to: `/bookings/${step.bookingId}`, name: "See the booking" });
-  if ((step.canAcceptDelay || step.kind === "accept_delay") && can("exceptions.accept")) {
-    ways.push({ to: `/children/${caseId}/accept`, name: "Accept the delay", choice: step.findingCode });
-  }
   return ways;
+}
+
+type Reason = Api["OverdueReason"];
+
+/** Tells a child's reasons apart. */
+export const keyOf = ({ code, matter }: Reason): string => `${matter}/${code}`;
+
+export function canBeAccepted({ step, list }: Reason): boolean {
+  return list !== "tracker" && (step?.canAcceptDelay === true || step?.kind === "accept_delay");
+}
+
+export function wayToAgree(caseId: string): Way {
+  return { to: `/children/${caseId}/task`, name: "Agree an action" };
+}
+
+/** The form that accepts a delay, with these reasons ticked. */
+export function wayToAccept(reasons: Reason[], caseId: string): Way[] {
+  const choice = reasons.filter(canBeAccepted).map(keyOf).join(" ");
+  return choice && can("exceptions.accept")
+    ? [{ to: `/children/${caseId}/accept`, name: "Accept the delay", choice }]
+    : [];
 }
 
 /** The screen of the step's own operation, once for each form or event that it can be about. */

@@ -14,7 +14,7 @@ use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window}
 use permanence_core::{Certainty, Code, Finding};
 use permanence_returns::LastRow;
 use permanence_service::board::Judged;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, ServiceError, case_people};
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
@@ -50,6 +50,8 @@ pub struct Entry {
     /// Why the latest time in care ended.
     pub(crate) end: Option<EndReason>,
     pub(crate) kin: Kin,
+    /// The posts in which the case names a member of staff, besides the social worker.
+    pub(crate) named_posts: Vec<Code>,
     pub situation: Situation,
     pub(crate) judged: Judged,
     /// The latest first.
@@ -177,6 +179,9 @@ pub(super) async fn entries(
             let mut outlook = seen.outlook;
             let is_accounted_for = has_left || is_checked;
             let confirmed = seen.care.left_on().and_then(|_| confirmed_end(&child.case));
+            let people =
+                case_people::on_day(case_people::stored(&child.case.details), window.as_of);
+            let staff = people.into_iter().filter(|it| it.staff().is_some());
             let case = Case { details: Value::Null, ..child.case };
             outlook.findings.retain(|_| is_in_caseload);
             outlook.findings.shrink_to_fit();
@@ -193,6 +198,7 @@ pub(super) async fn entries(
                 end_confirmed_on: confirmed.map(|(it, _)| it.on),
                 end: seen.timeline.times_in_care().last().and_then(|it| it.end),
                 kin: seen.kin,
+                named_posts: staff.map(|it| it.role).collect(),
                 situation: outlook.situation,
                 judged,
                 reports: made,

@@ -26,7 +26,7 @@ use crate::weekly::earlier::compare;
 use crate::weekly::notes::Carried;
 use crate::weekly::outlook::Whom;
 use crate::weekly::service::WeeklyQuestion;
-use entry::entries;
+use entry::{Entry, entries};
 use group::{Group, Place, Sums};
 use kept::Caseload;
 
@@ -102,15 +102,14 @@ impl<'a> Selection<'a> {
         let read = context.work().list(async move |conn, caller| {
             child_load(conn, &caller.council, &caller.scope, id).await
         });
-        Self::of_children(context, Vec::from_iter(read.await?), as_of).await
+        Self::of_children(context, Vec::from_iter(read.await?), Window { as_of, weeks: 0 }).await
     }
 
     pub(crate) async fn of_children(
         context: &'a CouncilContext,
         children: Vec<Child>,
-        as_of: NaiveDate,
+        window: Window,
     ) -> Result<Self, ServiceError> {
-        let window = Window { as_of, weeks: 0 };
         let entries = entries(context, children, window, Whom::All, None).await?;
         let places = entries.into_iter().map(|it| {
             (it.case.id, Place { entry: Arc::new(Some(Arc::new(it)).into()), ..Place::default() })
@@ -123,6 +122,18 @@ impl<'a> Selection<'a> {
         let others = ids.filter(|id| self.groups.iter().all(|it| !it.places.contains_key(id)));
         let group = Group::of(others.map(|id| (id, Place::default())));
         self.groups.push(group);
+    }
+
+    /// Keeps the children who pass a test that needs their evaluation.
+    pub(super) async fn narrow(
+        &mut self,
+        keep: impl Fn(&Entry) -> bool,
+    ) -> Result<(), ServiceError> {
+        let places: Vec<_> = self.groups.iter().flat_map(|group| &group.places).collect();
+        self.evaluate(&places).await?;
+        let kept = places.into_iter().filter(|(_, place)| place.entry().is_some_and(|it| keep(it)));
+        self.groups = vec![Group::of(kept.map(|(id, place)| (*id, place.clone())))];
+        Ok(())
     }
 
     /// One of the sums of each group. `add_up` computes those that are missing, after their children are evaluated.

@@ -5,7 +5,7 @@ use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::weekly::{Difference, Practice, Present, WaitState, long_date};
 
-use super::{Cause, Change, Comparison};
+use super::{Change, ChangeKind, Comparison};
 use crate::weekly::words::home;
 
 /// A child who is new in the records, but came into care longer ago than this, was only missing from them.
@@ -15,9 +15,10 @@ impl<'a> Comparison<'a, '_> {
     pub(super) fn of_child(&self) -> Vec<Change<'a>> {
         let Some(now) = self.child.tracked.present() else { return Vec::new() };
         if let Some(on) = self.admitted_on() {
-            return vec![self.change(Cause::Admitted, format!("On {}.", long_date(on)))];
+            return vec![self.change(ChangeKind::Admitted, format!("On {}.", long_date(on)))];
         }
-        let found_home = self.has_found_home().then(|| self.change(Cause::Home, home(self.child)));
+        let found_home =
+            self.has_found_home().then(|| self.change(ChangeKind::Home, home(self.child)));
         // The new home says these.
         let is_said = |it: &&Difference| {
             found_home.is_some() && matches!(it, Difference::Carers | Difference::Matched)
@@ -62,28 +63,30 @@ impl<'a> Comparison<'a, '_> {
                 let words = format!("The home ended on {}.{placement}", long_date(now.lost_on?));
                 let row =
                     self.child.tracked.waiting.iter().find(|it| it.matter == Practice::WHOLE_WAIT);
-                Change { new: row, ..self.change(Cause::HomeLost, words) }
+                Change { new: row, ..self.change(ChangeKind::HomeLost, words) }
             }
-            Difference::Carers => self
-                .change(Cause::Moved, format!("On {}.{placement}", long_date(values.placed_on?))),
+            Difference::Carers => self.change(
+                ChangeKind::Moved,
+                format!("On {}.{placement}", long_date(values.placed_on?)),
+            ),
             Difference::LegalStatus => {
                 let was = then.and_then(|it| it.legal_status.as_ref());
-                self.change(Cause::LegalStatus, from_to(was, values.legal_status.as_ref())?)
+                self.change(ChangeKind::LegalStatus, from_to(was, values.legal_status.as_ref())?)
             }
             Difference::Plan => {
                 let was = then.and_then(|it| it.plan.as_ref());
-                self.change(Cause::Plan, from_to(was, values.plan.as_ref())?)
+                self.change(ChangeKind::Plan, from_to(was, values.plan.as_ref())?)
             }
             Difference::Matched => {
                 let is_adoption = self.child.tracked.progress.as_ref()?.is_for_adoption;
                 let carers = if is_adoption { "adopters" } else { "long-term carers" };
                 let on = long_date(values.matched_on?);
-                self.change(Cause::Matched, format!("Matched with {carers} on {on}."))
+                self.change(ChangeKind::Matched, format!("Matched with {carers} on {on}."))
             }
             Difference::MatchEnded => {
                 let on = long_date(then?.matched_on?);
                 self.change(
-                    Cause::MatchEnded,
+                    ChangeKind::MatchEnded,
                     format!("The records no longer have the match of {on}."),
                 )
             }

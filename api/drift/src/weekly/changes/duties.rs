@@ -3,7 +3,7 @@
 use permanence_core::Code;
 use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
 
-use super::{Cause, Change, Comparison};
+use super::{Change, ChangeKind, Comparison};
 use crate::steps::UNLISTED_PLACEMENT;
 use crate::weekly::snapshot::{Matter, Topic};
 
@@ -16,7 +16,7 @@ impl<'a> Comparison<'a, '_> {
         let now = || self.child.matters().filter(|it| it.0 == Topic::Duty).map(|it| it.1);
         let begun = now().filter_map(|reason| {
             let before = self.before.matters.iter().find(|it| self.is_same(it, reason));
-            self.start_of(Cause::NewlyOverdue, reason, before.map(|it| it.is_accepted))
+            self.start_of(ChangeKind::NewlyOverdue, reason, before.map(|it| it.is_accepted))
         });
         let before = self.before.matters.iter().filter(|it| it.topic == Topic::Duty && !has_ended);
         let ended = before.filter(|it| !now().any(|reason| self.is_same(it, reason)));
@@ -45,7 +45,7 @@ impl<'a> Comparison<'a, '_> {
         };
         if !is_done {
             let words = format!("{label}: the records no longer show whether it is overdue.");
-            return Some(self.change(Cause::NotKnown, words));
+            return Some(self.change(ChangeKind::NotKnown, words));
         }
         let placement = self.child.situation.placement.as_ref();
         let is_supported = placement.is_some_and(|it| it == "supported_accommodation");
@@ -53,14 +53,14 @@ impl<'a> Comparison<'a, '_> {
             && self.has_turned(BAN_ENDS_AT)
         {
             let words = format!("{label}: the ban ended on the 16th birthday.");
-            return Some(self.change(Cause::DutyEnded, words));
+            return Some(self.change(ChangeKind::DutyEnded, words));
         }
         let reviewed_on = tracked.progress.as_ref().and_then(|it| it.last_review_on);
         let has_moved =
             [Difference::Carers, Difference::HomeLost].map(|it| self.differences.contains(&it));
         if has_moved.contains(&true) && reviewed_on <= Some(self.known_to) {
             let words = format!("{label}: no longer overdue, after the move.");
-            return Some(self.change(Cause::DutyEnded, words));
+            return Some(self.change(ChangeKind::DutyEnded, words));
         }
         let what = match reviewed_on.filter(|_| name.is_some_and(|it| it == "statutory_review")) {
             Some(day) => format!("last held on {}", long_date(day)),
@@ -70,6 +70,6 @@ impl<'a> Comparison<'a, '_> {
             Some(WaitState::Waiting) => " The child has no permanent home yet.",
             _ => "",
         };
-        Some(self.change(Cause::DutyDone, format!("{label}: {what}.{waits}")))
+        Some(self.change(ChangeKind::DutyDone, format!("{label}: {what}.{waits}")))
     }
 }

@@ -4,7 +4,7 @@
 use permanence_core::Code;
 use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
 
-use super::{Cause, Change, Comparison};
+use super::{Change, ChangeKind, Comparison};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::words::{home, why_not_accepted};
 
@@ -20,14 +20,14 @@ impl<'a> Comparison<'a, '_> {
             {
                 None
             }
-            (Some(reason), _) => self.start_of(Cause::NewlyWaiting, reason, waited),
+            (Some(reason), _) => self.start_of(ChangeKind::NewlyWaiting, reason, waited),
             _ if has_ended || self.has_found_home() => None,
             _ if waited.is_some() => Some(self.end_of_wait(question)),
-            (None, Some(reason)) => self.start_of(Cause::NewQuestion, reason, was_asked),
+            (None, Some(reason)) => self.start_of(ChangeKind::NewQuestion, reason, was_asked),
             (None, None) => {
                 let is_open = !self.child.tracked.questions.is_empty();
                 let words = "The records no longer raise a question.";
-                (was_asked.is_some() && !is_open).then(|| self.change(Cause::OffList, words))
+                (was_asked.is_some() && !is_open).then(|| self.change(ChangeKind::OffList, words))
             }
         }
     }
@@ -47,7 +47,7 @@ impl<'a> Comparison<'a, '_> {
     /// The change of a reason that the child has now. `was_accepted` is `None` if it is new, and the change is then `cause`.
     pub(super) fn start_of(
         &self,
-        cause: Cause,
+        cause: ChangeKind,
         reason: &'a Reason,
         was_accepted: Option<bool>,
     ) -> Option<Change<'a>> {
@@ -58,19 +58,19 @@ impl<'a> Comparison<'a, '_> {
             before.any(|it| it.topic == Topic::Wait && it.name.as_ref() == Some(matter))
         };
         let overtaken = self.child.overtaken.iter().find(|(matter, _)| {
-            *matter == reason.matter || (cause == Cause::NewlyWaiting && was_wait(matter))
+            *matter == reason.matter || (cause == ChangeKind::NewlyWaiting && was_wait(matter))
         });
         let why = overtaken.map(|(_, difference)| why_not_accepted(*difference));
         Some(match (was_accepted, reason.accepted_until, why) {
             (Some(true), Some(_), _) => return None,
             (_, Some(day), _) => {
-                self.change(Cause::Accepted, format!("Until {}: {message}", long_date(day)))
+                self.change(ChangeKind::Accepted, format!("Until {}: {message}", long_date(day)))
             }
             // A delay can be accepted and overtaken within one week.
             (Some(was_accepted), None, Some(why)) if was_accepted || self.has_changed() => {
-                self.listing(Cause::AcceptanceEnded, format!("{why} {message}"), reason)
+                self.listing(ChangeKind::AcceptanceEnded, format!("{why} {message}"), reason)
             }
-            (Some(true), None, _) => self.listing(Cause::AcceptanceEnded, message, reason),
+            (Some(true), None, _) => self.listing(ChangeKind::AcceptanceEnded, message, reason),
             (Some(false), None, _) => return None,
             (None, None, _) => self.listing(cause, message, reason),
         })
@@ -97,7 +97,7 @@ impl<'a> Comparison<'a, '_> {
             _ if has_lost_plan => {
                 let words =
                     "The plan is now missing or cannot be read, so the child may still be waiting.";
-                return self.change(Cause::NotKnown, words);
+                return self.change(ChangeKind::NotKnown, words);
             }
             (Some(wait), _) if wait.state == WaitState::HasHome => home(self.child),
             (_, Some(question)) => format!("Now under questions: {}", question.message),
@@ -107,7 +107,7 @@ impl<'a> Comparison<'a, '_> {
             _ => "The match with these carers is still to be confirmed.".to_owned(),
         };
         let words = format!("No longer waiting too long. {why}");
-        Change { new: question, ..self.change(Cause::OffList, words) }
+        Change { new: question, ..self.change(ChangeKind::OffList, words) }
     }
 }
 

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
+use permanence_api_macros::dto;
 use permanence_core::care::{ADULT_AGE, CareState};
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Difference, Reason};
@@ -19,27 +20,47 @@ use super::words::leaving;
 const NOT_IN_FILES: &str = "The files no longer have this child, and show no end of care.";
 
 /// What has changed, in the order in which a page lists it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Cause {
+#[dto(code)]
+pub enum ChangeKind {
+    /// The child lost a permanent home.
     HomeLost,
+    /// A duty is newly overdue.
     NewlyOverdue,
+    /// The child now waits too long.
     NewlyWaiting,
+    /// A delay is no longer accepted.
     AcceptanceEnded,
+    /// A match has ended.
     MatchEnded,
+    /// There is a new question about the record.
     NewQuestion,
+    /// The child was matched with adopters or long-term carers.
     Matched,
+    /// The child now has a permanent home.
     Home,
+    /// The child moved to other carers.
     Moved,
+    /// The legal status has changed.
     LegalStatus,
+    /// The plan has changed.
     Plan,
+    /// The child came into care.
     Admitted,
+    /// The child left care.
     LeftCare,
+    /// An overdue duty was done.
     DutyDone,
+    /// An overdue duty no longer applies.
     DutyEnded,
+    /// A delay was accepted.
     Accepted,
+    /// A long wait or a question has ended.
     OffList,
+    /// The child turned 18.
     TurnedAdult,
+    /// A duplicate case was merged into this one.
     Merged,
+    /// The records no longer show the child, or one of their matters.
     NotKnown,
 }
 
@@ -47,7 +68,7 @@ pub struct Change<'a> {
     pub reference: &'a str,
     /// `None` if the records no longer have the child.
     pub child: Option<&'a Entry>,
-    pub cause: Cause,
+    pub cause: ChangeKind,
     /// What happened, in sentences.
     pub detail: String,
     /// The reason for which the child is newly on a list.
@@ -62,7 +83,7 @@ pub struct Changes<'a> {
     pub figures: Option<[usize; 6]>,
 }
 
-impl Cause {
+impl ChangeKind {
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
@@ -100,7 +121,7 @@ impl<'a> Changes<'a> {
             .map(|reference| Change {
                 reference,
                 child: None,
-                cause: Cause::NotKnown,
+                cause: ChangeKind::NotKnown,
                 detail: NOT_IN_FILES.to_owned(),
                 new: None,
             })
@@ -117,7 +138,7 @@ impl<'a> Changes<'a> {
                 Comparison { child, before, has_all, differences, policy, since, known_to, as_of };
             let merged = lists.merged.contains(&child.case.id).then(|| {
                 let words = "A second case of this child was merged into this one, and is no longer listed.";
-                one.change(Cause::Merged, words)
+                one.change(ChangeKind::Merged, words)
             });
             all.extend(merged.into_iter().chain(one.changes()));
         }
@@ -134,8 +155,13 @@ impl<'a> Changes<'a> {
         })
     }
 
+    /// The changes of each kind and child together.
+    pub fn by_child(&self) -> impl Iterator<Item = &[Change<'a>]> {
+        self.all.chunk_by(|one, next| (one.cause, one.reference) == (next.cause, next.reference))
+    }
+
     /// Each cause with one change for each of its children.
-    pub fn by_cause(&self) -> impl Iterator<Item = (Cause, Vec<&Change<'a>>)> {
+    pub fn by_cause(&self) -> impl Iterator<Item = (ChangeKind, Vec<&Change<'a>>)> {
         let groups = self.all.chunk_by(|one, next| one.cause == next.cause);
         groups.filter_map(|all| {
             Some((all.first()?.cause, all.iter().unique_by(|it| it.reference).collect()))
@@ -165,13 +191,18 @@ impl<'a> Comparison<'a, '_> {
         all.unique_by(|it| (it.cause, it.detail.clone(), it.new.map(|it| &it.matter))).collect()
     }
 
-    fn change(&self, cause: Cause, detail: impl Into<String>) -> Change<'a> {
+    fn change(&self, cause: ChangeKind, detail: impl Into<String>) -> Change<'a> {
         let (child, detail) = (self.child, detail.into());
         Change { reference: &child.case.reference, child: Some(child), cause, detail, new: None }
     }
 
     /// A change that puts the child on a list.
-    fn listing(&self, cause: Cause, detail: impl Into<String>, reason: &'a Reason) -> Change<'a> {
+    fn listing(
+        &self,
+        cause: ChangeKind,
+        detail: impl Into<String>,
+        reason: &'a Reason,
+    ) -> Change<'a> {
         Change { new: Some(reason), ..self.change(cause, detail) }
     }
 
@@ -191,23 +222,25 @@ impl<'a> Comparison<'a, '_> {
                 .any(|it| child.matters().all(|(topic, now)| !it.is(topic, now)));
         if let Some(words) = leaving(child) {
             let is_news = was_followed || child.care.left_on() > Some(self.known_to);
-            return is_news.then(|| self.change(Cause::LeftCare, words));
+            return is_news.then(|| self.change(ChangeKind::LeftCare, words));
         }
         let (cause, words) = match () {
-            () if !child.not_in_files.is_empty() => (Cause::NotKnown, NOT_IN_FILES),
+            () if !child.not_in_files.is_empty() => (ChangeKind::NotKnown, NOT_IN_FILES),
             () if self.has_turned(ADULT_AGE) && child.matters().next().is_some() => {
-                return Some(self.change(Cause::TurnedAdult, "Record the end of care."));
+                return Some(self.change(ChangeKind::TurnedAdult, "Record the end of care."));
             }
-            () if self.has_turned(ADULT_AGE) => (Cause::TurnedAdult, "Record the end of care."),
+            () if self.has_turned(ADULT_AGE) => {
+                (ChangeKind::TurnedAdult, "Record the end of care.")
+            }
             () if !child.is_accounted_for => {
-                (Cause::NotKnown, "The case is closed, and no end of care is recorded.")
+                (ChangeKind::NotKnown, "The case is closed, and no end of care is recorded.")
             }
             () if child.tracked.progress.is_some() => return None,
             () if before.circumstances.is_none() && !before.had(Topic::Wait) => return None,
             () if child.care == CareState::ShortBreaks => {
-                (Cause::LeftCare, "Lives at home, with short breaks.")
+                (ChangeKind::LeftCare, "Lives at home, with short breaks.")
             }
-            () => (Cause::NotKnown, "The records no longer show a child in care."),
+            () => (ChangeKind::NotKnown, "The records no longer show a child in care."),
         };
         was_followed.then(|| self.change(cause, words))
     }

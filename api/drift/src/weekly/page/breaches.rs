@@ -1,46 +1,14 @@
 //! The breaches of the law on the first sheet: the number of each kind, and the children with the gravest.
 
 use itertools::Itertools as _;
-use permanence_core::weekly::{Basis, Rank, Reason};
+use permanence_core::weekly::{Basis, Reason};
 use permanence_pages::{Document, Text, paragraph_within, row_within};
 
 use super::sheet::{AGREED, ROW_LINES};
 use super::{PageOne, bold, link, plain};
-use crate::steps::UNLISTED_PLACEMENT;
-use crate::weekly::lists::{Entry, ListKind, Row};
+use crate::weekly::gravity::{breach, gravity};
 
 const NAMED: usize = 5;
-
-/// The matters or findings of the law in a manager's words, the gravest first: where the child lives, then the plan, then its reviews.
-const BREACHES: [(&str, &str); 12] = [
-    ("unregistered_accommodation", "Unlawful accommodation"),
-    (UNLISTED_PLACEMENT, "Placement may be unlawful"),
-    ("temporary_approval", "Carers without approval"),
-    ("placement_with_parents", "With parents without due steps"),
-    ("leaving_care", "Left care without due steps"),
-    ("short_breaks", "Short breaks too long"),
-    ("permanence_plan", "No plan for permanence"),
-    ("statutory_review", "Review overdue"),
-    ("adoption_match", "Wait for adopters not reviewed"),
-    ("care_proceedings", "Proceedings past their limit"),
-    ("pathway_plan", "Pathway assessment overdue"),
-    ("fostering_match", "Long-term match without due steps"),
-];
-
-/// The place of a duty among the breaches. Those of the policy come last.
-pub(super) fn gravity(reason: &Reason) -> (Basis, usize) {
-    (
-        reason.basis,
-        BREACHES
-            .iter()
-            .rposition(|(it, _)| reason.matter == *it || reason.code == *it)
-            .unwrap_or(BREACHES.len()),
-    )
-}
-
-fn breach(reason: &Reason) -> String {
-    BREACHES.get(gravity(reason).1).map_or(reason.matter.label(), |(_, it)| (*it).to_owned())
-}
 
 /// The number of each kind, as sentences.
 fn counts<'a>(reasons: impl Iterator<Item = &'a Reason>) -> String {
@@ -49,17 +17,8 @@ fn counts<'a>(reasons: impl Iterator<Item = &'a Reason>) -> String {
 }
 
 impl PageOne<'_> {
-    pub(super) fn breaches(&self, page: &mut Document, duties: &[Row<'_>]) {
-        let lists = self.lists;
-        let overdue = duties.iter().flat_map(|row| row.reasons().map(|it| (row.child, it)));
-        let asked = lists.rows(ListKind::Questions);
-        let asked = asked.iter().filter(|row| row.main.code == UNLISTED_PLACEMENT);
-        let mut all: Vec<(&Entry, &Reason)> =
-            overdue.chain(asked.map(|row| (row.child, row.main))).collect();
-        all.retain(|(_, it)| it.basis == Basis::Law);
-        all.sort_by_key(|(child, it)| {
-            (gravity(it), &it.matter, Rank::by_delay(it, &child.situation, lists.window.as_of))
-        });
+    pub(super) fn breaches(&self, page: &mut Document) {
+        let (lists, all) = (self.lists, self.lists.breaches());
         // A manager can accept a delay, but that does not make it lawful.
         let accepted = lists.children().flat_map(|it| &it.now.accepted);
         let accepted = counts(accepted.filter(|it| it.basis == Basis::Law));

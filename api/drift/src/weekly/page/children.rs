@@ -3,11 +3,12 @@
 use chrono::Datelike as _;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
+use permanence_core::Code;
 use permanence_core::weekly::{Reason, Stage, length};
-use permanence_core::{Certainty, Code};
 use permanence_pages::{Run, Text};
 
 use super::{PageOne, bold, plain};
+use crate::weekly::gravity::delay;
 use crate::weekly::lists::Entry;
 use crate::weekly::words::plan;
 
@@ -81,8 +82,7 @@ impl PageOne<'_> {
     }
 
     pub(super) fn delay(&self, reason: &Reason) -> Option<String> {
-        let bound = if reason.certainty == Certainty::AtLeast { "at least " } else { "" };
-        Some(format!("{bound}{}", length(reason.due_on?, self.lists.window.as_of)))
+        delay(reason, self.lists.window.as_of)
     }
 
     pub(super) fn step(&self, child: &Entry, reason: &Reason) -> String {

@@ -25,9 +25,7 @@ impl PageOne<'_> {
                 all.iter().map(|it| &it.detail).join("\n").into(),
             ])
         };
-        let rows = changes
-            .all
-            .chunk_by(|one, next| (one.cause, one.reference) == (next.cause, next.reference));
+        let rows = changes.by_child();
         page.heading(2, target("changes", format!("Changes since {}", long_date(changes.since))));
         page.table(&["Change", "Child", "Team", "What happened"], rows.filter_map(row).collect());
     }

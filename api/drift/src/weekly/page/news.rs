@@ -4,9 +4,9 @@ use permanence_core::weekly::long_date;
 use permanence_pages::{Document, Run, Text, paragraph_within};
 
 use super::{PageOne, bold, joined, link, plain};
-use crate::weekly::changes::{Cause, Change};
+use crate::weekly::changes::{Change, ChangeKind};
 
-const BY_NAME: [Cause; 2] = [Cause::HomeLost, Cause::Matched];
+const BY_NAME: [ChangeKind; 2] = [ChangeKind::HomeLost, ChangeKind::Matched];
 const NAMED: usize = 5;
 
 impl PageOne<'_> {

@@ -27,7 +27,7 @@ impl PageOne<'_> {
             .paragraph(self.first_cautions())
             .table(&FIGURES, [Some(now), earlier].into_iter().flatten().collect());
         self.news(&mut page);
-        self.breaches(&mut page, &duties);
+        self.breaches(&mut page);
         self.longest(&mut page);
         self.others(&mut page, &duties);
         page.blocks
@@ -47,7 +47,7 @@ impl PageOne<'_> {
 
     /// Each figure with its value, and that of the earlier day.
     pub fn figures(&self) -> Vec<(&'static str, usize, Option<usize>)> {
-        let now = self.lists.snapshot().figures.unwrap_or_default();
+        let now = self.lists.figures();
         let earlier = self.changes.and_then(|it| it.figures);
         let all = FIGURES.into_iter().zip(now).enumerate();
         all.map(|(at, (name, count))| (name, count, earlier.and_then(|it| it.get(at).copied())))

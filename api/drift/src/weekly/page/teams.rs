@@ -7,8 +7,8 @@ use permanence_core::weekly::{Basis, Reason, long_date};
 use permanence_pages::timeline::Timeline;
 use permanence_pages::{Block, Document, Run, Text};
 
-use super::breaches::gravity;
 use super::{PageOne, bold, joined, link, plain, target};
+use crate::weekly::gravity::gravity;
 use crate::weekly::lists::{Entry, ListKind};
 
 #[derive(Default)]

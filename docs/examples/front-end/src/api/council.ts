@@ -14,6 +14,9 @@ export function can(permission: Api["Permission"]): boolean {
   return me.permissions.some((held) => held.permission === permission);
 }
 
+/** Whether the user answers for the children of a team or of the council. */
+export const isManager = me.roles.some((role) => role === "team_manager" || role === "head_of_service");
+
 /** The label of a code. If the named list lacks the code, the first list that has it gives the label. */
 export function label(list: string, code: string | null | undefined): string {
   const ordered = [...lists.filter(({ name }) => name === list), ...lists];

@@ -12,19 +12,42 @@ const EXTENSIONS: Record<string, string> = {
   "image/png": ".png",
   "image/tiff": ".tiff",
   "text/csv": ".csv",
+  "text/html": ".html",
   "text/plain": ".txt",
 };
 
+/** The media type of a list as CSV, with the same columns on each page. */
+export const TABLE = "text/csv; columns=fixed";
+
 /** Gives the browser a file to open. The browser's history keeps the name, so it must not name a child. */
 export async function download(path: string, name: string, mediaType: string): Promise<void> {
-  const response = await withToken((Authorization) =>
-    fetch(councilUrl + path, { headers: { Authorization, Accept: mediaType } }),
-  );
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(await response.blob());
+  link.href = URL.createObjectURL(new Blob(await partsOf(path, mediaType), { type: mediaType }));
   link.download = name + (EXTENSIONS[mediaType.split(";")[0] ?? ""] ?? "");
   link.click();
   URL.revokeObjectURL(link.href);
+}
+
+/** The content of a file. A long table comes in pages, each of which begins with the headings. */
+async function partsOf(path: string, mediaType: string, cursor?: string): Promise<BlobPart[]> {
+  const address = councilUrl + path + (cursor ? `&cursor=${cursor}` : "");
+  const response = await withToken((Authorization) =>
+    fetch(address, { headers: { Authorization, Accept: mediaType } }),
+  );
+  const next = response.headers.get("Link")?.match(/[?&]cursor=([^&>]+)>; rel="next"/)?.[1];
+  const part = cursor ? (await response.text()).replace(/^[^\n]*\n/, "") : await response.blob();
+  return next ? [part, ...(await partsOf(path, mediaType, next))] : [part];
+}
+
+/** A path with those parameters that have a value. */
+export function withQuery(
+  path: string,
+  query: Record<string, string | string[] | number | boolean | undefined>,
+): string {
+  const pairs = Object.entries(query).flatMap(([name, values]) =>
+    [values].flat().flatMap((value) => (value ? [[name, String(value)]] : [])),
+  );
+  return pairs.length > 0 ? `${path}?${new URLSearchParams(pairs)}` : path;
 }
 
 /** Adds a file to a paper. It uses XMLHttpRequest, because fetch does not report an upload's progress. */

@@ -1,6 +1,7 @@
 // Reads for screens. Each waits with Suspense, and lasts for one visit to a screen.
-import { QueryClient, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
+import { QueryClient, useQueryClient, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { useParams } from "react-router";
+import { useAddress, useIsReturn } from "../components/place";
 import { all, api, body } from "./client";
 import type { Api, ListPage } from "./types";
 
@@ -28,21 +29,42 @@ export interface Pages<Item> {
   error: Error | null;
 }
 
-export function usePages<Item>(
+/** The number of pages that each list last showed. */
+const pagesShown = new Map<string, number>();
+
+/** The pages of a list, and the first of them. A user who comes back to a row gets as many as they had. */
+export function usePages<Page extends ListPage<unknown>>(
   key: string,
-  page: (cursor?: string) => Promise<{ data?: ListPage<Item> }>,
-): Pages<Item> {
+  page: (cursor?: string) => Promise<{ data?: Page }>,
+): Pages<Page["items"][number]> & { first: Page } {
+  const [list, isReturn] = [useAddress() + key, useIsReturn()];
+
+  async function read(cursor: string, count: number): Promise<[Page, ...Page[]]> {
+    const one = await body(page(cursor || undefined));
+    pagesShown.set(list, cursor ? (pagesShown.get(list) ?? 0) + 1 : 1);
+    return count > 1 && one.nextCursor ? [one, ...(await read(one.nextCursor, count - 1))] : [one];
+  }
+
   const { data, hasNextPage, fetchNextPage, error } = useSuspenseInfiniteQuery({
     queryKey: [key],
-    queryFn: ({ pageParam }) => body(page(pageParam || undefined)),
+    queryFn: ({ pageParam }) => read(pageParam, (!pageParam && isReturn && pagesShown.get(list)) || 1),
     initialPageParam: "",
-    getNextPageParam: (last) => last.nextCursor,
+    getNextPageParam: (last) => last.at(-1)?.nextCursor,
   });
+  const pages = data.pages.flat() as [Page, ...Page[]];
   return {
-    items: data.pages.flatMap(({ items }) => items),
+    first: pages[0],
+    items: pages.flatMap(({ items }) => items),
     more: hasNextPage ? () => void fetchNextPage({ cancelRefetch: false }) : undefined,
     error,
   };
+}
+
+/** The parts of the policy that have been read. They have no child's data, so they last until the page is loaded again. */
+const ofPolicy = new QueryClient({ defaultOptions: { queries } });
+
+export function usePolicy<Result>(key: string, read: () => Promise<Result>): Result {
+  return useRead(key, () => ofPolicy.fetchQuery({ queryKey: [key], queryFn: read }));
 }
 
 /** The id in the screen's address. */
@@ -52,7 +74,12 @@ export function useId(): string {
 
 export function useCase(): Api["CaseView"] {
   const caseId = useId();
-  return useRead("case", () => body(api.GET("/cases/{caseId}", { params: { path: { caseId } } })));
+  // A screen that has read the overview has the case already.
+  const overview = useQueryClient().getQueryData<Api["CaseOverview"]>(["overview"]);
+  return useRead(
+    "case",
+    async () => overview?.case ?? body(api.GET("/cases/{caseId}", { params: { path: { caseId } } })),
+  );
 }
 
 export function useOverview(): Api["CaseOverview"] {
@@ -84,17 +111,18 @@ export function useMinutes(): Api["MinutesView"] | null {
   });
 }
 
+export function usePeople(): Api["PersonView"][] {
+  return useRead("staff", () => all((page) => api.GET("/people", { params: { query: { ...page, kind: ["staff"] } } })));
+}
+
 /** The staff who have a user id, as choices for a field. */
 export function useStaff(
   describe = (person: Api["PersonView"]): string => person.name,
 ): [userId: string, name: string][] {
-  const staff = useRead("staff", () =>
-    all((page) => api.GET("/people", { params: { query: { ...page, kind: ["staff"] } } })),
-  );
-  return staff.flatMap((person) => (person.reference ? [[person.reference, describe(person)]] : []));
+  return usePeople().flatMap((person) => (person.reference ? [[person.reference, describe(person)]] : []));
 }
 
 /** The facts that the policy uses, with their labels. */
 export function useFacts(): Api["FactDescription"][] {
-  return useRead("facts", () => all((query) => api.GET("/facts", { params: { query } })));
+  return usePolicy("facts", () => all((query) => api.GET("/facts", { params: { query } })));
 }

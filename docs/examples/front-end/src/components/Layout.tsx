@@ -1,20 +1,23 @@
 import { QueryClientProvider } from "@tanstack/react-query";
 import { type MouseEvent, type ReactElement, Suspense } from "react";
 import { NavLink, Outlet, useLocation, useNavigate } from "react-router";
-import { can, council } from "../api/council";
+import { can, council, isManager } from "../api/council";
 import { readsOf } from "../api/read";
 import { signOut } from "../session/lock";
 import { session } from "../session/session";
 import { Failure } from "./Failure";
 
-const MENU = [
-  { to: "/tasks", name: "My work", permission: "policy.read" },
-  { to: "/weekly-list", name: "Weekly list", permission: "exceptions.read" },
-  { to: "/children", name: "Find a child", permission: "cases.read" },
-  { to: "/sittings", name: "Sittings", permission: "panel.read" },
-  { to: "/members", name: "Panel members", permission: "panel.read" },
-  { to: "/access", name: "Access to cases", permission: "access.manage" },
-] as const;
+const MENU: [address: string, name: string, isShown: boolean][] = [
+  ["/overview", "Overview", can("exceptions.read") && (isManager || can("reports.read"))],
+  ["/tasks", "My work", true],
+  ["/weekly-list", "Weekly list", can("exceptions.read")],
+  ["/children", "Find a child", can("cases.read")],
+  ["/sittings", "Sittings", can("panel.read")],
+  ["/members", "Panel members", can("panel.read")],
+  ["/reports", "Reports", can("reports.read")],
+  ["/cover", "Cover for leave", can("cases.write")],
+  ["/access", "Access to cases", can("access.manage")],
+];
 
 export function Layout(): ReactElement {
   const { accessibilityStatement } = session.config;
@@ -40,7 +43,7 @@ export function Layout(): ReactElement {
         <nav className="menu" aria-label="Menu">
           <div className="govuk-width-container">
             <ul className="inline">
-              {MENU.filter(({ permission }) => can(permission)).map(({ to, name }) => (
+              {MENU.filter(([, , isShown]) => isShown).map(([to, name]) => (
                 <li key={to}>
                   <NavLink to={to}>{name}</NavLink>
                 </li>

@@ -2,6 +2,7 @@ import type { ReactElement, ReactNode } from "react";
 import { Link } from "react-router";
 import { Heading } from "./Heading";
 import { Notice } from "./Notice";
+import { RETURN, useOrigin } from "./place";
 import { Unsaved } from "./Unsaved";
 
 interface Props {
@@ -15,11 +16,13 @@ interface Props {
 }
 
 export function Page({ title, heading = title, caption, back, children }: Props): ReactElement {
+  const origin = useOrigin();
+  const [address, name] = origin ? [origin, "Back to the list"] : (back ?? []);
   return (
     <>
-      {back && (
-        <Link className="govuk-back-link" to={back[0]}>
-          {back[1]}
+      {address && (
+        <Link className="govuk-back-link" to={address} state={RETURN}>
+          {name}
         </Link>
       )}
       <div className="govuk-main-wrapper">

@@ -1,38 +1,87 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { useLocation } from "react-router";
 import { label } from "../api/council";
 import type { Api } from "../api/types";
 import { day, joined, prose } from "../format";
-import { howToTake, waysOfStep } from "../steps";
+import { howToTake, waysOfStep, wayToAccept, wayToAgree } from "../steps";
 import { WayLink } from "./WayLink";
+
+type One = Api["OverdueReason"];
 
 interface Props {
   caseId: string;
-  reason: { message: string; dueOn?: string | null; acceptedUntil?: string | null };
-  step: Api["NextStep"] | null | undefined;
+  reason: One;
+  /** Further reasons that the same step ends. */
+  sharing?: One[];
+  /** Whether to offer to agree an action. */
+  canAgree?: boolean;
 }
 
 /** Why a child needs action, the next step, who takes it, and links to the screens for it. */
-export function Reason({ caseId, reason, step }: Props): ReactElement {
+export function Reason({ caseId, reason, sharing = [], canAgree }: Props): ReactElement {
+  const { step } = reason;
+  const all = [reason, ...sharing];
   const notes = [
-    reason.dueOn && `Due ${day(reason.dueOn)}`,
-    reason.acceptedUntil && `Delay accepted until ${day(reason.acceptedUntil)}`,
+    reason.dueOn && reason.list !== "due_soon" && `Due ${day(reason.dueOn)}`,
     step && `Who: ${label("roles", step.responsibleRole)}`,
     step && howToTake(step),
   ];
   const { pathname } = useLocation();
-  const ways = step ? waysOfStep(step, caseId).filter(({ to }) => to !== pathname) : [];
+  const ways = [
+    ...(step ? waysOfStep(step, caseId) : []),
+    ...(canAgree ? [wayToAgree(caseId)] : []),
+    ...wayToAccept(all, caseId),
+  ];
   return (
     <div className="reason">
+      <Gravity reason={reason} />
       <p>
-        {prose(reason.message)} {step && <strong>{prose(step.text)}</strong>}
+        {joined([...new Set(all.map(({ message }) => prose(message)))], " ")}{" "}
+        {step && <strong>{prose(step.text)}</strong>}
       </p>
       <p className="quiet">{joined(notes, " · ")}</p>
       <div className="inline">
-        {ways.map((way) => (
-          <WayLink key={way.name} way={way} />
-        ))}
+        {ways
+          .filter(({ to }) => to !== pathname)
+          .map((way) => (
+            <WayLink key={way.name} way={way} />
+          ))}
       </div>
     </div>
+  );
+}
+
+/** The words and the colour of each kind of reason. */
+const KINDS: Partial<Record<Api["ListKind"], [name: string, colour: string]>> = {
+  overdue: ["Council's policy", "orange"],
+  waiting_longest: ["Waiting too long", "yellow"],
+  due_soon: ["Due soon", "blue"],
+  questions: ["Question", "purple"],
+  missing_data: ["Missing data", "grey"],
+  not_in_files: ["Not in the files", "grey"],
+  accepted: ["Delay accepted", "grey"],
+  resolved: ["Resolved", "green"],
+};
+
+/** Whether a reason is about the law, and how late it is. */
+export function Gravity({ reason }: { reason: One }): ReactNode {
+  const { list, basis, title, overdueFor, dueOn, acceptedUntil } = reason;
+  const isBreach = list === "overdue" && basis === "law";
+  const [name, colour] = isBreach ? ["Breach of the law", "red"] : (KINDS[list] ?? []);
+  const when = joined([
+    overdueFor && `${overdueFor} ${basis === "practice" ? "past the limit" : "overdue"}`,
+    list === "due_soon" && dueOn && `due ${day(dueOn)}`,
+    acceptedUntil && `accepted until ${day(acceptedUntil)}`,
+  ]);
+  return (
+    name && (
+      <p className="gravity">
+        <strong className={`govuk-tag govuk-tag--${colour}`}>{name}</strong>{" "}
+        {basis === "law" && !isBreach && list !== "missing_data" && (
+          <strong className="govuk-tag govuk-tag--red">Law</strong>
+        )}{" "}
+        <strong className={isBreach ? "late" : undefined}>{joined([basis === "law" && title, when], ": ")}</strong>
+      </p>
+    )
   );
 }

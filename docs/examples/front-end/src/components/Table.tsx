@@ -9,10 +9,13 @@ interface Props<Row> {
   empty: string;
   /** Whether the cells after the first have paragraphs, and so need most of the width. */
   isWordy?: boolean;
+  /** The id by which a list finds a row again. */
+  idOf?: (row: Row) => string;
 }
 
-export function Table<Row>({ rows, columns, empty, isWordy }: Props<Row>): ReactElement {
-  const { items, more, error }: Pages<Row> = Array.isArray(rows) ? { items: rows, error: null } : rows;
+export function Table<Row>({ rows, columns, empty, isWordy, idOf }: Props<Row>): ReactElement {
+  const pages: Pages<Row> = Array.isArray(rows) ? { items: rows, error: null } : rows;
+  const { items, more } = pages;
   if (items.length === 0 && !more) return <p>{empty}</p>;
   return (
     <>
@@ -28,7 +31,7 @@ export function Table<Row>({ rows, columns, empty, isWordy }: Props<Row>): React
         </thead>
         <tbody>
           {items.map((row, index) => (
-            <tr key={index}>
+            <tr key={index} data-row={idOf?.(row)} tabIndex={idOf && -1}>
               {Object.entries(columns).map(([title, cell], column) => (
                 <td className="govuk-table__cell" key={title} data-title={column > 0 && !isWordy ? title : undefined}>
                   {cell(row)}
@@ -38,6 +41,15 @@ export function Table<Row>({ rows, columns, empty, isWordy }: Props<Row>): React
           ))}
         </tbody>
       </table>
+      <More pages={pages} />
+    </>
+  );
+}
+
+/** The button that reads a list's next page. */
+export function More({ pages: { more, error } }: { pages: Pages<unknown> }): ReactElement {
+  return (
+    <>
       {error && (
         <p className="govuk-error-message" role="alert">
           {error.message}

@@ -14,7 +14,9 @@ type Filter = NonNullable<operations["listTasks"]["parameters"]["query"]>;
 
 export function useTasks(filter: Filter): Pages<Api["TaskView"]> {
   return usePages(JSON.stringify(filter), (cursor) =>
-    api.GET("/tasks", { params: { query: { ...filter, cursor, limit: filter.mine ? 8 : 25 } } }),
+    api.GET("/tasks", {
+      params: { query: { ...filter, withoutOverdueNotices: true, cursor, limit: filter.mine ? 10 : 25 } },
+    }),
   );
 }
 
@@ -25,6 +27,7 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
     <Table
       rows={tasks}
       empty={empty}
+      idOf={({ id }) => id}
       columns={{
         Task: title,
         ...(!filter.caseId && { Child: child }),

@@ -17,7 +17,9 @@ interface Props {
 /** A field's title, hint and errors, around its controls. */
 export function Field({ id, schema, label, required, as = "label", children }: Props): ReactElement {
   const errors = use(FormErrors).filter((error) => error.id === id);
-  const title = `${titleOf(schema) || inWords(label ?? "")}${required || as === "section" ? "" : " (optional)"}`;
+  // The library calls the items of a list "visits-0", "visits-1" and so on.
+  const own = id.match(/\.(\d+)$/)?.[1];
+  const title = `${titleOf(schema) || (own ? `Number ${Number(own) + 1}` : inWords(label ?? ""))}${required || as === "section" ? "" : " (optional)"}`;
   const hint = schema.title && schema.description !== schema.title && schema.description;
   const content = (
     <>

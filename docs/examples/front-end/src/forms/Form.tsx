@@ -4,6 +4,7 @@ import { type ReactElement, type ReactNode, useRef, useState } from "react";
 import { Link, useLocation, useNavigate } from "react-router";
 import { Refusal } from "../api/refusal";
 import { announce } from "../components/Notice";
+import { RETURN, useOrigin } from "../components/place";
 import { joined } from "../format";
 import { Answers } from "./Answers";
 import { preselected } from "./Choice";
@@ -19,11 +20,11 @@ export interface Guards {
   "If-Match": string;
 }
 
-/** The screen to open after saving, and what to tell the user there. */
+/** The screen to open after saving, unless the form was opened from a row of a list, and what to tell the user there. */
 export interface Saved {
   to: string;
   message: string;
-  warnings?: { message: string }[] | null;
+  warnings?: { message: string; nextStep?: string | null }[] | null;
 }
 
 interface Props<Body> {
@@ -53,6 +54,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
   const stored = props.stored ?? defaultsOf(schema);
   const navigate = useNavigate();
   const { pathname } = useLocation();
+  const origin = useOrigin();
   const reads = useQueryClient();
   const [draft, setDraft] = useState<Draft>(
     () => drafts.get(address) ?? { schema, values: stored, etag, idempotencyKey: crypto.randomUUID() },
@@ -92,8 +94,10 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       // The server checks the answers against the type.
       const saved = await props.save(answers as Body, header);
       drafts.delete(address);
-      announce(saved);
-      await navigate(saved.to, { replace: true });
+      const about = document.querySelector("main .govuk-caption-l")?.textContent;
+      const record = [origin, props.cancel].includes(saved.to) ? undefined : saved.to;
+      announce({ ...saved, fromRow: origin ? { about, record } : undefined });
+      await navigate(origin ?? saved.to, { replace: true, state: RETURN });
     } catch (failure) {
       await recover(failure);
       setErrors(errorsOf(failure, schema, within));
@@ -136,7 +140,12 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
           <button className="govuk-button" aria-disabled={isSaving}>
             {isSaving ? "Saving…" : props.button}
           </button>
-          <Link className="govuk-link" to={props.cancel} onClick={() => drafts.delete(address)}>
+          <Link
+            className="govuk-link"
+            to={origin ?? props.cancel}
+            state={RETURN}
+            onClick={() => drafts.delete(address)}
+          >
             Cancel
           </Link>
         </div>

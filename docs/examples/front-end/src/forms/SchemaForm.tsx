@@ -4,7 +4,7 @@ import JsonSchemaForm from "@rjsf/core/lib/components/Form.js";
 import type { UiSchema, ValidatorType } from "@rjsf/utils";
 import type { ReactElement, ReactNode } from "react";
 import { type FormError, FormErrors, ID_PREFIX } from "./errors";
-import { answersOf, mapFields, type Schema, type Values } from "./schema";
+import { answersOf, mapFields, type Schema, type Values, withTickBoxes } from "./schema";
 import * as layout from "./templates";
 import { Input, Select, Time, YesOrNo } from "./widgets";
 
@@ -23,7 +23,7 @@ const validator: ValidatorType = {
 /** Without these settings the library chooses answers for the user, such as "All members agreed". */
 const DEFAULTS = { constAsDefaults: "never", arrayMinItems: { populate: "requiredOnly" } } as const;
 const templates = { ...layout, BaseInputTemplate: Input };
-const widgets = { CheckboxWidget: YesOrNo, SelectWidget: Select, TimeWidget: Time };
+const widgets = { CheckboxWidget: YesOrNo, SelectWidget: Select, TimeWidget: Time, menu: Select };
 
 interface Props {
   schema: Schema;
@@ -41,7 +41,7 @@ export function SchemaForm({ schema, uiSchema, values, errors, onChange, onSubmi
   return (
     <FormErrors value={errors}>
       <JsonSchemaForm
-        schema={mapFields(schema, withoutDefault)}
+        schema={mapFields(schema, (field) => withTickBoxes(withoutDefault(field)))}
         uiSchema={uiSchema}
         formData={values}
         validator={validator}

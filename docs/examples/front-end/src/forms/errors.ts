@@ -2,7 +2,7 @@
 import { createContext } from "react";
 import { Refusal } from "../api/refusal";
 import { prose } from "../format";
-import { partOf, type Schema, titleOf } from "./schema";
+import { partOf, type Schema, titleOf, withTickBoxes } from "./schema";
 
 /** A field's id is this prefix and its path, joined by full stops. */
 export const ID_PREFIX = "field";
@@ -35,7 +35,7 @@ function fieldAt(schema: Schema, pointer: string): Pick<FormError, "id" | "title
   for (const name of pointer.split("/").slice(1)) {
     const part = partOf(field, name);
     // A list of tick boxes is one field.
-    if (!part || part.readOnly || (field.uniqueItems && part.oneOf)) break;
+    if (!part || part.readOnly || (withTickBoxes(field).uniqueItems && (part.oneOf || part.enum))) break;
     found = { id: `${found.id ?? ID_PREFIX}.${name}`, title: titleOf(part) || found.title };
     field = part;
   }

@@ -21,6 +21,14 @@ export function oneOf(title: string, choices: Choices, description?: string): Sc
   return { ...text(title, description), oneOf: choices.map(([code, label]) => ({ const: code, title: label })) };
 }
 
+/** A menu whose choices are under headings. */
+export function grouped(title: string, groups: Record<string, Choices>, description?: string): Schema {
+  const choices = Object.entries(groups).flatMap(([heading, group]) =>
+    group.map(([code, label]) => ({ const: code, title: label, description: heading })),
+  );
+  return { ...text(title, description), oneOf: choices, format: "menu" };
+}
+
 export function anyOf(title: string, choices: Choices): Schema {
   return { type: "array", title, uniqueItems: true, items: oneOf(title, choices) };
 }
@@ -85,6 +93,13 @@ export function simplest(schema: Schema): Schema {
   if (shapes[0]) return simplest({ ...shapes[0], ...rest });
   const plain = { ...rest, type: [schema.type].flat()[0] };
   return plain.items ? { ...plain, items: simplest(plain.items as Schema) } : mapFields(plain, simplest);
+}
+
+/** A list of fixed choices is shown as tick boxes. */
+export function withTickBoxes(field: Schema): Schema {
+  const items = field.items as Schema | undefined;
+  const hasChoices = items?.enum ?? (items?.oneOf as Schema[] | undefined)?.every((choice) => "const" in choice);
+  return hasChoices ? { ...field, uniqueItems: true } : field;
 }
 
 /** The values with which a form begins. */

@@ -1,6 +1,6 @@
 // The controls of react-jsonschema-form, in the design system's markup.
 import { type BaseInputTemplateProps, type EnumOptionsType, getInputProps, type WidgetProps } from "@rjsf/utils";
-import { type ChangeEvent, type ReactElement, use } from "react";
+import { type ChangeEvent, type ReactElement, type ReactNode, use } from "react";
 import { inWords } from "../format";
 import { FormErrors } from "./errors";
 import { Field } from "./Field";
@@ -75,7 +75,18 @@ export function Select(props: WidgetProps): ReactElement {
         {titleOf(schema)}: <strong>{choiceOf(schema, schema.default ?? value)}</strong>
       </p>
     );
-  if (multiple || (required && choices.length <= MAX_RADIOS)) return <Boxes {...props} choices={choices} />;
+  const headings = [...new Set(choices.map((choice) => schema.format === "menu" && choice.schema?.description))];
+  if (multiple || (required && choices.length <= MAX_RADIOS && !headings[0]))
+    return <Boxes {...props} choices={choices} />;
+  const options = (heading?: string): ReactNode =>
+    choices.map(
+      (choice, index) =>
+        (!heading || choice.schema?.description === heading) && (
+          <option key={index} value={index}>
+            {choice.label}
+          </option>
+        ),
+    );
   return (
     <Field {...props}>
       <select
@@ -84,11 +95,15 @@ export function Select(props: WidgetProps): ReactElement {
         onChange={(event) => onChange(choices[Number(event.target.value)]?.value)}
       >
         <option value={-1}>{required ? "Choose" : "None chosen"}</option>
-        {choices.map((choice, index) => (
-          <option key={index} value={index}>
-            {choice.label}
-          </option>
-        ))}
+        {headings.map((heading) =>
+          heading ? (
+            <optgroup key={heading} label={heading}>
+              {options(heading)}
+            </optgroup>
+          ) : (
+            options()
+          ),
+        )}
       </select>
     </Field>
   );

@@ -5,6 +5,7 @@ mod council;
 mod files;
 mod law_and_policy;
 mod list;
+mod managers;
 mod measure;
 mod meeting;
 mod news;

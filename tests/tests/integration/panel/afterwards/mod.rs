@@ -1,5 +1,6 @@
 //! The work after a sitting follows the records, whatever happens next.
 
+mod assignees;
 mod fewer_steps;
 mod minutes;
 mod owners;

@@ -2,76 +2,47 @@ import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
-import { useId, useOverview, useRead } from "../../api/read";
+import { useId, useOverview, usePolicy } from "../../api/read";
 import type { Api } from "../../api/types";
-import { Button } from "../../components/Button";
+import { Findings } from "../../components/Findings";
+import { Folded } from "../../components/Folded";
 import { Page } from "../../components/Page";
+import { listOfRow } from "../../components/place";
 import { Reason } from "../../components/Reason";
-import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { day, joined, nameOf, prose } from "../../format";
+import { ChildMenu } from "./ChildMenu";
 import { EnteredFacts } from "./EnteredFacts";
-
-const BUTTONS = [
-  ["createBooking", "book", "Book a panel"],
-  ["createCareEvent", "event", "Record a review, plan or meeting"],
-  ["putCaseFact", "fact", "Enter a fact"],
-  ["submitForm", "form", "Fill in a form"],
-  ["createExceptionReport", "report", "Write an exception report"],
-  ["recordTrackerEntry", "tracker", "Add to a tracker, or update it"],
-  ["createAction", "task", "Add a task"],
-  ["updateCase", "details", "Change details or carers"],
-  ["recordUrgentDecision", "decision", "Record a decision outside panel"],
-  ["closeCase", "status", "Close the case"],
-  ["reopenCase", "status", "Reopen the case"],
-] as const;
+import { Story } from "./Story";
 
 export function Child(): ReactElement {
   const caseId = useId();
   const overview = useOverview();
-  const { case: child, exceptions, bookings, decisions, tasks, exceptionReports, formSubmissions } = overview;
-  const otherReasons = overview.otherReasons ?? [];
+  const { case: child, steps, bookings, decisions, tasks, exceptionReports, formSubmissions } = overview;
   // Only a fact that was set by name has no such date.
   const entered = overview.facts.filter(({ knownOn }) => knownOn === null);
   const outsidePanel = decisions?.filter(({ bookingId }) => !bookingId) ?? [];
+  const caption = [
+    `Reference ${child.reference}`,
+    child.dateOfBirth ? `born ${day(child.dateOfBirth)}` : "date of birth not recorded",
+    child.restricted && "Restricted",
+    child.status === "closed" && `Closed on ${day(child.closedOn)}`,
+  ];
   return (
-    <Page title="Child" heading={nameOf(child)} caption={`Reference ${child.reference}`}>
+    <Page title="Child" heading={nameOf(child)} caption={joined(caption, " · ")} back={listOfRow(caseId)}>
       <div className="with-side">
-        <Details overview={overview} />
-        <ul className="govuk-list side">
-          {BUTTONS.filter(([operation]) => child.operations.includes(operation)).map(([operation, to, name]) => (
-            <li key={to}>
-              {operation === "createBooking" ? (
-                <Button to={to} isMain>
-                  {name}
-                </Button>
-              ) : (
-                <Link to={to}>{name}</Link>
-              )}
-            </li>
-          ))}
-          <li>
-            <Link to="history">See the history</Link>
-          </li>
-          {child.operations.includes("setCaseRestriction") && (
-            <li>
-              <Link to={`/access/${caseId}`}>Who can see this child</Link>
-            </li>
-          )}
-        </ul>
+        <div>
+          <Story overview={overview} />
+          {steps && <Steps overview={overview} steps={steps} />}
+        </div>
+        <ChildMenu child={child} />
       </div>
-      {exceptions && (
+      {tasks && (
         <section>
-          <h2>What needs action</h2>
-          {exceptions.length + otherReasons.length === 0 && <p>Nothing is overdue.</p>}
-          {byMatter(exceptions).map(({ finding, step }, index) => (
-            <Reason key={index} caseId={caseId} reason={finding} step={step} />
-          ))}
-          {otherReasons.map((reason, index) => (
-            <Reason key={index} caseId={caseId} reason={reason} step={reason.step} />
-          ))}
+          <h2>Open actions and tasks</h2>
+          <TaskRows filter={{ caseId }} empty="There are none." />
         </section>
       )}
       {bookings && (
@@ -106,12 +77,6 @@ export function Child(): ReactElement {
           />
         </section>
       )}
-      {tasks && (
-        <section>
-          <h2>Open tasks</h2>
-          <TaskRows filter={{ caseId }} empty="There are no open tasks." />
-        </section>
-      )}
       {!!exceptionReports?.length && (
         <section>
           <h2>Exception reports</h2>
@@ -127,72 +92,54 @@ export function Child(): ReactElement {
           />
         </section>
       )}
-      {entered.length > 0 && <EnteredFacts facts={entered} />}
-      {!!formSubmissions?.length && <Forms submissions={formSubmissions} />}
+      {entered.length > 0 && (
+        <Folded title={`Facts that staff have entered (${entered.length})`} reads>
+          <EnteredFacts facts={entered} />
+        </Folded>
+      )}
+      {!!formSubmissions?.length && (
+        <Folded title={`Forms (${formSubmissions.length})`} reads>
+          <Forms submissions={formSubmissions} />
+        </Folded>
+      )}
     </Page>
   );
 }
 
-/** The law and the policy can each have a finding on one matter, which one step ends. */
-function byMatter(exceptions: Api["ExceptionView"][]): Api["ExceptionView"][] {
-  const matters = new Map<string, Api["ExceptionView"]>();
-  for (const one of exceptions) {
-    const key = `${one.finding.matter ?? one.finding.code} ${one.step?.kind}`;
-    const first = matters.get(key);
-    const message = joined([first?.finding.message, one.finding.message], " ");
-    const dueOn = [first?.finding.dueOn, one.finding.dueOn].filter(Boolean).toSorted()[0] ?? null;
-    matters.set(key, { ...(first ?? one), finding: { ...one.finding, message, dueOn } });
-  }
-  return [...matters.values()];
-}
-
-function Details({
-  overview: { case: child, timeline, stage, stageSince },
-}: {
-  overview: Api["CaseOverview"];
-}): ReactElement {
-  const care = timeline.timesInCare.at(-1);
-  const episode = care?.episodes.at(-1);
-  const people = child.people.map(({ role, name, person }): [string, string] => [
-    label("roles", role),
-    name ?? person ?? "",
-  ]);
+function Steps({ overview, steps }: { overview: Api["CaseOverview"]; steps: Api["ChildStep"][] }): ReactElement {
+  const shown = ({ reason, furtherReasons }: Api["ChildStep"], index: number): ReactElement => (
+    <Reason key={index} caseId={overview.id} reason={reason} sharing={furtherReasons} />
+  );
+  const urgent = steps.filter(({ needsAction }) => needsAction);
+  const accepted = steps.filter(({ reason }) => reason.list === "accepted");
+  const unchecked = steps.filter((step) => !urgent.includes(step) && !accepted.includes(step));
+  const notes = (overview.exceptions ?? []).filter(({ step }) => !step).map(({ finding }) => finding);
   return (
-    <Summary
-      rows={[
-        ["Case", child.status === "closed" && `Closed on ${day(child.closedOn)}`],
-        ["Access", child.restricted && "Restricted"],
-        ["Stage", joined([label("stages", stage), stageSince && `since ${day(stageSince)}`])],
-        ["Date of birth", day(child.dateOfBirth) || "Not recorded"],
-        [
-          "In care",
-          care && (care.endedOn ? `${day(care.startedOn)} to ${day(care.endedOn)}` : `Since ${day(care.startedOn)}`),
-        ],
-        ["Legal status", label("ssda903_legal_status", episode?.legalStatus)],
-        ["Placement", label("ssda903_placement", episode?.placement)],
-        ["Plan", label("options", care?.plans.findLast(({ endedOn }) => !endedOn)?.code)],
-        ["Last review", day(care?.reviews.at(-1))],
-        ["Team", child.team],
-        ...people,
-      ]}
-    />
+    <section>
+      <h2>What needs action</h2>
+      {urgent.length === 0 && <p>Nothing needs action now.</p>}
+      {[...urgent, ...accepted].map(shown)}
+      {unchecked.length + notes.length > 0 && (
+        <Folded title="What the rules could not check, and other notes" className="further">
+          {unchecked.map(shown)}
+          <Findings findings={notes} />
+        </Folded>
+      )}
+    </section>
   );
 }
 
 function Forms({ submissions }: { submissions: Api["FormSubmissionView"][] }): ReactElement {
-  const forms = useRead("forms", () => all((query) => api.GET("/forms", { params: { query } })));
+  const forms = usePolicy("forms", () => all((query) => api.GET("/forms", { params: { query } })));
   const titleOf = (form: string): string => forms.find(({ code }) => code === form)?.title ?? label("documents", form);
   return (
-    <section>
-      <h2>Forms</h2>
-      <Table
-        rows={submissions}
-        empty=""
-        columns={{
-          Form: ({ id, form }) => <Link to={`/form-submissions/${id}`}>{titleOf(form)}</Link>,
-          "Filled in": ({ createdAt }) => day(createdAt),
-        }}
-      />
-    </section>
+    <Table
+      rows={submissions}
+      empty=""
+      columns={{
+        Form: ({ id, form }) => <Link to={`/form-submissions/${id}`}>{titleOf(form)}</Link>,
+        "Filled in": ({ createdAt }) => day(createdAt),
+      }}
+    />
   );
 }

@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { useLocation } from "react-router";
-import { all, api, body } from "../../api/client";
-import { useFacts, useId, useRead } from "../../api/read";
+import { api, body } from "../../api/client";
+import { useFacts, useId, useOverview, useRead } from "../../api/read";
 import { mistake, nullOn } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Choice, preselected } from "../../forms/Choice";
@@ -12,24 +12,19 @@ import { ChildPage } from "./ChildPage";
 type Answers = Api["CaseFactPut"] & { isNone: boolean };
 
 export function EnterFact(): ReactElement {
-  const caseId = useId();
   const wanted = preselected(useLocation().pathname);
   const [showsAll, setShowsAll] = useState(false);
   const facts = useFacts();
-  const findings = useRead("findings", () =>
-    all((page) => api.GET("/exceptions", { params: { query: { ...page, caseId } } })),
-  );
-  const needed = [wanted, ...findings.flatMap(({ step }) => step?.facts.map(({ name }) => name) ?? [])];
+  const steps = useOverview().steps ?? [];
+  const needed = [wanted, ...steps.flatMap(({ reason }) => reason.step?.facts.map(({ name }) => name) ?? [])];
   // A policy has hundreds of facts, and the server takes many from records, such as a form or a decision.
-  const offered = facts.filter(
-    ({ name, recordedIn }) => needed.includes(name) || (showsAll && recordedIn.length === 0),
-  );
+  const offered = facts.filter(({ name, isForStaff }) => needed.includes(name) || (showsAll && isForStaff));
   const ordered = offered.toSorted((one, other) => one.label.localeCompare(other.label));
   return (
     <ChildPage title="Enter a fact" operation="putCaseFact">
       <p>
         <button className="link" aria-pressed={showsAll} onClick={() => setShowsAll(!showsAll)}>
-          Show all the facts that the policy uses
+          Show the other facts that staff can enter
         </button>
       </p>
       <Choice

@@ -13,26 +13,23 @@ export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): React
   const described = new Map(useFacts().map((fact) => [fact.name, fact]));
   const title = (name: string): string => described.get(name)?.label ?? inWords(name);
   return (
-    <section>
-      <h2>Facts that staff have entered</h2>
-      <Table
-        rows={facts}
-        empty=""
-        columns={{
-          Fact: ({ name }) => title(name),
-          Answer: ({ name, value, note }) => (
-            <>
-              {isBlank(value) ? "None" : <Answers schema={simplest(described.get(name)?.schema ?? {})} value={value} />}
-              <span className="quiet typed">{note}</span>
-            </>
+    <Table
+      rows={facts}
+      empty=""
+      columns={{
+        Fact: ({ name }) => title(name),
+        Answer: ({ name, value, note }) => (
+          <>
+            {isBlank(value) ? "None" : <Answers schema={simplest(described.get(name)?.schema ?? {})} value={value} />}
+            <span className="quiet typed">{note}</span>
+          </>
+        ),
+        Entered: ({ recordedAt }) => day(recordedAt),
+        Actions: ({ name, operations }) =>
+          operations.includes("putCaseFact") && (
+            <WayLink way={{ to, name: "Change", choice: name }} about={title(name)} />
           ),
-          Entered: ({ recordedAt }) => day(recordedAt),
-          Actions: ({ name, operations }) =>
-            operations.includes("putCaseFact") && (
-              <WayLink way={{ to, name: "Change", choice: name }} about={title(name)} />
-            ),
-        }}
-      />
-    </section>
+      }}
+    />
   );
 }

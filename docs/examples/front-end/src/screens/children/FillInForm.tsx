@@ -1,13 +1,13 @@
 import type { ReactElement } from "react";
 import { all, api, body } from "../../api/client";
-import { useId, useRead } from "../../api/read";
+import { useId, usePolicy, useRead } from "../../api/read";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import type { Values } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 export function FillInForm(): ReactElement {
-  const forms = useRead("forms", () =>
+  const forms = usePolicy("forms about a case", () =>
     all((page) => api.GET("/forms", { params: { query: { ...page, about: "case" } } })),
   );
   return (

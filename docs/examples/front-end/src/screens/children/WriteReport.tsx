@@ -1,34 +1,22 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
 import { useId, useOverview } from "../../api/read";
-import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { prose } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { date, type Fields, longText, object } from "../../forms/schema";
+import { longText, object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 /** An overdue step, or a long wait. */
 type Delay = Api["Finding"] | NonNullable<Api["CaseOverview"]["otherReasons"]>[number];
 
-const FIELDS: Fields<Api["ExceptionReportCreate"]> = {
-  reasons: longText("Why is there a delay?"),
-  plan: longText("What will be done, and by when?"),
-};
-const acceptedUntil = date(
-  "Accept the delay until",
-  "The child is off the overdue list until this date, at most a year ahead.",
+const SCHEMA = object<Api["ExceptionReportCreate"]>(
+  { reasons: longText("Why is there a delay?"), plan: longText("What will be done, and by when?") },
+  ["reasons", "plan"],
 );
-const REPORT = object<Api["ExceptionReportCreate"]>(FIELDS, ["reasons", "plan"]);
-const ACCEPTANCE = object<Api["ExceptionReportCreate"]>({ ...FIELDS, acceptedUntil }, [
-  "reasons",
-  "plan",
-  "acceptedUntil",
-]);
 
-/** A manager accepts a delay with a report that has a date. */
-export function WriteReport({ accepts }: { accepts?: boolean }): ReactElement {
+export function WriteReport(): ReactElement {
   const caseId = useId();
   const { exceptions, otherReasons } = useOverview();
   const overdue = (exceptions ?? [])
@@ -44,19 +32,17 @@ export function WriteReport({ accepts }: { accepts?: boolean }): ReactElement {
 
   function form(finding: Delay): ReactElement {
     async function save(answers: Api["ExceptionReportCreate"], header: Guards): Promise<Saved> {
-      if (accepts && !answers.acceptedUntil) throw mistake("/acceptedUntil", "Give a date.");
       const report: Api["ExceptionReportCreate"] = { ...answers, code: finding.code, clause: finding.clauses[0] };
       const { id } = await body(
         api.POST("/cases/{caseId}/exception-reports", { params: { path: { caseId }, header }, body: report }),
       );
-      return { to: `/exception-reports/${id}`, message: accepts ? "The delay is accepted." : "The report is saved." };
+      return { to: `/exception-reports/${id}`, message: "The report is saved." };
     }
-    const [schema, button] = accepts ? [ACCEPTANCE, "Accept the delay"] : [REPORT, "Save the report"];
-    return <Form key="report" schema={schema} button={button} cancel={`/children/${caseId}`} save={save} />;
+    return <Form key="report" schema={SCHEMA} button="Save the report" cancel={`/children/${caseId}`} save={save} />;
   }
 
   return (
-    <ChildPage title={accepts ? "Accept the delay" : "Write an exception report"} operation="createExceptionReport">
+    <ChildPage title="Write an exception report" operation="createExceptionReport">
       <Choice
         title="Which delay?"
         choices={findings.map((one) => [keyOf(one), prose(one.message)])}

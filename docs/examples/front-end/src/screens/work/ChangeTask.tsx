@@ -1,34 +1,48 @@
 import type { ReactElement } from "react";
-import { api } from "../../api/client";
-import { useStaff, useTask } from "../../api/read";
+import { api, body } from "../../api/client";
+import { useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { date, object, oneOf } from "../../forms/schema";
+import { answersOf, date, longText, object } from "../../forms/schema";
+import { useAssigneeField, useCaseStaff } from "./assignees";
 
 export function ChangeTask(): ReactElement {
   const task = useTask();
+  const { caseId, code, bookingId, decisionId, dueOn } = task.followUp;
   const to = `/follow-ups/${task.id}`;
+  // Only what a person typed outside a panel can get other words or another date.
+  const isOwn = code === "other_action" && !bookingId && !decisionId;
   const schema = object<Api["FollowUpUpdate"]>({
-    assigneeRef: oneOf("Give the task to", useStaff()),
+    assigneeId: useAssigneeField("Give the task to", useCaseStaff(caseId)),
+    description: isOwn && longText("What is to be done?"),
+    dueOn: isOwn && date("By when?"),
     remindOn: date("Send a reminder on"),
   });
 
-  async function save(body: Api["FollowUpUpdate"], header: Guards): Promise<Saved> {
-    await api.PATCH("/follow-ups/{followUpId}", { params: { path: { followUpId: task.id }, header }, body });
-    return { to, message: "The task is changed." };
+  async function save(changes: Api["FollowUpUpdate"], header: Guards): Promise<Saved> {
+    const params = { path: { followUpId: task.id }, header };
+    const { warnings } = await body(api.PATCH("/follow-ups/{followUpId}", { params, body: changes }));
+    return { to, message: "The task is changed.", warnings };
   }
 
   return (
     <Page
-      title="Hand over or set a reminder"
+      title="Hand over or change the task"
       caption={joined([nameOf(task), prose(task.title)], " · ")}
       back={[to, "Task"]}
     >
       <Offered by={task.followUp} operation="updateFollowUp">
-        <Form schema={schema} etag={task.etag} button="Save" cancel={to} save={save} />
+        <Form
+          schema={schema}
+          stored={answersOf(schema, { description: task.title, dueOn })}
+          etag={task.etag}
+          button="Save"
+          cancel={to}
+          save={save}
+        />
       </Offered>
     </Page>
   );

@@ -1,21 +1,29 @@
 import type { ReactElement, ReactNode } from "react";
 import { Link } from "react-router";
-import { all, api, body } from "../../api/client";
-import { can, label, me } from "../../api/council";
+import { api, body } from "../../api/client";
+import { can, me } from "../../api/council";
 import { usePages, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { ChildRows } from "../../components/ChildRows";
+import { Folded } from "../../components/Folded";
 import { Page } from "../../components/Page";
+import { List } from "../../components/place";
 import { SittingRows } from "../../components/SittingRows";
-import { Table } from "../../components/Table";
+import { More } from "../../components/Table";
 import { TaskRows, useTasks } from "../../components/TaskRows";
-import { count, day, nameOf } from "../../format";
+import { count } from "../../format";
+import { listAt } from "../week/filters";
 
-/** A user who can see many children gets only those on their own caseload here. */
-const seesMany = me.permissions.some(
-  ({ permission, cases }) => permission === "exceptions.read" && !cases.includes("own"),
-);
-const socialWorker = seesMany ? [me.subject] : undefined;
+/** The headings of my children's steps, after the overdue ones. */
+const SECTIONS: [list: Api["ListKind"], title: string][] = [
+  ["waiting_longest", "Children who have waited too long"],
+  ["due_soon", "Children with a step due soon"],
+  ["questions", "Questions about the records"],
+  ["not_in_files", "Children who are not in the latest files"],
+  ["missing_data", "Children whose records have a gap"],
+];
+
+const FORTNIGHT_MS = 14 * 86_400_000;
 
 export function MyWork(): ReactElement {
   return (
@@ -26,7 +34,7 @@ export function MyWork(): ReactElement {
         </p>
       ))}
       {can("panel.read") ? (
-        <Work />
+        <List name="My work">{can("exceptions.read") ? <WithChildren /> : <WithoutChildren />}</List>
       ) : (
         <p>These pages have no work for your role. If you need to see children or panels, ask your IT service.</p>
       )}
@@ -35,95 +43,84 @@ export function MyWork(): ReactElement {
 }
 
 /** The most urgent work is at the top. */
-function Work(): ReactElement {
+function WithChildren(): ReactElement {
   const hasLateTask = useTasks({ mine: true }).items.some(({ followUp }) => followUp.status === "overdue");
+  const rows = usePages("to do", (cursor) =>
+    api.GET("/overdue-children", { params: { query: { list: "to_do", cursor, limit: 100 } } }),
+  );
+  const heldFrom = new Date(Date.parse(rows.first.summary.asOf) - FORTNIGHT_MS).toISOString().slice(0, 10);
+  const sittings = useRead("sittings", () =>
+    body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 6 } } })),
+  );
+  const others = rows.items.filter(({ isMyStep }) => !isMyStep);
+
+  function section(list: Api["ListKind"], title: string): ReactNode {
+    const own = rows.items.filter(({ isMyStep, reason }) => isMyStep && reason.list === list);
+    return (
+      own.length > 0 && (
+        <section key={list}>
+          <h2>{title}</h2>
+          <ChildRows rows={own} empty="" />
+        </section>
+      )
+    );
+  }
+
+  const overdue = section("overdue", "Overdue children whose next step is mine");
+  return (
+    <>
+      {!hasLateTask && overdue}
+      <Tasks />
+      {hasLateTask && overdue}
+      {SECTIONS.map(([list, title]) => section(list, title))}
+      {others.length > 0 && (
+        <Folded
+          title={`${count(others.length, "overdue child", "overdue children")} of mine whose next step is a colleague's`}
+        >
+          <ChildRows rows={others} empty="" />
+        </Folded>
+      )}
+      <More pages={rows} />
+      <p>
+        <Link to={listAt("in_care", { mine: true })}>See all my children</Link>
+      </p>
+      <Sittings rows={sittings.items} />
+    </>
+  );
+}
+
+function WithoutChildren(): ReactElement {
   const [held, coming] = useRead("sittings", () =>
     Promise.all([
       body(api.GET("/sittings", { params: { query: { status: ["held"], sort: "-heldOn", limit: 2 } } })),
       body(api.GET("/sittings", { params: { query: { status: ["scheduled"], limit: 3 } } })),
     ]),
   );
-  const overdue = can("exceptions.read") && <Overdue />;
   return (
     <>
-      {can("panel.record") && held.items.map((sitting) => <Undecided key={sitting.id} sitting={sitting} />)}
-      {!hasLateTask && overdue}
+      <Tasks />
+      <Sittings rows={[...held.items.toReversed(), ...coming.items]} />
+    </>
+  );
+}
+
+function Tasks(): ReactElement {
+  return (
+    <section>
       <h2>My tasks</h2>
       <TaskRows filter={{ mine: true }} empty="You have no tasks." />
       <p>
         <Link to="/all-tasks">See my colleagues' tasks too</Link>
       </p>
-      {hasLateTask && overdue}
-      {can("exceptions.read") && (
-        <>
-          <Children list="due_soon" title="My children with a step due soon" />
-          <Children list="missing_data" title="My children whose records have a gap" />
-        </>
-      )}
+    </section>
+  );
+}
+
+function Sittings({ rows }: { rows: Api["SittingView"][] }): ReactElement {
+  return (
+    <section>
       <h2>Last and next sittings</h2>
-      <SittingRows rows={[...held.items.toReversed(), ...coming.items]} empty="No sitting is scheduled." />
-    </>
-  );
-}
-
-function Undecided({ sitting: { id: sittingId, heldOn } }: { sitting: Api["SittingView"] }): ReactNode {
-  const bookings = useRead(sittingId, () =>
-    all((page) => api.GET("/bookings", { params: { query: { ...page, sittingId, status: ["listed"] } } })),
-  );
-  if (bookings.length === 0) return null;
-  return (
-    <>
-      <h2>
-        No decision yet: <Link to={`/sittings/${sittingId}`}>sitting of {day(heldOn)}</Link>
-      </h2>
-      <Table
-        rows={bookings}
-        empty=""
-        columns={{
-          Child: ({ id, child }) => <Link to={`/bookings/${id}`}>{nameOf(child)}</Link>,
-          Request: ({ requestType }) => label("request_types", requestType),
-        }}
-      />
-    </>
-  );
-}
-
-function Overdue(): ReactNode {
-  const rows = useRead("overdue", () =>
-    all((page) => api.GET("/overdue-children", { params: { query: { ...page, socialWorker } } })),
-  );
-  const mine = rows.filter(({ reason, furtherReasons }) =>
-    [reason, ...furtherReasons].some(({ responsibleRole }) => me.roles.includes(responsibleRole)),
-  );
-  const others = rows.filter((row) => !mine.includes(row));
-  if (rows.length === 0 && seesMany) return null;
-  return (
-    <>
-      <h2>My children who are overdue</h2>
-      <ChildRows rows={mine} empty={rows.length === 0 ? "None of your children is overdue." : "No step is yours."} />
-      {others.length > 0 && (
-        <details className="govuk-details">
-          <summary className="govuk-details__summary">
-            <span className="govuk-details__summary-text">
-              {count(others.length, "overdue child", "overdue children")} whose next step is a colleague's
-            </span>
-          </summary>
-          <ChildRows rows={others} empty="" />
-        </details>
-      )}
-    </>
-  );
-}
-
-function Children({ list, title }: { list: Api["ListKind"]; title: string }): ReactNode {
-  const rows = usePages(list, (cursor) =>
-    api.GET("/overdue-children", { params: { query: { list, socialWorker, cursor, limit: 5 } } }),
-  );
-  if (rows.items.length === 0) return null;
-  return (
-    <>
-      <h2>{title}</h2>
-      <ChildRows rows={rows} empty="" />
-    </>
+      <SittingRows rows={rows} empty="No sitting is scheduled." />
+    </section>
   );
 }

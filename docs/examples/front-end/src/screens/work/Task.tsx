@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
-import { label } from "../../api/council";
+import { can, label } from "../../api/council";
 import { useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
@@ -15,6 +15,7 @@ import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf } from "../../forms/schema";
 import { hasScreen, pageOfChild, wayOfTask } from "../../steps";
+import { ReportRows, useReports } from "../week/Reports";
 
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
 
@@ -56,12 +57,13 @@ export function Task(): ReactElement {
           Write the letter
         </Button>
         <Button to="change" when={operations.includes("updateFollowUp")}>
-          Hand over or set a reminder
+          Hand over or change the task
         </Button>
         <Button to="cancel" when={operations.includes("cancelFollowUp")}>
           Drop this task
         </Button>
       </div>
+      {isOpen && !caseId && !sittingId && facts.clauses.length > 0 && can("reports.read") && <Figures task={task} />}
       {kind === "letter" && !isUnwritten && (
         <p>
           <Download path={`/letters/${id}/page`} name="letter">
@@ -77,6 +79,19 @@ export function Task(): ReactElement {
         <Completion task={task} />
       )}
     </Page>
+  );
+}
+
+/** The reports that a duty's own clauses ask for. */
+function Figures({ task }: { task: Api["TaskView"] }): ReactElement {
+  const reports = useReports().filter(({ clauses }) => clauses.some(({ id }) => task.followUp.clauses.includes(id)));
+  return (
+    <>
+      {reports.length > 0 && <ReportRows reports={reports} period={{}} />}
+      <p>
+        <Link to="/reports">See all reports, also for another period</Link>
+      </p>
+    </>
   );
 }
 

@@ -1,0 +1,45 @@
+//! The lists of children.
+
+use permanence_api_macros::dto;
+use strum::VariantArray;
+
+/// A list of children.
+#[dto(code)]
+#[derive(VariantArray)]
+pub enum ListKind {
+    /// A time limit is known to have run out.
+    Overdue,
+    /// A time limit ends within `weeks`, or has just ended after the last day of the data.
+    DueSoon,
+    /// A matter is overdue that was not on the day `since`.
+    New,
+    /// A matter that was overdue on the day `since` has ended.
+    Resolved,
+    /// A delay is accepted until a review date.
+    Accepted,
+    /// The records do not show whether a time limit was met.
+    MissingData,
+    /// The newest complete file lacks the child. Such children are on no other list, and do not count as checked.
+    NotInFiles,
+    /// Every child in care, by stage. Within a stage, the child who has been in it longest comes first.
+    Tracker,
+    /// A warning of drift applies. The child who has waited for the largest part of their life comes first.
+    WaitingLongest,
+    /// The record probably has a gap, such as no plan beside a long-term placement, or years with one carer and no long-term code.
+    Questions,
+    /// A legal duty is overdue. A duty that is probably a gap in the record is on `questions` instead.
+    Breaches,
+    /// Every child in care, with their reasons on all lists. A child without any has their stage as the reason.
+    InCare,
+    /// Those of them who wait for a permanent home.
+    NoPermanentHome,
+    /// The caller's work: each child with the reasons whose step is for the caller, and then the caller's other overdue children.
+    ToDo,
+}
+
+impl ListKind {
+    /// Whether its rows are picked from those of other lists for each request, the gravest first.
+    pub(super) const fn is_combined(self) -> bool {
+        matches!(self, Self::Breaches | Self::InCare | Self::NoPermanentHome | Self::ToDo)
+    }
+}

@@ -1,0 +1,64 @@
+//! Which children and which steps are the caller's own. It only picks among the children whom they may see.
+
+use std::collections::HashMap;
+
+use itertools::Itertools as _;
+use permanence_cases::posts::roles_in_post;
+use permanence_cases::record::Case;
+use permanence_core::rulebook::Policy;
+use permanence_http::auth::{Authz, scope};
+use permanence_service::ServiceError;
+use permanence_service::access::posts_on_cases;
+use permanence_service::case_people::is_same_post;
+use permanence_service::rights::{Principal, Role};
+use permanence_store::ids::CaseId;
+
+use super::lists::Entry;
+
+pub(super) struct Reader {
+    principal: Principal,
+    /// The posts in which cases name them, or which they cover.
+    posts: HashMap<CaseId, Vec<String>>,
+}
+
+impl Reader {
+    pub(super) async fn of(who: &Authz<scope::ExceptionsRead>) -> Result<Self, ServiceError> {
+        let principal = who.principal().clone();
+        let posts = posts_on_cases(who.services(), who.council(), &principal.subject).await?;
+        Ok(Self { principal, posts: posts.into_iter().into_group_map() })
+    }
+
+    pub(super) fn has_child(&self, case: &Case) -> bool {
+        self.is_worker(case) || self.manages(case) || self.posts.contains_key(&case.id)
+    }
+
+    /// Whether they hold a post for a child. As with tasks, a post in which the case names no one is for all who have its role.
+    pub(super) fn holds(&self, post: &str, child: &Entry, policy: &Policy) -> bool {
+        let case = &child.case;
+        roles_in_post(policy, post).any(|role| {
+            let mut named = self.posts.get(&case.id).into_iter().flatten();
+            named.any(|it| is_same_post(it, role))
+                || match Role::parse(role) {
+                    // The manager answers for a child who has no social worker.
+                    Some(Role::SocialWorker) if case.social_worker.is_none() => self.manages(case),
+                    Some(Role::SocialWorker) => self.is_worker(case),
+                    Some(Role::TeamManager) => self.manages(case),
+                    Some(own) => {
+                        self.principal.roles.contains(&own)
+                            && !child.named_posts.iter().any(|it| is_same_post(it.as_str(), role))
+                    }
+                    None => false,
+                }
+        })
+    }
+
+    fn is_worker(&self, case: &Case) -> bool {
+        case.social_worker.as_ref() == Some(&self.principal.subject)
+    }
+
+    fn manages(&self, case: &Case) -> bool {
+        let Principal { roles, teams, .. } = &self.principal;
+        roles.contains(&Role::TeamManager)
+            && case.team.as_ref().is_some_and(|it| teams.contains(it))
+    }
+}

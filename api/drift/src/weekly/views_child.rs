@@ -1,0 +1,45 @@
+//! What the weekly list says about one child, for their overview.
+
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_api_macros::dto;
+use permanence_core::rulebook::Policy;
+
+use super::lists::{Entry, ListKind};
+use super::views::OverdueReason;
+use crate::steps::sight::Sight;
+
+/// The reasons of a child that have the same next step.
+#[dto]
+pub struct ChildStep {
+    /// The gravest of them. Show its `step`.
+    pub reason: OverdueReason,
+    /// The others.
+    #[rule(items(0, 200))]
+    pub further_reasons: Vec<OverdueReason>,
+    /// False for an accepted delay, and for a clause that cannot be checked because no source shows its facts.
+    pub needs_action: bool,
+}
+
+impl ChildStep {
+    /// The reasons of all lists, the gravest first.
+    #[must_use]
+    pub fn all(child: &Entry, sight: &Sight, as_of: NaiveDate, policy: &Policy) -> Vec<Self> {
+        let listed = child.listed_reasons().sorted_by_key(|(_, it)| child.urgency(it, as_of));
+        let listed = listed.map(|(list, it)| (it, list != ListKind::Accepted));
+        let unchecked = child.now.unknown.iter().filter(|it| child.unchecked.has_reason(it));
+        let mut steps: Vec<Self> = Vec::new();
+        for (reason, needs_action) in listed.chain(unchecked.map(|it| (it, false))) {
+            let reason = OverdueReason::of((child, reason), sight, as_of, policy);
+            let is_same = |it: &&mut Self| {
+                (it.needs_action, &it.reason.next_step, &it.reason.responsible_role)
+                    == (needs_action, &reason.next_step, &reason.responsible_role)
+            };
+            match steps.iter_mut().find(is_same) {
+                Some(step) => step.further_reasons.push(reason),
+                None => steps.push(Self { reason, further_reasons: Vec::new(), needs_action }),
+            }
+        }
+        steps
+    }
+}

@@ -1,0 +1,108 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { can, label } from "../../api/council";
+import { TABLE } from "../../api/files";
+import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
+import { Download } from "../../components/Download";
+import { Folded } from "../../components/Folded";
+
+const RARE = [
+  ["createCareEvent", "event", "Record a review, plan or meeting"],
+  ["putCaseFact", "fact", "Enter a fact"],
+  ["submitForm", "form", "Fill in a form"],
+  ["createExceptionReport", "report", "Write an exception report"],
+  ["recordTrackerEntry", "tracker", "Add to a tracker, or update it"],
+  ["updateCase", "details", "Change details or carers"],
+  ["recordUrgentDecision", "decision", "Record a decision outside panel"],
+  ["closeCase", "status", "Close the case"],
+  ["reopenCase", "status", "Reopen the case"],
+] as const;
+
+/** Who works with the child, and what the user can do. */
+export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
+  const { id, team, people, operations } = child;
+  const rare = RARE.filter(([operation]) => operations.includes(operation));
+  return (
+    <div className="side">
+      <div className="govuk-button-group">
+        <Button to="task" when={operations.includes("createAction")} isMain>
+          Agree an action
+        </Button>
+        <Button to="book" when={operations.includes("createBooking")}>
+          Book a panel
+        </Button>
+      </div>
+      <ul className="govuk-list quiet">
+        {team && <li>Team: {team}</li>}
+        {people.map(({ role, name, person }, index) => (
+          <li key={index}>
+            {label("roles", role)}: {name ?? person}
+          </li>
+        ))}
+      </ul>
+      <ul className="govuk-list">
+        <li>
+          <Link to="history">See the history</Link>
+        </li>
+        {operations.includes("setCaseRestriction") && (
+          <li>
+            <Link to={`/access/${id}`}>Who can see this child</Link>
+          </li>
+        )}
+      </ul>
+      {rare.length > 0 && (
+        <Folded title="More actions">
+          <ul className="govuk-list">
+            {rare.map(([, to, name]) => (
+              <li key={name}>
+                <Link to={to}>{name}</Link>
+              </li>
+            ))}
+          </ul>
+        </Folded>
+      )}
+      {can("audit.read") ? (
+        <Copies caseId={id} />
+      ) : (
+        can("cases.export") && (
+          <Folded title="A request for the child's data">
+            <Copies caseId={id} />
+          </Folded>
+        )
+      )}
+    </div>
+  );
+}
+
+/** What a data protection officer needs to answer a request. */
+function Copies({ caseId }: { caseId: string }): ReactElement {
+  const page = `/cases/${caseId}/export/page`;
+  return (
+    <ul className="govuk-list govuk-list--spaced">
+      {can("cases.export") && (
+        <>
+          <li>
+            <Download path={page} name="records-to-check">
+              Download all records, to check (PDF)
+            </Download>
+            <span className="quiet">It marks legal advice, and text that may be about other people.</span>
+          </li>
+          <li>
+            <Download path={`${page}?leaveOut=marked`} name="records-for-the-child">
+              Download the child's copy (PDF)
+            </Download>
+            <span className="quiet">It leaves out all that is marked.</span>
+          </li>
+        </>
+      )}
+      {can("audit.read") && (
+        <li>
+          <Download path={`/audit-events?caseId=${caseId}&limit=200`} name="readers" mediaType={TABLE}>
+            Download who read or changed the records (CSV)
+          </Download>
+        </li>
+      )}
+    </ul>
+  );
+}

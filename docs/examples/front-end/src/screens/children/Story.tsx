@@ -1,0 +1,109 @@
+import type { ReactElement } from "react";
+import { label } from "../../api/council";
+import type { Api } from "../../api/types";
+import { day, joined } from "../../format";
+
+type Kind = Api["PictureSpan"]["kind"];
+
+/** The name of each kind of span and its height, which tells the kinds apart without their colours. */
+const KINDS: Record<Kind, [name: string, height: number]> = {
+  not_in_care: ["Not in care", 2],
+  in_care: ["In care", 9],
+  section_20: ["Section 20", 16],
+  interim_care_order: ["Interim care order", 24],
+  care_order: ["Care order", 32],
+  placement_order: ["Placement order", 40],
+  placement: ["Below: each placement", 7],
+  permanent_home: ["Below: long-term, adoptive or with parents", 16],
+};
+
+/** The legal statuses stand on this line, and the placements hang below it. */
+const LINE = 40;
+
+/** Where the child is, and how they got there. */
+export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactElement {
+  const { case: child, timeline, stage, stageSince, picture, planLabel, waitingFor } = overview;
+  const care = timeline.timesInCare.at(-1);
+  const episode = care?.episodes.at(-1);
+  const lastReview = overview.lastReviewOn ?? care?.reviews.at(-1);
+  const facts: [title: string, value: string | false | null | undefined, note?: string | false | null][] = [
+    ["Stage", label("stages", stage), stageSince && `Since ${day(stageSince)}`],
+    ["Plan", planLabel ?? label("options", care?.plans.findLast(({ endedOn }) => !endedOn)?.code)],
+    [
+      "Next review",
+      overview.nextReviewDueOn ? `Due by ${day(overview.nextReviewDueOn)}` : (stage ?? lastReview) && "Not known",
+      lastReview && `Last held ${day(lastReview)}`,
+    ],
+    [
+      "In care",
+      care && (care.endedOn ? `${day(care.startedOn)} to ${day(care.endedOn)}` : `Since ${day(care.startedOn)}`),
+      waitingFor && `Waiting for a permanent home: ${waitingFor}`,
+    ],
+    ["Legal status", label("ssda903_legal_status", episode?.legalStatus)],
+    ["Placement", label("ssda903_placement", episode?.placement)],
+  ];
+  return (
+    <>
+      {picture && <Picture picture={picture} start={child.dateOfBirth && `Born ${day(child.dateOfBirth)}`} />}
+      <dl className="story">
+        {facts
+          .filter(([, value]) => value)
+          .map(([title, value, note]) => (
+            <div key={title}>
+              <dt>{title}</dt>
+              <dd>
+                <strong>{value}</strong>
+                <span className="quiet">{note}</span>
+              </dd>
+            </div>
+          ))}
+      </dl>
+    </>
+  );
+}
+
+function Picture({
+  picture: { text, spans },
+  start,
+}: {
+  picture: Api["CarePicture"];
+  start: string | null;
+}): ReactElement {
+  const kinds = (Object.keys(KINDS) as Kind[]).filter((kind) => spans.some((span) => span.kind === kind));
+  return (
+    <figure className="life">
+      <svg viewBox="0 0 1000 60" preserveAspectRatio="none" aria-hidden>
+        {spans.map(({ kind, from, to }, index) => {
+          const [, height] = KINDS[kind] ?? KINDS.in_care;
+          const isBelow = kind === "placement" || kind === "permanent_home";
+          // A gap between placements shows each move.
+          const width = Math.max(to - from - (isBelow ? 4 : 0), 2);
+          return (
+            <rect
+              key={index}
+              className={kind}
+              x={from}
+              y={isBelow ? LINE + 4 : LINE - height}
+              width={width}
+              height={height}
+            />
+          );
+        })}
+      </svg>
+      <figcaption className="quiet">
+        <span className="spread">
+          <span>{joined([start])}</span>
+          <span>Today</span>
+        </span>
+        <span className="inline">
+          {kinds.map((kind) => (
+            <span key={kind}>
+              <span className={`key ${kind}`} /> {KINDS[kind][0]}
+            </span>
+          ))}
+        </span>
+        <span className="govuk-visually-hidden">{text}</span>
+      </figcaption>
+    </figure>
+  );
+}

@@ -1,0 +1,165 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { api, body } from "../../api/client";
+import { withQuery } from "../../api/files";
+import { useRead } from "../../api/read";
+import type { Api } from "../../api/types";
+import { agreed } from "../../components/ChildRows";
+import { Page } from "../../components/Page";
+import { List } from "../../components/place";
+import { Table } from "../../components/Table";
+import { count, day, joined, nameOf } from "../../format";
+import { type Filters, listAt, useFigures, useFilters, workerName } from "./filters";
+import { Teams } from "./Teams";
+import { WeeklyFiles } from "./WeeklyFiles";
+
+/** As on the first sheet of the weekly page. */
+const NAMED = 5;
+const NEWS_BY_NAME: Api["ChangeKind"][] = ["home_lost", "matched"];
+
+interface Part {
+  figures: Api["WeeklyFigures"];
+  filters: Filters;
+}
+
+/** A manager's first screen: the first sheet of the weekly page, in which each number leads to its children. */
+export function Overview(): ReactElement {
+  const { team } = useFilters();
+  const part = { figures: useFigures(team), filters: { team } };
+  const { asOf, knownTo, cautions, figures, counts } = part.figures;
+  return (
+    <Page
+      title="How the children are doing"
+      caption={joined([team && `Team: ${team.join(", ")}`, day(asOf), knownTo && `data up to ${day(knownTo)}`], " · ")}
+      back={team && ["/overview", "All teams"]}
+    >
+      {cautions.length > 0 && <p className="govuk-inset-text">{cautions.join(" ")}</p>}
+      <ul className="figures">
+        {figures.map(({ list, label, children, earlier }) => (
+          <li key={list}>
+            <Link to={listAt(list, { team })}>
+              <strong>{children}</strong> {label}
+            </Link>
+            {earlier !== null && <span className="quiet">Last week: {earlier}</span>}
+          </li>
+        ))}
+      </ul>
+      <div className="spread">
+        <Link className="govuk-button" to={listAt("overdue", { team })}>
+          {`See the ${count(counts.overdue, "overdue child", "overdue children")}`}
+        </Link>
+        <WeeklyFiles filters={{ team }} list={["overdue", "the overdue list"]} />
+      </div>
+      <List name="Overview">
+        <div className="halves">
+          <News {...part} />
+          <Stages {...part} />
+        </div>
+        <Breaches {...part} />
+      </List>
+      <Teams teams={part.figures.teams} />
+    </Page>
+  );
+}
+
+function News({ figures: { since, changes }, filters: { team } }: Part): ReactElement {
+  const named = useRead("news", () =>
+    body(api.GET("/weekly-changes", { params: { query: { team, kind: NEWS_BY_NAME, limit: 2 * NAMED } } })),
+  ).items;
+  const isNamed = ({ kind }: Api["ChangeCount"]): boolean => NEWS_BY_NAME.includes(kind);
+  const link = ({ kind, label, children }: Api["ChangeCount"]): ReactElement => (
+    <Link key={kind} to={withQuery("/changes", { kind, team })}>
+      {label}: {children}
+    </Link>
+  );
+  return (
+    <section>
+      <h2>Since {day(since)}</h2>
+      {!changes && <p>There were no records a week ago, so there is nothing to compare with yet.</p>}
+      {changes?.length === 0 && <p>Nothing has changed.</p>}
+      {changes?.filter(isNamed).map((change) => (
+        <p key={change.kind}>
+          <strong>{link(change)}</strong>
+          {named
+            .filter(({ kind }) => kind === change.kind)
+            .map((child) => (
+              <span className="quiet" key={child.caseId}>
+                <Link to={`/children/${child.caseId}`}>{nameOf(child)}</Link> ({joined([workerName(child), child.team])}
+                )
+              </span>
+            ))}
+        </p>
+      ))}
+      <p className="inline">{changes?.filter((change) => !isNamed(change)).map(link)}</p>
+      {!!changes?.length && (
+        <p>
+          <Link to={withQuery("/changes", { team })}>See each change and its reason</Link>
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Stages({ figures, filters }: Part): ReactElement {
+  const stages = figures.stages.filter(({ children }) => children > 0);
+  const largest = Math.max(...stages.map(({ children }) => children));
+  return (
+    <section>
+      <h2>Children in care, by stage</h2>
+      {stages.length === 0 && <p>No child is in care.</p>}
+      <ul className="bars">
+        {stages.map(({ stage, label, children }) => (
+          <li key={stage}>
+            <Link to={listAt("in_care", { ...filters, stage: [stage] })}>{label}</Link>
+            <span>
+              <span className="bar" style={{ width: `${(80 * children) / largest}%` }} /> {children}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Breaches({ figures: { breaches }, filters }: Part): ReactElement {
+  const gravest = useRead("breaches", () =>
+    body(api.GET("/overdue-children", { params: { query: { ...filters, list: "breaches", limit: NAMED } } })),
+  );
+  return (
+    <section>
+      <h2>Breaches of the law</h2>
+      <p className="inline">
+        {breaches.map(({ list, matter, label, children }) => (
+          <Link key={label + matter} to={listAt(list, filters, matter)}>
+            {label}: {children}
+          </Link>
+        ))}
+      </p>
+      <Table
+        rows={gravest.items}
+        empty="No legal duty is known to be overdue, apart from any accepted delays."
+        idOf={({ caseId }) => caseId}
+        columns={{
+          "Gravest first": (row) => (
+            <>
+              <Link to={`/children/${row.caseId}`}>{nameOf(row)}</Link>
+              <span className="quiet">{joined([row.age !== null && `Age ${row.age}`, workerName(row), row.team])}</span>
+            </>
+          ),
+          Breach: ({ reason: { title, overdueFor } }) => (
+            <>
+              <span className="late">{title}</span>
+              {overdueFor && `, for ${overdueFor}`}
+            </>
+          ),
+          Agreed: (row) => (row.agreed ? agreed(row) : "Nothing yet"),
+        }}
+      />
+      {gravest.nextCursor && (
+        <p>
+          <Link to={listAt("breaches", filters)}>See all {gravest.summary.breaches} children with a breach</Link>
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,31 @@
+import type { ReactElement } from "react";
+import { TABLE, withQuery } from "../../api/files";
+import type { Api } from "../../api/types";
+import { Download } from "../../components/Download";
+import type { Filters } from "./filters";
+
+interface Props {
+  filters: Filters;
+  /** The list that the CSV file has, and its name. */
+  list: [code: Api["ListKind"], name: string];
+  matter?: string;
+}
+
+/** What the server prints about the chosen children. */
+export function WeeklyFiles({ filters, list: [list, name], matter }: Props): ReactElement {
+  const path = (query: Parameters<typeof withQuery>[1]): string =>
+    withQuery("/overdue-children", { ...filters, ...query });
+  return (
+    <p className="inline files">
+      <Download path={path({ pageOne: true, names: "full" })} name="weekly-page" mediaType="text/html">
+        Download the weekly page, to print
+      </Download>
+      <Download path={path({ list, matter, sort: "gravity", limit: 200 })} name="weekly-list" mediaType={TABLE}>
+        Download {name} (CSV)
+      </Download>
+      <Download path={path({ fillIn: true })} name="missing" mediaType="text/csv">
+        Download the table of missing facts (CSV)
+      </Download>
+    </p>
+  );
+}

@@ -1,0 +1,78 @@
+import type { ReactElement } from "react";
+import { Link, useSearchParams } from "react-router";
+import { api } from "../../api/client";
+import { usePages } from "../../api/read";
+import { ChildRows } from "../../components/ChildRows";
+import { Page } from "../../components/Page";
+import { List } from "../../components/place";
+import { day, prose } from "../../format";
+import { FilterBar } from "./FilterBar";
+import { listAt, useFigures, useFilters } from "./filters";
+import { WeeklyFiles } from "./WeeklyFiles";
+
+/** Each list, with its name, its figure in the summary, and whether it has a tab while it is empty. */
+const LISTS = [
+  ["overdue", "Overdue", "overdue", true],
+  ["breaches", "Breaches of the law", "breaches", false],
+  ["new", "New", "newSince", true],
+  ["resolved", "Resolved", "resolvedSince", true],
+  ["waiting_longest", "Waiting too long", "waitingLongest", false],
+  ["due_soon", "Due soon", "dueSoon", false],
+  ["accepted", "Delay accepted", "accepted", false],
+  ["questions", "Questions", "questions", false],
+  ["missing_data", "Missing data", "missingData", false],
+  ["not_in_files", "Not in the latest files", "notInFiles", false],
+  ["no_permanent_home", "No permanent home", "noPermanentHome", false],
+  ["in_care", "All children", "inCare", true],
+] as const;
+
+export function WeeklyList(): ReactElement {
+  const [search] = useSearchParams();
+  const [list, name] = LISTS.find(([code]) => code === search.get("list")) ?? LISTS[0];
+  const [filters, matter] = [useFilters(), search.get("matter") ?? undefined];
+  const figures = useFigures();
+  const query = { ...filters, list, matter, since: figures.since, sort: "gravity" } as const;
+  const rows = usePages("rows", (cursor) => api.GET("/overdue-children", { params: { query: { ...query, cursor } } }));
+  const { summary, complete } = rows.first;
+  const notes: Partial<Record<typeof list, string>> = {
+    new: `These children have an overdue matter that they did not have on ${day(figures.since)}.`,
+    resolved: `These matters were overdue on ${day(figures.since)}, and have ended.`,
+    due_soon: `These steps are due by ${day(summary.dueSoonTo)}.`,
+    missing_data:
+      "The table of missing facts has children's names. Fill in its column “value”, give the file to the person who runs imports, and then delete it.",
+  };
+  return (
+    <Page title="Weekly list" caption={day(summary.asOf)}>
+      {summary.oldDataEndsOn && (
+        <p className="govuk-inset-text">
+          The records end on {day(summary.oldDataEndsOn)}, so later steps are not shown.
+        </p>
+      )}
+      <FilterBar list={list} filters={filters} figures={figures} />
+      <nav className="tabs inline" aria-label="Lists">
+        {LISTS.filter(([code, , figure, isKept]) => isKept || code === list || summary[figure]).map(
+          ([code, title, figure]) => (
+            <Link key={code} to={listAt(code, filters)} aria-current={code === list && !matter ? "page" : undefined}>
+              {title} ({summary[figure]})
+            </Link>
+          ),
+        )}
+      </nav>
+      <h2>{matter ? `${name}: ${rows.items[0]?.reason.title ?? "one kind"}` : name}</h2>
+      {notes[list] && <p>{notes[list]}</p>}
+      <WeeklyFiles filters={filters} list={[list, "this list"]} matter={matter} />
+      <List name="Weekly list">
+        <ChildRows
+          rows={rows}
+          empty={
+            figures.teams.length === 0
+              ? "You have no children in care to check. Children come from the council's case system."
+              : "No child is on this list."
+          }
+        />
+      </List>
+      {!complete && <p>You see only the children that you have access to.</p>}
+      {summary.notChecked && <p className="govuk-inset-text">{prose(summary.notChecked)}</p>}
+    </Page>
+  );
+}

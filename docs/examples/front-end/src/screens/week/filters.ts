@@ -1,0 +1,55 @@
+// The filters of the weekly screens. They are in the address, under the names that the API has for them.
+import { useSearchParams } from "react-router";
+import { api, body } from "../../api/client";
+import { withQuery } from "../../api/files";
+import { useRead } from "../../api/read";
+import type { Api } from "../../api/types";
+
+export interface Filters {
+  team?: string[];
+  withoutTeam?: boolean;
+  socialWorker?: string[];
+  withoutWorker?: boolean;
+  stage?: Api["Stage"][];
+  mine?: boolean;
+}
+
+export function useFilters(): Filters {
+  const [search] = useSearchParams();
+  const texts = (name: keyof Filters): string[] | undefined => (search.has(name) ? search.getAll(name) : undefined);
+  const flag = (name: keyof Filters): true | undefined => search.has(name) || undefined;
+  return {
+    team: texts("team"),
+    withoutTeam: flag("withoutTeam"),
+    socialWorker: texts("socialWorker"),
+    withoutWorker: flag("withoutWorker"),
+    // The server checks it.
+    stage: texts("stage") as Api["Stage"][] | undefined,
+    mine: flag("mine"),
+  };
+}
+
+/** The address of a list. `matter` narrows it to one kind of reason. */
+export function listAt(list: Api["ListKind"], filters: Filters, matter?: string): string {
+  return withQuery("/weekly-list", { list, ...filters, matter });
+}
+
+export function ofTeam(team: string | null): Filters {
+  return team === null ? { withoutTeam: true } : { team: [team] };
+}
+
+export function ofWorker(worker: string | null): Filters {
+  return worker === null ? { withoutWorker: true } : { socialWorker: [worker] };
+}
+
+export function teamName(team: string | null): string {
+  return team ?? "No team";
+}
+
+export function workerName(worker: Pick<Api["WorkerCounts"], "socialWorker" | "socialWorkerName">): string {
+  return worker.socialWorkerName ?? worker.socialWorker ?? "No social worker";
+}
+
+export function useFigures(team?: string[]): Api["WeeklyFigures"] {
+  return useRead("figures", () => body(api.GET("/weekly-figures", { params: { query: { team } } })));
+}
