@@ -128,7 +128,8 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Drift",
         about: "The weekly list, findings and due dates, the reports that explain a delay, and trackers.",
-        operations: "listOverdueChildren listExceptions getExceptionSummary listCheckpoints
+        operations: "listOverdueChildren getWeeklyFigures listWeeklyChanges
+            listExceptions getExceptionSummary listCheckpoints
             createExceptionReport listExceptionReports getExceptionReport signOffExceptionReport
             listTrackerSections recordTrackerEntry listTrackerEntries getTrackerEntry updateTrackerEntry
             recordTrackerFeedback transferTrackerEntry",
@@ -165,7 +166,7 @@ const GROUPS: &[Group] = &[
         name: "Tasks",
         about: "The to-do list: actions, letters, records, distributions and notices.",
         operations: "listTasks getTask completeTask getFollowUp updateFollowUp createAction approveMinutes
-            escalateFollowUp cancelFollowUp reopenFollowUp",
+            listCaseStaff escalateFollowUp cancelFollowUp reopenFollowUp",
     },
     Group {
         name: "Letters",

@@ -121,7 +121,7 @@ const STEPS = {
 
   async "weekly-list"(user) {
     await user.follow(used("Weekly list"));
-    assert.match(await user.main.innerText(), /\b11 children checked.*Team: Children in Care 1.*Ash Sample.*Sam Birch/s);
+    assert.match(await user.main.innerText(), /All children \(11\).*Ash Sample.*Sam Birch, Children in Care 1/s);
     await user.follow(user.main.getByRole("link", { name: used("Missing data") }));
     await user.follow(user.main.getByRole("row", { name: "Fern Sample" }).getByRole("link", { name: /extend|extension/i }));
     assert.equal(await user.page.locator("h1").innerText(), "Enter a fact");
@@ -131,8 +131,20 @@ const STEPS = {
     for (const [person, count] of Object.entries({ WORKER_ID: 3, MANAGER_ID: 6 })) {
       const user = await signIn(person);
       await user.follow(used("Weekly list"));
-      assert.match(await user.main.innerText(), new RegExp(` ${count} children checked.*Ash Sample`, "s"));
+      assert.match(await user.main.innerText(), new RegExp(`All children \\(${count}\\).*Ash Sample`, "s"));
     }
+  },
+
+  async overview() {
+    const manager = await signIn("MANAGER_ID");
+    await manager.follow(used("Overview"));
+    await manager.follow("Sam Birch");
+    await manager.follow(manager.main.getByRole("row", { name: "Ash Sample" }).getByRole("link", { name: used("Agree an action") }));
+    await manager.main.getByLabel("What is to be done?").fill("Ask the aunt.");
+    await manager.save("Save the action");
+    const worker = await signIn("WORKER_ID");
+    await worker.follow(used("My work"));
+    assert.match(await worker.main.innerText(), /My tasks.*Ask the aunt\.\s+Ash Sample/s);
   },
 
   async "missing-facts"(user) {

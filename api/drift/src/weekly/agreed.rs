@@ -5,12 +5,11 @@ use std::collections::HashMap;
 use itertools::Itertools as _;
 use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::rulebook::Policy;
-use permanence_http::Reply;
-use permanence_http::auth::{Authz, scope};
 use permanence_panel::follow_ups::record::FollowUp;
 use permanence_panel::follow_ups::store::open_actions_of_cases;
 use permanence_panel::people::names::Names;
 use permanence_service::codes::label;
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, PersonId};
 
@@ -22,11 +21,11 @@ use super::notes::{Note, Notes};
 pub(super) struct Agreed(HashMap<CaseId, Vec<FollowUp>>);
 
 impl Agreed {
-    /// Those on these cases that the caller may read as tasks.
-    pub(super) async fn load(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<Self> {
-        let reader = who.if_permitted::<scope::PanelRead>().await?;
-        let Some(reader) = reader.filter(|_| !ids.is_empty()) else { return Ok(Self::default()) };
-        let context = reader.context()?;
+    /// Those on these cases. `context` has the reader's scope for the records of panels.
+    pub(super) async fn load(
+        context: &CouncilContext,
+        ids: Vec<CaseId>,
+    ) -> Result<Self, ServiceError> {
         let read = context.work().shown(async move |conn, caller, seal| {
             let mut all = open_actions_of_cases(conn, &caller.council, &caller.scope, &ids).await?;
             all.retain(|it| is_typed(it) && !seal.hides(it.id.untyped()));

@@ -10,17 +10,17 @@ use crate::steps::UNLISTED_PLACEMENT;
 
 pub(super) const RULE: &str = "Breaches of the law come first, by kind: where the child lives, then the plan, then its reviews. The council's policy, long waits and the other lists follow. Within each, the child for whom the delay is the largest part of their life comes first.";
 
-/// The lists that a reason can belong to, the most urgent first.
-const URGENCY: [ListKind; 8] = [
-    ListKind::Overdue,
-    ListKind::WaitingLongest,
-    ListKind::DueSoon,
-    ListKind::Questions,
-    ListKind::NotInFiles,
-    ListKind::MissingData,
-    ListKind::Accepted,
-    ListKind::Tracker,
-];
+/// The lists that a reason can belong to, the gravest first.
+pub(super) const BY_GRAVITY: [ListKind; 4] =
+    [ListKind::Overdue, ListKind::WaitingLongest, ListKind::DueSoon, ListKind::Questions];
+
+/// The same for a person's own work, in which a step with a date comes before a long wait.
+pub(super) const BY_DEADLINE: [ListKind; 4] =
+    [ListKind::Overdue, ListKind::DueSoon, ListKind::WaitingLongest, ListKind::Questions];
+
+/// The lists that follow those.
+const LAST: [ListKind; 4] =
+    [ListKind::NotInFiles, ListKind::MissingData, ListKind::Accepted, ListKind::Tracker];
 
 /// The place of a reason by [`RULE`]; the smallest comes first.
 pub(super) type Urgency = (usize, Option<Basis>, usize, Rank);
@@ -112,10 +112,10 @@ impl Entry {
         }
     }
 
-    pub(super) fn urgency(&self, reason: &Reason, as_of: NaiveDate) -> Urgency {
+    pub(super) fn urgency(&self, reason: &Reason, as_of: NaiveDate, order: &[ListKind]) -> Urgency {
         let own = self.list_of(reason);
         let list = if may_be_unlawful(own, reason) { ListKind::Overdue } else { own };
-        let at = URGENCY.iter().position(|it| *it == list).unwrap_or(URGENCY.len());
+        let at = order.iter().chain(&LAST).take_while(|it| **it != list).count();
         let progress = self.tracked.progress.as_ref();
         match list {
             ListKind::WaitingLongest => {

@@ -4,7 +4,7 @@ use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Reason, WaitState};
 
-use super::gravity::Urgency;
+use super::gravity::{BY_DEADLINE, BY_GRAVITY, Urgency};
 use super::lists::{Entry, ListKind, Row, Weekly};
 use super::reader::Reader;
 
@@ -35,10 +35,11 @@ impl Weekly {
             Some(fact) => self.lacking(wanted.list, fact),
             None => self.rows(wanted.list),
         };
+        let order = if wanted.list == ListKind::ToDo { &BY_DEADLINE } else { &BY_GRAVITY };
         let placed = rows.into_iter().filter_map(|mut row| {
             let (child, as_of) = (row.child, self.window.as_of);
             let own = row.reasons().filter(|it| wanted.admits(it));
-            let own = own.map(|it| (child.urgency(it, as_of), it));
+            let own = own.map(|it| (child.urgency(it, as_of, order), it));
             let mut own = own.sorted_by_key(|(urgency, _)| *urgency);
             let (urgency, main) = own.next()?;
             (row.main, row.further) = (main, own.map(|(_, it)| it).collect());

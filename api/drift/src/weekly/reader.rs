@@ -6,11 +6,10 @@ use itertools::Itertools as _;
 use permanence_cases::posts::roles_in_post;
 use permanence_cases::record::Case;
 use permanence_core::rulebook::Policy;
-use permanence_http::auth::{Authz, scope};
-use permanence_service::ServiceError;
 use permanence_service::access::posts_on_cases;
 use permanence_service::case_people::is_same_post;
 use permanence_service::rights::{Principal, Role};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use super::lists::Entry;
@@ -22,9 +21,12 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    pub(super) async fn of(who: &Authz<scope::ExceptionsRead>) -> Result<Self, ServiceError> {
-        let principal = who.principal().clone();
-        let posts = posts_on_cases(who.services(), who.council(), &principal.subject).await?;
+    pub(super) async fn load(
+        context: &CouncilContext,
+        principal: Principal,
+    ) -> Result<Self, ServiceError> {
+        let posts =
+            posts_on_cases(&context.services, &context.caller.council, &principal.subject).await?;
         Ok(Self { principal, posts: posts.into_iter().into_group_map() })
     }
 

@@ -7,15 +7,16 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
+use permanence_store::ids::CaseId;
 use serde::Serialize;
 
 use super::agreed::Agreed;
-use super::filters::Children;
 use super::gravity;
 use super::lists::{ListKind, Row, Weekly};
 use super::meeting::{RowKey, Wanted};
 use super::page::NameStyle;
 use super::reader::Reader;
+use super::routes_filters::Children;
 use super::service::add_for_page;
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
@@ -147,7 +148,7 @@ async fn list_overdue_children(
     let compares = query.page_one || matches!(list, ListKind::New | ListKind::Resolved);
     let since = query.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares));
     let reader = match query.mine || list == ListKind::ToDo {
-        true => Some(Box::pin(Reader::of(&who)).await?),
+        true => Some(Box::pin(Reader::load(&context, who.principal().clone())).await?),
         false => None,
     };
     let children = Children {
@@ -174,7 +175,7 @@ async fn list_overdue_children(
     if query.page_one {
         add_for_page(&context, &mut lists).await?;
         let listed = lists.children().filter(|it| it.is_on_a_list()).map(|it| it.case.id);
-        let agreed = Box::pin(Agreed::load(&who, listed.collect())).await?;
+        let agreed = Box::pin(agreed(&who, listed.collect())).await?;
         let names = Names::load(&context, [], agreed.assignees(), []).await?;
         let notes = agreed.notes(&lists, &names, policy);
         return Ok(WeeklyAnswer::page_one(&lists, &notes, policy, query.names));
@@ -226,6 +227,14 @@ impl ListOverdueChildren {
     }
 }
 
+/// The agreed actions on these cases that the caller may read as tasks.
+async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<Agreed> {
+    match who.if_permitted::<scope::PanelRead>().await?.filter(|_| !ids.is_empty()) {
+        Some(reader) => Ok(Agreed::load(&reader.context()?, ids).await?),
+        None => Ok(Agreed::default()),
+    }
+}
+
 /// The first of some sorted rows, each of which comes with its cursor.
 async fn page_of<K: Serialize>(
     who: &Authz<scope::ExceptionsRead>,
@@ -236,7 +245,7 @@ async fn page_of<K: Serialize>(
     let has_more = rows.len() > limit;
     rows.truncate(limit);
     let cases = || rows.iter().map(|(_, row)| &row.child.case);
-    let agreed = Agreed::load(who, cases().map(|it| it.id).collect()).await?;
+    let agreed = agreed(who, cases().map(|it| it.id).collect()).await?;
     let workers: Vec<String> = cases().filter_map(|it| it.social_worker.clone()).collect();
     let names = Names::load(&who.context()?, [], agreed.assignees(), workers).await?;
     let views =

@@ -8,8 +8,8 @@ use permanence_http::{Json, Listing, Page, Query, Reply, Routes};
 
 use super::caseload::A_WEEK;
 use super::changes::{ChangeKind, Changes};
-use super::filters::Children;
 use super::lists::Weekly;
+use super::routes_filters::Children;
 use super::service::add_for_figures;
 use super::views_figures::{WeeklyChange, WeeklyFigures};
 

@@ -83,6 +83,12 @@ impl Tracked {
         self.waiting.first().or(now.overdue.first()).or(asked)
     }
 
+    /// The warning that is the same delay as the whole wait, unless that wait is news in itself.
+    pub(super) fn slow_step(&self) -> Option<&Reason> {
+        let is_step = |it: &&Reason| it.matter != Practice::WHOLE_WAIT && it.matter != MOVES;
+        self.waiting.iter().find(is_step).filter(|_| !self.has_lost_home())
+    }
+
     /// Whether the weekly page names the child.
     pub(crate) fn is_named(&self, now: &Assessment) -> bool {
         !(self.waiting.is_empty() && self.questions.is_empty() && now.overdue.is_empty())

@@ -4,12 +4,14 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::rulebook::Policy;
+use permanence_core::weekly::{Practice, Reason};
 
+use super::gravity::BY_GRAVITY;
 use super::lists::{Entry, ListKind};
 use super::views::OverdueReason;
 use crate::steps::sight::Sight;
 
-/// The reasons of a child that have the same next step.
+/// The reasons of a child that one step ends. The whole wait for a home is with the slow step that explains it.
 #[dto]
 pub struct ChildStep {
     /// The gravest of them. Show its `step`.
@@ -25,15 +27,28 @@ impl ChildStep {
     /// The reasons of all lists, the gravest first.
     #[must_use]
     pub fn all(child: &Entry, sight: &Sight, as_of: NaiveDate, policy: &Policy) -> Vec<Self> {
-        let listed = child.listed_reasons().sorted_by_key(|(_, it)| child.urgency(it, as_of));
+        // As on the first sheet, a slow step explains the whole wait, and has the step for both.
+        let slow = child.tracked.slow_step();
+        let is_explained = |it: &Reason| {
+            slow.is_some() && it.matter == Practice::WHOLE_WAIT && it.accepted_until.is_none()
+        };
+        let listed = child.listed_reasons();
+        let listed = listed
+            .sorted_by_key(|(_, it)| (child.urgency(it, as_of, &BY_GRAVITY), is_explained(it)));
         let listed = listed.map(|(list, it)| (it, list != ListKind::Accepted));
         let unchecked = child.now.unknown.iter().filter(|it| child.unchecked.has_reason(it));
         let mut steps: Vec<Self> = Vec::new();
         for (reason, needs_action) in listed.chain(unchecked.map(|it| (it, false))) {
+            let joins = slow.filter(|_| is_explained(reason));
             let reason = OverdueReason::of((child, reason), sight, as_of, policy);
-            let is_same = |it: &&mut Self| {
-                (it.needs_action, &it.reason.next_step, &it.reason.responsible_role)
-                    == (needs_action, &reason.next_step, &reason.responsible_role)
+            let is_same = |it: &&mut Self| match joins {
+                Some(slow) => {
+                    it.further_reasons.iter().chain([&it.reason]).any(|one| slow.code == *one.code)
+                }
+                None => {
+                    (it.needs_action, &it.reason.next_step, &it.reason.responsible_role)
+                        == (needs_action, &reason.next_step, &reason.responsible_role)
+                }
             };
             match steps.iter_mut().find(is_same) {
                 Some(step) => step.further_reasons.push(reason),

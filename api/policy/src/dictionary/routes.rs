@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api_macros::{dto, op};
+use permanence_core::contract::origin;
 use permanence_core::contract::source::places;
 use permanence_core::facts::FactDefinition;
 use permanence_core::labels::{self, Labels};
@@ -110,7 +111,7 @@ pub struct FactDescription {
     #[rule(len(1, 80))]
     #[schema(example = "adoptive_placement")]
     pub scope: String,
-    /// Whether to offer it for `putCaseFact`: a clause reads it, no record gives it, and it is not computed from other facts.
+    /// Whether to offer it for `putCaseFact`: a clause reads it, and no record, request or other fact gives it.
     pub is_for_staff: bool,
 }
 
@@ -197,16 +198,15 @@ impl CodeListView {
 
 impl FactDescription {
     fn of(policy: &Policy, name: &FactName, fact: &FactDefinition, clauses: Vec<String>) -> Self {
-        let (dictionary, recorded_in) = (policy.dictionary(), places(policy, name));
-        let is_derived = dictionary.derived_from(name.as_str()).is_some();
+        let dictionary = policy.dictionary();
         Self {
-            is_for_staff: !clauses.is_empty() && recorded_in.is_empty() && !is_derived,
+            is_for_staff: !clauses.is_empty() && origin(policy, name).is_by_hand(),
             name: name.camel(),
             label: dictionary.label(name),
             meaning: fact.means.clone(),
             schema: dictionary.labelled_schema(&fact.kind),
             clauses,
-            recorded_in,
+            recorded_in: places(policy, name),
             scope: dictionary.scope(Scoped::Facts, name.as_str()).unwrap_or_default().code(),
         }
     }

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use permanence_core::care::{EndReason, EpisodeStart, LegalStatus, Placement, Provider};
 use permanence_core::labels::{Label, Labels};
 use permanence_core::rulebook::Policy;
+use permanence_core::weekly::Stage;
 use permanence_service::audit::kinds;
 use permanence_service::codes::words;
 use permanence_service::rights::Role;
+use serde_json::json;
 
 struct List {
     name: &'static str,
@@ -44,6 +46,8 @@ const OF_RETURNS: [(Named, &[(&str, &str)]); 5] = [
     (("ssda903_start", "Reasons for a new episode"), EpisodeStart::MEANINGS),
 ];
 
+const STAGES: Named = ("stages", "How far a child has come towards a permanent home");
+
 const SERVER: Named =
     ("server", "Codes of the server's own fields, such as status, kind and certainty");
 
@@ -59,7 +63,7 @@ const LISTS: &[List] = &[
     List {
         name: "findings",
         title: "Findings",
-        codes: "adoption_not_decided adoption_plan_without_order awaits_panel care_denied_by_fact care_starts_in_future
+        codes: "adoption_not_decided adoption_plan_without_order assignee_cannot_see_case awaits_panel care_denied_by_fact care_starts_in_future
             care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
             decided_outside_panel end_before_change end_does_not_fit episode_never_ended episodes_overlap
             fact_not_accepted
@@ -72,12 +76,6 @@ const LISTS: &[List] = &[
             reopened_without_care repeated_moves review_after_end_of_care review_outside_care reviews_within_a_week
             same_carers_unknown short_break_under_order signature_not_counted time_in_care transfer_not_due
             unknown_document unknown_outcome unlisted_placement_under_16 young_child_under_section_20",
-    },
-    List {
-        name: "stages",
-        title: "How far a child has come towards a permanent home",
-        codes: "no_plan plan_not_known waiting_for_court looking_for_family matched waiting_for_order going_home
-            preparing_for_independence settled",
     },
     List {
         name: SERVER.0,
@@ -131,6 +129,14 @@ const LISTS: &[List] = &[
         codes: "accept_delay as_the_rule_says ask_colleague book close_case complete_task confirm_records correct_case_system look_again
             record_decision record_event record_fact record_recommendation record_tracker_entry record_urgent_decision reopen_case send_data
             sign_report submit_form update_case update_tracker_entry wait_for_panel write_report",
+    },
+    List {
+        name: SERVER.0,
+        title: SERVER.1,
+        codes: "acceptance_ended accepted admitted breaches care_order due_soon duty_done duty_ended gravity home home_lost in_care
+            interim_care_order left_care match_ended
+            matched merged missing_data moved new new_question newly_overdue newly_waiting no_permanent_home not_in_care not_in_files
+            not_known off_list placement_order questions resolved section_20 to_do turned_adult waiting_longest",
     },
     List {
         name: "problems",
@@ -212,6 +218,9 @@ pub(super) fn add_to(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
         list.codes
             .split_whitespace()
             .for_each(|code| add((list.name, list.title), code, label(code)));
+    }
+    for stage in Stage::ALL {
+        add(STAGES, json!(stage).as_str().unwrap_or_default(), stage.label().to_owned());
     }
     Role::ALL.iter().for_each(|role| add(SERVER, role.as_str(), label(role.as_str())));
     for (kind, _) in kinds::in_feed() {

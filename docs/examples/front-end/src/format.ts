@@ -23,6 +23,11 @@ export function nameOf(child: Named | null): string {
   return joined([child?.givenName, child?.familyName], " ") || (child?.reference ?? "");
 }
 
+/** "age 3", or "under 1". */
+export function ageOf({ age }: { age: number | null }): string {
+  return age === null ? "" : age === 0 ? "under 1" : `age ${age}`;
+}
+
 /** Joins the parts that have a value. */
 export function joined(parts: (string | false | null | undefined)[], separator = ", "): string {
   return parts.filter(Boolean).join(separator);

@@ -107,9 +107,12 @@ async function book(stage, { panel, request }) {
   if (!isOwnForm) await worker.choose("Plan", "Permanent fostering");
   await worker.fillIn(DAYS.start, isOwnForm);
   await worker.save(isOwnForm ? "Save the form" : "Record it");
-  assert.equal(await worker.page.locator("h1").innerText(), child);
+  assert.equal(await worker.page.locator("h1").innerText(), "My work");
   assert(!(await overdue()), "the row has not ended");
 
+  await worker.follow("See all my children");
+  await worker.follow(child);
+  await worker.unfold("More actions");
   await worker.follow("Change details or carers");
   await worker.main.getByRole("button", { name: /^Add/ }).press("Enter");
   await worker.main.getByRole("combobox", { name: "Role" }).last().selectOption({ label: "Foster carer" });

@@ -35,7 +35,7 @@ async function typing() {
 
 /** @type {(user: User) => Promise<void>} */
 async function assertSavedOnce(user) {
-  await user.main.getByText("The task is added.").waitFor();
+  await user.main.getByText("The action is saved.").waitFor();
   assert.deepEqual(await addedTasks(), [TYPED]);
   await user.leave();
 }
@@ -47,8 +47,8 @@ describe("the example front end", () => {
   test("shows a refusal at its field, and keeps the other answers", async () => {
     const user = await typing();
     await description(user).fill("");
-    await user.page.getByLabel("Due on").fill("2026-04-10");
-    await user.press("Add the task");
+    await user.page.getByLabel("By when?").fill("2026-04-10");
+    await user.press("Save the action");
     await user.page
       .locator(".govuk-error-summary:focus")
       .getByRole("link", { name: /^What is to be done/ })
@@ -58,18 +58,18 @@ describe("the example front end", () => {
       await user.page.locator(`[id="${await description(user).getAttribute("aria-describedby")}"]`).innerText(),
       /required/,
     );
-    assert.equal(await user.page.getByLabel("Due on").inputValue(), "2026-04-10");
+    assert.equal(await user.page.getByLabel("By when?").inputValue(), "2026-04-10");
     await inspect(user.page, "a refused form");
     await description(user).fill(TYPED);
-    await user.press("Add the task");
+    await user.press("Save the action");
     await assertSavedOnce(user);
   });
 
   test("does not drop a date that is half typed", async () => {
     const user = await typing();
-    await user.page.getByLabel("Due on").pressSequentially("10");
-    await user.press("Add the task");
-    assert.match(await problem(user), /Due on.*Complete this answer/);
+    await user.page.getByLabel("By when?").pressSequentially("10");
+    await user.press("Save the action");
+    assert.match(await problem(user), /By when.*Complete this answer/);
     assert.deepEqual(await addedTasks(), []);
   });
 
@@ -105,19 +105,19 @@ describe("the example front end", () => {
   test("saves once although the connection is lost, and then the response", async () => {
     const user = await typing();
     await user.page.context().setOffline(true);
-    await user.press("Add the task");
+    await user.press("Save the action");
     assert.match(await problem(user), /cannot be reached/);
     await user.page.context().setOffline(false);
     await user.page.route("**/actions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
-    await Promise.all([user.page.waitForEvent("requestfailed"), user.press("Add the task")]);
+    await Promise.all([user.page.waitForEvent("requestfailed"), user.press("Save the action")]);
     assert.deepEqual(await addedTasks(), [TYPED]);
-    await user.press("Add the task");
+    await user.press("Save the action");
     await assertSavedOnce(user);
   });
 
   test("makes one record of a double click", async () => {
     const user = await typing();
-    await user.page.getByRole("button", { name: "Add the task" }).dblclick();
+    await user.page.getByRole("button", { name: "Save the action" }).dblclick();
     await assertSavedOnce(user);
     assert.equal(user.addresses.filter((it) => it.endsWith("/actions")).length, 1);
   });
@@ -129,7 +129,7 @@ describe("the example front end", () => {
       (route) => route.continue({ headers: { ...route.request().headers(), authorization: "Bearer expired" } }),
       { times: 1 },
     );
-    await user.press("Add the task");
+    await user.press("Save the action");
     await assertSavedOnce(user);
     assert.equal(stage.provider.grants.at(-1), "refresh_token");
   });
@@ -138,7 +138,7 @@ describe("the example front end", () => {
     const user = await typing();
     stage.provider.refreshes = false;
     await user.wait(11);
-    await user.press("Add the task");
+    await user.press("Save the action");
     await user.signInAgain("social_worker");
     await assertSavedOnce(user);
   });
@@ -206,9 +206,9 @@ describe("the example front end", () => {
     const user = await typing();
     await user.follow("Sittings");
     await inspect(user.page, "the notice of an unsaved form");
-    await user.follow(/^Add a task, /);
-    await user.press("Add the task");
-    await user.main.getByText("The task is added.").waitFor();
+    await user.follow(/^Agree an action, /);
+    await user.press("Save the action");
+    await user.main.getByText("The action is saved.").waitFor();
     assert.doesNotMatch(await user.main.innerText(), /Not saved yet/);
     await assertSavedOnce(user);
   });
@@ -238,16 +238,18 @@ describe("the example front end", () => {
   test("keeps text as text, and the child out of addresses, titles and storage", async () => {
     const user = await typing();
     const titles = [await user.page.title()];
-    await user.save("Add the task");
+    await user.save("Save the action");
     await user.main.getByRole("link", { name: TYPED }).waitFor();
     const name = `${child.givenName} ${child.familyName}`;
     for (const link of [TYPED, name, "Write an exception report", name, "See the history", "Find a child"]) {
+      if (link === "Write an exception report") await user.unfold("More actions");
       await user.follow(link);
       titles.push(await user.page.title());
     }
     await user.page.getByLabel("Family name").fill(child.familyName);
     await user.press("Search");
     await user.follow(name);
+    await user.unfold("More actions");
     await user.follow("Record a review, plan or meeting");
     await user.choose("What has happened?", "Permanence plan");
     await user.follow(name);
@@ -312,7 +314,7 @@ describe("the example front end", () => {
     assert(await description(user).isHidden());
     await inspect(user.page, "the lock");
     await user.signInAgain("social_worker");
-    await user.press("Add the task");
+    await user.press("Save the action");
     await assertSavedOnce(user);
   });
 

@@ -18,14 +18,14 @@ test("a visitor opens the weekly list, changes their role and moves the clock", 
   context.after(stop);
 
   const user = await User.arrive(browser, { origin, issuer: origin, council: "derby" });
-  await user.page.getByRole("heading", { name: "My work" }).waitFor();
+  await user.page.getByRole("heading", { name: "How the children are doing" }).waitFor();
   await user.follow("Weekly list");
   await user.main.getByRole("table").first().waitFor();
   await inspect(user.page, "the weekly list in the sandbox");
 
   await user.page.getByLabel("Today is").fill("2026-04-20");
   await user.press("Move the clock");
-  await user.main.getByText(/^20 April 2026 · /).waitFor();
+  await user.main.getByText("20 April 2026", { exact: true }).waitFor();
   await user.page.getByLabel("You are").selectOption("social_worker");
   await user.page.getByRole("banner").getByText("social worker").waitFor();
   await user.press("Sign out");

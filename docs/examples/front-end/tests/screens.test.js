@@ -91,22 +91,26 @@ async function visitChildren({ call, signIn }) {
   await worker.leave();
 
   const user = await signIn(ADMINISTRATOR);
-  await visitAll(user, "", ["/tasks", "/all-tasks", "/weekly-list", "/nowhere", report]);
+  await visitAll(user, "", ["/tasks", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
+  await saveAll(user, "", { "/cover": /cover is arranged/ });
+  await visit(user, report);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
   await save(user, /report is signed/);
   await saveAll(user, child, {
     "/details": /saved/,
     "/book": /booked/,
     "/event": /recorded/,
-    "/task": /added/,
+    "/task": /action is saved/,
     "/form": /saved/,
     "/tracker": /on the tracker/,
   });
   await saveAll(user, child, { "/tracker": /updated/ });
   await visit(user, "/weekly-list?list=missing_data");
   await user.follow(/^Enter: /);
-  await saveAll(user, new URL(user.page.url()).pathname.replace("/bradford", ""), { "": /fact is saved/ });
-  await visit(user, new URL(user.page.url()).pathname.replace("/bradford", ""), "-with-fact");
+  const fact = new URL(user.page.url()).pathname.replace("/bradford", "");
+  await saveAll(user, fact, { "": /fact is saved/ });
+  await visit(user, fact.replace("/fact", ""), "-with-fact");
+  await user.unfold("Facts that staff have entered");
   await user.follow(/^Change: /);
   assert.equal(
     await user.main.locator("input[type=date]").first().inputValue(),
@@ -115,6 +119,7 @@ async function visitChildren({ call, signIn }) {
   );
   await visitAll(user, child, ["", "/history"]);
   await visit(user, `/children/${rows[1].caseId}/accept`);
+  await user.main.getByRole("checkbox").first().check();
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
   await save(user, /delay is accepted/);
   await correctReview(user, call, caseId);
@@ -296,7 +301,8 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
     const { call, signIn, stop } = await startStage(join(EXAMPLE, "tests/support/new-council.yaml"), "--children", "0");
     context.after(stop);
     const user = await signIn(ADMINISTRATOR);
-    for (const path of ["/tasks", "/weekly-list", "/sittings", "/members"]) await visit(user, path, "-empty");
+    for (const path of ["/tasks", "/overview", "/weekly-list", "/sittings", "/members"])
+      await visit(user, path, "-empty");
     const child = await call(ADMINISTRATOR, "POST", "/cases", {
       reference: "CH-1",
       givenName: "Wren",

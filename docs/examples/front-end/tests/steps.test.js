@@ -86,6 +86,7 @@ test("each kind of step leads to its screen, whatever its sentence says", async 
       ...row,
       caseId: kind === "reopen_case" ? closed.id : row.caseId,
       furtherReasons: [],
+      operations: [],
       reason: { ...row.reason, step },
     };
   });

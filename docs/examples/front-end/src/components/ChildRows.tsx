@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import { label } from "../api/council";
 import type { Pages } from "../api/read";
 import type { Api } from "../api/types";
-import { count, day, joined, nameOf } from "../format";
+import { ageOf, count, day, joined, nameOf } from "../format";
 import { Folded } from "./Folded";
 import { Reason } from "./Reason";
 import { Table } from "./Table";
@@ -26,7 +26,7 @@ export function ChildRows({ rows, empty }: { rows: Row[] | Pages<Row>; empty: st
 
 function child(row: Row): ReactElement {
   const about = [
-    joined([row.reference, row.age !== null && `age ${row.age}`]),
+    joined([row.reference, ageOf(row)]),
     joined([row.socialWorkerName ?? row.socialWorker ?? "No social worker", row.team]),
     label("stages", row.stage),
     row.plan && `Plan: ${label("options", row.plan)}`,

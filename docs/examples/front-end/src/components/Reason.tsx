@@ -24,7 +24,7 @@ export function Reason({ caseId, reason, sharing = [], canAgree }: Props): React
   const notes = [
     reason.dueOn && reason.list !== "due_soon" && `Due ${day(reason.dueOn)}`,
     step && `Who: ${label("roles", step.responsibleRole)}`,
-    step && howToTake(step),
+    step && reason.list !== "tracker" && howToTake(step),
   ];
   const { pathname } = useLocation();
   const ways = [
@@ -64,12 +64,14 @@ const KINDS: Partial<Record<Api["ListKind"], [name: string, colour: string]>> = 
 };
 
 /** Whether a reason is about the law, and how late it is. */
-export function Gravity({ reason }: { reason: One }): ReactNode {
+function Gravity({ reason }: { reason: One }): ReactNode {
   const { list, basis, title, overdueFor, dueOn, acceptedUntil } = reason;
   const isBreach = list === "overdue" && basis === "law";
   const [name, colour] = isBreach ? ["Breach of the law", "red"] : (KINDS[list] ?? []);
   const when = joined([
-    overdueFor && `${overdueFor} ${basis === "practice" ? "past the limit" : "overdue"}`,
+    basis === "law" && title,
+    overdueFor &&
+      (basis === "law" ? `for ${overdueFor}` : `${overdueFor} ${basis === "practice" ? "past the limit" : "overdue"}`),
     list === "due_soon" && dueOn && `due ${day(dueOn)}`,
     acceptedUntil && `accepted until ${day(acceptedUntil)}`,
   ]);
@@ -80,7 +82,7 @@ export function Gravity({ reason }: { reason: One }): ReactNode {
         {basis === "law" && !isBreach && list !== "missing_data" && (
           <strong className="govuk-tag govuk-tag--red">Law</strong>
         )}{" "}
-        <strong className={isBreach ? "late" : undefined}>{joined([basis === "law" && title, when], ": ")}</strong>
+        <strong className={isBreach ? "late" : undefined}>{when.charAt(0).toUpperCase() + when.slice(1)}</strong>
       </p>
     )
   );

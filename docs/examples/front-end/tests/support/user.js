@@ -103,6 +103,14 @@ export class User {
     await this.settled();
   }
 
+  /** Opens a folded part of the screen. @param {string | RegExp} title */
+  async unfold(title) {
+    const summary = this.main.locator("summary", { hasText: title }).first();
+    await summary.press("Enter");
+    await summary.locator("+ div > *").first().waitFor();
+    await this.settled();
+  }
+
   /** @param {string} name */
   press(name) {
     return this.page.getByRole("button", { name, exact: true }).press("Enter");

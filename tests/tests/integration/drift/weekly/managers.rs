@@ -149,6 +149,10 @@ on_both_databases!(
             json!([admitted[0]["reference"], admitted[0]["detail"]]),
             json!(["M6", "On 3 March 2026."])
         );
+        let table =
+            head.get("/weekly-changes?kind=admitted").header("Accept", "text/csv").await.text;
+        assert!(table.contains("kind,label,detail,caseId,reference,"), "{table}");
+        assert!(table.contains("admitted,Came into care,On 3 March 2026.,"), "{table}");
     }
 
     async fn no_count_or_action_shows_a_child_whom_its_reader_may_not_see(database: &TestDatabase) {
@@ -207,6 +211,13 @@ on_both_databases!(
             each(&overview["picture"]["spans"]).map(|it| text(&it["kind"])).collect();
         assert_eq!(kinds, ["not_in_care", "in_care", "care_order", "placement", "placement"]);
 
+        let waiting = head.get(&format!("/cases/{}/overview", case(&day, "M3").await)).ok().await;
+        let waits = each(&waiting["steps"]).filter(|it| it["reason"]["list"] == "waiting_longest");
+        let waits: Vec<_> = waits
+            .map(|it| json!([it["reason"]["code"], it["furtherReasons"][0]["code"]]))
+            .collect();
+        assert_eq!(waits, [json!(["long_wait_to_go_home", "long_without_permanent_home"])]);
+
         let soon = head.get(&format!("/cases/{}/overview", case(&day, "M4").await)).ok().await;
         let story = ["lastReviewOn", "nextReviewDueOn", "waitingFor"].map(|it| &soon[it]);
         assert_eq!(json!(story), json!(["2025-09-15", "2026-03-15", null]));
@@ -258,6 +269,21 @@ on_both_databases!(
         assert!(has_review(&birch).await);
         let later = on(database, "2026-03-09").await;
         assert!(!has_review(&user(&later, "birch", Role::SocialWorker)).await);
+    }
+
+    async fn staff_are_offered_only_the_facts_that_they_can_enter(database: &TestDatabase) {
+        let day = on(database, "2026-03-02").await;
+        let facts = day.by(Role::SocialWorker).all("/facts").await;
+        let offered: Vec<_> = facts
+            .iter()
+            .filter(|it| it["isForStaff"] == true)
+            .map(|it| text(&it["name"]))
+            .collect();
+        assert!(offered.contains(&"proceedingsExtendedTo".to_owned()), "{offered:?}");
+        for name in ["daysThatCount29", "lastStatutoryReviewOn", "stepsTrackedFrom", "freeSlots"] {
+            assert!(!offered.contains(&name.to_owned()), "{name}");
+        }
+        assert!(offered.len() * 4 < facts.len(), "{offered:?}");
     }
 
     async fn a_row_has_what_was_agreed_until_it_is_done(database: &TestDatabase) {

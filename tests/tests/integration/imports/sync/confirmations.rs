@@ -37,7 +37,7 @@ on_both_databases!(
         let row = manager(&app).all("/overdue-children?list=questions").await.remove(0);
         assert_eq!(
             (&row["reason"]["code"], &row["operations"]),
-            (&json!(CLOSE), &json!(["confirmRecords"]))
+            (&json!(CLOSE), &json!(["confirmRecords", "createAction"]))
         );
         let (path, body) = confirmation(&case, CLOSE);
         let worker = app.user("derby", "sw-1", Role::SocialWorker, &["north"]);

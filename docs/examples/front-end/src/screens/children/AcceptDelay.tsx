@@ -20,13 +20,20 @@ export function AcceptDelay(): ReactElement {
   const clicked = preselected(useLocation().pathname);
   const all = (useOverview().steps ?? []).flatMap(({ reason, furtherReasons }) => [reason, ...furtherReasons]);
   const delays = all.filter((reason) => canBeAccepted(reason) || reason.acceptedUntil);
+  const waits = delays.filter(({ basis }) => basis === "practice");
   const ticked = delays.map(keyOf).filter((key) => clicked?.split(" ").includes(key) ?? delays.length === 1);
   const schema = object<Answers>(
     {
-      delays: anyOf(
-        "Which delays do you accept?",
-        delays.map((delay) => [keyOf(delay), described(delay)]),
-      ),
+      delays: {
+        ...anyOf(
+          "Which delays do you accept?",
+          delays.map((delay) => [keyOf(delay), described(delay)]),
+        ),
+        description:
+          waits.length > 1
+            ? "Accepting a slow step also accepts the whole wait for a home, and the reverse."
+            : undefined,
+      },
       reasons: longText("Why is there a delay?"),
       plan: longText("What will happen meanwhile?", "This gives no one a task. To do that, agree an action."),
       acceptedUntil: date(

@@ -107,8 +107,9 @@ export function Child(): ReactElement {
 }
 
 function Steps({ overview, steps }: { overview: Api["CaseOverview"]; steps: Api["ChildStep"][] }): ReactElement {
+  const canAgree = overview.case.operations.includes("createAction");
   const shown = ({ reason, furtherReasons }: Api["ChildStep"], index: number): ReactElement => (
-    <Reason key={index} caseId={overview.id} reason={reason} sharing={furtherReasons} />
+    <Reason key={index} caseId={overview.id} reason={reason} sharing={furtherReasons} canAgree={canAgree} />
   );
   const urgent = steps.filter(({ needsAction }) => needsAction);
   const accepted = steps.filter(({ reason }) => reason.list === "accepted");

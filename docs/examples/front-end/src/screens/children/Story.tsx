@@ -20,6 +20,8 @@ const KINDS: Record<Kind, [name: string, height: number]> = {
 /** The legal statuses stand on this line, and the placements hang below it. */
 const LINE = 40;
 
+const isBelow = (kind?: Kind): boolean => kind === "placement" || kind === "permanent_home";
+
 /** Where the child is, and how they got there. */
 export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactElement {
   const { case: child, timeline, stage, stageSince, picture, planLabel, waitingFor } = overview;
@@ -69,21 +71,24 @@ function Picture({
   picture: Api["CarePicture"];
   start: string | null;
 }): ReactElement {
-  const kinds = (Object.keys(KINDS) as Kind[]).filter((kind) => spans.some((span) => span.kind === kind));
+  // A legal status that begins with a time in care covers it.
+  const shown = spans.filter(
+    ({ kind, from }, index) => kind !== "in_care" || spans[index + 1]?.from !== from || isBelow(spans[index + 1]?.kind),
+  );
+  const kinds = (Object.keys(KINDS) as Kind[]).filter((kind) => shown.some((span) => span.kind === kind));
   return (
     <figure className="life">
       <svg viewBox="0 0 1000 60" preserveAspectRatio="none" aria-hidden>
         {spans.map(({ kind, from, to }, index) => {
           const [, height] = KINDS[kind] ?? KINDS.in_care;
-          const isBelow = kind === "placement" || kind === "permanent_home";
           // A gap between placements shows each move.
-          const width = Math.max(to - from - (isBelow ? 4 : 0), 2);
+          const width = Math.max(to - from - (isBelow(kind) ? 4 : 0), 2);
           return (
             <rect
               key={index}
               className={kind}
               x={from}
-              y={isBelow ? LINE + 4 : LINE - height}
+              y={isBelow(kind) ? LINE + 4 : LINE - height}
               width={width}
               height={height}
             />

@@ -71,7 +71,7 @@ export function FilterBar({ list, filters, figures: { teams, stages } }: Props):
         </div>
       )}
       <div className="inline">
-        <button className="govuk-button govuk-button--secondary">Apply filters</button>
+        <button className="govuk-button">Apply filters</button>
         {Object.values(filters).some(Boolean) && <Link to={listAt(list, {})}>Clear filters</Link>}
       </div>
     </form>

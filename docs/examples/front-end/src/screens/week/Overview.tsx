@@ -8,7 +8,7 @@ import { agreed } from "../../components/ChildRows";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { Table } from "../../components/Table";
-import { count, day, joined, nameOf } from "../../format";
+import { ageOf, count, day, joined, nameOf } from "../../format";
 import { type Filters, listAt, useFigures, useFilters, workerName } from "./filters";
 import { Teams } from "./Teams";
 import { WeeklyFiles } from "./WeeklyFiles";
@@ -143,7 +143,8 @@ function Breaches({ figures: { breaches }, filters }: Part): ReactElement {
           "Gravest first": (row) => (
             <>
               <Link to={`/children/${row.caseId}`}>{nameOf(row)}</Link>
-              <span className="quiet">{joined([row.age !== null && `Age ${row.age}`, workerName(row), row.team])}</span>
+              {row.age !== null && `, ${ageOf(row)}`}
+              <span className="quiet">{joined([workerName(row), row.team])}</span>
             </>
           ),
           Breach: ({ reason: { title, overdueFor } }) => (

@@ -71,6 +71,7 @@ export function WeeklyList(): ReactElement {
           }
         />
       </List>
+      {rows.items.length > 1 && <p className="quiet">{summary.order}</p>}
       {!complete && <p>You see only the children that you have access to.</p>}
       {summary.notChecked && <p className="govuk-inset-text">{prose(summary.notChecked)}</p>}
     </Page>

@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from "react";
+import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, me } from "../../api/council";
@@ -14,13 +14,14 @@ import { TaskRows, useTasks } from "../../components/TaskRows";
 import { count } from "../../format";
 import { listAt } from "../week/filters";
 
-/** The headings of my children's steps, after the overdue ones. */
+/** The sections of my children's steps, in the order of the list `to_do`. */
 const SECTIONS: [list: Api["ListKind"], title: string][] = [
-  ["waiting_longest", "Children who have waited too long"],
-  ["due_soon", "Children with a step due soon"],
+  ["overdue", "Overdue"],
+  ["due_soon", "Due soon"],
+  ["waiting_longest", "Waiting too long"],
   ["questions", "Questions about the records"],
-  ["not_in_files", "Children who are not in the latest files"],
-  ["missing_data", "Children whose records have a gap"],
+  ["not_in_files", "Not in the latest files"],
+  ["missing_data", "Missing data"],
 ];
 
 const FORTNIGHT_MS = 14 * 86_400_000;
@@ -54,25 +55,32 @@ function WithChildren(): ReactElement {
   );
   const others = rows.items.filter(({ isMyStep }) => !isMyStep);
 
-  function section(list: Api["ListKind"], title: string): ReactNode {
+  const sections = SECTIONS.flatMap(([list, title]) => {
     const own = rows.items.filter(({ isMyStep, reason }) => isMyStep && reason.list === list);
-    return (
-      own.length > 0 && (
-        <section key={list}>
-          <h2>{title}</h2>
-          <ChildRows rows={own} empty="" />
-        </section>
-      )
-    );
-  }
-
-  const overdue = section("overdue", "Overdue children whose next step is mine");
+    return own.length > 0 ? [{ list, title, own }] : [];
+  });
+  const shown = sections.map(({ list, title, own }) => (
+    <section key={list} id={list} tabIndex={-1}>
+      <h2>{title}: my next steps</h2>
+      <ChildRows rows={own} empty="" />
+    </section>
+  ));
+  const beforeTasks = !hasLateTask && sections[0]?.list === "overdue" ? 1 : 0;
   return (
     <>
-      {!hasLateTask && overdue}
+      {sections.length > 1 && (
+        <p className="inline">
+          {sections.map(({ list, title, own }, index) => (
+            <button className="link" key={list} onClick={() => goTo(list)}>
+              {title} ({own.length}
+              {rows.more && index === sections.length - 1 && others.length === 0 && " so far"})
+            </button>
+          ))}
+        </p>
+      )}
+      {shown.slice(0, beforeTasks)}
       <Tasks />
-      {hasLateTask && overdue}
-      {SECTIONS.map(([list, title]) => section(list, title))}
+      {shown.slice(beforeTasks)}
       {others.length > 0 && (
         <Folded
           title={`${count(others.length, "overdue child", "overdue children")} of mine whose next step is a colleague's`}
@@ -87,6 +95,12 @@ function WithChildren(): ReactElement {
       <Sittings rows={sittings.items} />
     </>
   );
+}
+
+/** A link to a part of the page would read the screen again. */
+function goTo(id: string): void {
+  document.getElementById(id)?.focus({ preventScroll: true });
+  document.getElementById(id)?.scrollIntoView();
 }
 
 function WithoutChildren(): ReactElement {

@@ -1,0 +1,225 @@
+// Managers, reviewing officers and the data protection officer run their week in a council with England's proportions.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { inspect } from "./support/inspect.js";
+import { startStage } from "./support/stage.js";
+
+/** @typedef {import("./support/user.js").User} User */
+
+const HEAD = "head_of_service";
+const MANAGER = "team_manager";
+const OFFICER = "independent_reviewing_officer";
+
+// A reset would import the council again, so each test works on other children.
+const stage = await startStage("derby", "--england", "--children", "220");
+after(() => stage.stop());
+
+/** @type {(role: string, query: string) => Promise<any[]>} */
+const rowsOf = async (role, query) => (await stage.call(role, "GET", `/overdue-children?${query}`)).items;
+
+/** @type {(user: User, caseId: string) => import("playwright-core").Locator} */
+const rowOf = (user, caseId) => user.main.locator(`[data-row="${caseId}"]`);
+
+/** The id of the row that has the focus, if it is in view. @type {(user: User) => Promise<string | false | undefined>} */
+const placeOf = (user) =>
+  user.page.evaluate(() => {
+    const row = /** @type {HTMLElement} */ (document.activeElement);
+    const { top, bottom } = row.getBoundingClientRect();
+    return top >= 0 && bottom <= innerHeight && row.dataset.row;
+  });
+
+/** The requests to the API while the user takes a step. @type {(user: User, step: () => Promise<unknown>) => Promise<string[]>} */
+async function requestsOf(user, step) {
+  const before = user.addresses.length;
+  await step();
+  return user.addresses.slice(before).filter((address) => address.includes("/v1/"));
+}
+
+test("each figure of the first screen leads to its children", async () => {
+  const { figures, teams } = await stage.call(HEAD, "GET", "/weekly-figures");
+  const user = await stage.signIn(HEAD);
+  assert.equal(await user.page.locator("h1").innerText(), "How the children are doing");
+  await inspect(user.page, "the overview");
+  for (const { label, children, earlier } of figures) {
+    const tile = user.main.getByRole("listitem").filter({ hasText: label }).first();
+    assert.match(await tile.innerText(), new RegExp(`Last week: ${earlier}$`));
+    await user.follow(tile.getByRole("link"));
+    assert.match(await user.main.locator(".tabs [aria-current]").innerText(), new RegExp(`\\(${children}\\)$`), label);
+    await user.follow("Overview");
+  }
+  const [{ team, workers }] = teams;
+  const [{ socialWorkerName, counts }] = workers;
+  await user.follow(team);
+  await user.follow(`${counts.waitingLongest}: Waiting too long, ${socialWorkerName}`);
+  const rows = await user.main.locator("[data-row]").allInnerTexts();
+  assert.deepEqual(
+    [rows.length, rows.every((row) => row.includes(`${socialWorkerName}, ${team}`))],
+    [counts.waitingLongest, true],
+  );
+  await user.main.getByLabel("Stage").selectOption({ label: "Settled" });
+  await user.follow(user.main.getByRole("button", { name: "Apply filters" }));
+  await user.follow(/^All children/);
+  assert((await user.main.locator("[data-row]").allInnerTexts()).every((row) => row.includes("Settled")));
+  await user.leave();
+});
+
+test("a breach of the law is first, and looks like one", async () => {
+  const user = await stage.signIn(HEAD, "/weekly-list");
+  const [gravest] = await rowsOf(HEAD, "list=breaches");
+  const first = await user.main.locator("[data-row]").first().innerText();
+  assert(first.includes(gravest.reference));
+  assert(first.includes(`Breach of the law ${gravest.reason.title}, for ${gravest.reason.overdueFor}`), first);
+  assert.match(first, /Agree an action\s+Accept the delay/);
+  await inspect(user.page, "the list for a meeting");
+  await user.leave();
+});
+
+test("an action reaches the person who is named, and the manager is back at the row", async () => {
+  const user = await stage.signIn(MANAGER, "/weekly-list?list=in_care");
+  const firstPage = await user.main.locator("[data-row]").count();
+  await user.press("Show more");
+  const later = user.main.locator("[data-row]").nth(firstPage + 3);
+  const caseId = (await later.getAttribute("data-row")) ?? "";
+  /** @type {(what: string, who: (menu: import("playwright-core").Locator) => import("playwright-core").Locator) => Promise<string>} */
+  const agree = async (what, who) => {
+    await user.follow(rowOf(user, caseId).getByRole("link", { name: "Agree an action" }));
+    const menu = user.main.getByLabel("Who is to do it?");
+    const label = await who(menu).innerText();
+    await menu.selectOption({ label });
+    await user.main.getByLabel("What is to be done?").fill(what);
+    await user.main.getByLabel("By when?").fill("2026-03-20");
+    await user.save("Save the action");
+    assert.equal(await placeOf(user), caseId);
+    return label.replace(/ \(.*/, "");
+  };
+
+  const manager = await agree("Ask the aunt.", (menu) => menu.locator("optgroup").first().getByText("Team manager"));
+  assert.match(await rowOf(user, caseId).innerText(), new RegExp(`Ask the aunt.\\s+${manager}\\s+By 20 March 2026`));
+  const outsider = await agree("Ring the school.", (menu) => menu.getByText("Social worker, south").first());
+  assert.match(
+    await user.main.getByRole("alert").innerText(),
+    new RegExp(`${outsider} cannot open this case.*It is on the list of`),
+  );
+
+  await user.follow(rowOf(user, caseId).getByRole("link"));
+  await user.page.goBack();
+  await rowOf(user, caseId).waitFor();
+  assert.equal(await placeOf(user), caseId);
+  await user.follow("My work");
+  assert.equal(await user.main.getByRole("row", { name: /^Ask the aunt/ }).count(), 1);
+  await user.leave();
+});
+
+test("one form accepts a child's overdue step and their long wait", async () => {
+  const waiting = await rowsOf(HEAD, "list=waiting_longest&team=south");
+  const overdue = await rowsOf(HEAD, "team=south&sort=gravity");
+  const at = overdue.findIndex(
+    (row) => row.furtherReasons.length === 0 && waiting.some(({ caseId }) => caseId === row.caseId),
+  );
+  const { caseId, reason } = overdue[at];
+  const user = await stage.signIn(HEAD, "/weekly-list?team=south");
+  await user.follow(rowOf(user, caseId).getByRole("link", { name: "Accept the delay" }));
+  const ticked = user.main.getByRole("checkbox", { checked: true });
+  assert.equal(await ticked.count(), 1);
+  assert(await user.main.getByRole("checkbox", { name: reason.message.slice(0, 30) }).isChecked());
+  for (const box of await user.main.getByRole("checkbox").all()) await box.check();
+  await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
+  await user.fillIn("2026-06-01");
+  assert.equal(await user.save("Accept the delay"), "The delays are accepted.");
+  assert.equal(await placeOf(user), (overdue[at + 1] ?? overdue[at - 1]).caseId);
+  for (const list of ["overdue", "waiting_longest"])
+    assert(!(await rowsOf(HEAD, `list=${list}&team=south`)).some((row) => row.caseId === caseId), list);
+  await user.leave();
+});
+
+test("a reviewing officer's work has their own reviews, and no other officer's", async () => {
+  /** @type {(query: string) => Promise<string[]>} */
+  const reviews = async (query) =>
+    (await rowsOf(OFFICER, `list=due_soon&matter=statutory_review${query}`)).map((row) => row.caseId);
+  const [own, all] = [await reviews("&mine=true"), await reviews("")];
+  assert(own.length > 0 && own.length < all.length);
+  const user = await stage.signIn(OFFICER);
+  for (const caseId of all) assert.equal(await rowOf(user, caseId).count(), own.includes(caseId) ? 1 : 0);
+  await user.follow(rowOf(user, own[0]).getByRole("link"));
+  assert.match(await user.main.innerText(), /Next review\s+Due by \d+ March 2026/);
+  await inspect(user.page, "a child's story");
+  await user.leave();
+});
+
+test("the administrator arranges cover, and ends it", async () => {
+  /** @type {() => Promise<number>} */
+  const children = async () => (await stage.call("other_social_worker", "GET", "/weekly-figures")).counts.inCare;
+  const before = await children();
+  const [absent, colleague] = await Promise.all(
+    ["social_worker_3", "other_social_worker"].map(
+      async (id) => (await stage.call(HEAD, "GET", `/people?reference=${id}`)).items[0],
+    ),
+  );
+  const user = await stage.signIn("panel_administrator");
+  await user.follow("Cover for leave");
+  await user.choose("Who is on leave?", `${absent.name} (Social worker, east)`);
+  await user.choose("Who covers?", `${colleague.name} (Social worker, south)`);
+  await user.main.getByLabel("Last day of the cover").fill("2026-03-20");
+  assert.equal(await user.save("Save the cover"), "The cover is arranged.");
+  assert((await children()) > before);
+  await user.main.getByLabel("End this cover now").check();
+  assert.equal(await user.save("Save the cover"), "The cover has ended.");
+  assert.equal(await children(), before);
+  await user.leave();
+});
+
+test("what the server prints is one click away", async () => {
+  const head = await stage.signIn(HEAD, "/weekly-list?list=in_care");
+  const { inCare } = (await stage.call(HEAD, "GET", "/weekly-figures")).counts;
+  const lines = (await head.download("Download this list (CSV)")).content.toString().split("\r\n");
+  assert(inCare > 200, "the list has one page");
+  assert.deepEqual(
+    [
+      lines.filter((line) => /^[0-9a-f-]{36},/.test(line)).length,
+      lines.filter((line) => line.includes("caseId,")).length,
+    ],
+    [inCare, 1],
+  );
+  await head.open("/overview?team=east");
+  const page = (await head.download("Download the weekly page, to print")).content.toString();
+  assert.deepEqual(
+    ["Breaches of the law", "(east)|>east", "north"].map((it) => new RegExp(it).test(page)),
+    [true, true, false],
+  );
+  await head.follow("Reports");
+  assert.match((await head.download("PDF : Panel activity")).content.toString(), /^%PDF/);
+  await head.leave();
+
+  const [{ caseId }] = await rowsOf(HEAD, "list=breaches");
+  const officer = await stage.signIn("data_protection_officer", `/children/${caseId}`);
+  assert.match((await officer.download("Download the child's copy (PDF)")).content.toString(), /^%PDF/);
+  const readers = await officer.download("Download who read or changed the records (CSV)");
+  assert.match(readers.content.toString(), /head_of_service,listOverdueChildren/);
+  await officer.leave();
+});
+
+test("a screen takes at most three requests, and reads the facts once", async () => {
+  const [{ caseId }] = await rowsOf(MANAGER, "list=missing_data");
+  const child = `/children/${caseId}`;
+  const user = await stage.signIn(MANAGER);
+  const paths = [
+    "/overview",
+    "/weekly-list",
+    "/changes",
+    "/tasks",
+    "/reports",
+    "/cover",
+    child,
+    `${child}/task`,
+    `${child}/accept`,
+  ];
+  for (const path of paths) {
+    const requests = await requestsOf(user, () => user.open(path));
+    assert(requests.length <= 3, `${path}: ${requests}`);
+  }
+  await user.open(`${child}/fact`);
+  await user.open(child);
+  const again = await requestsOf(user, () => user.open(`${child}/fact`));
+  assert(again.length <= 3 && !again.some((address) => /\/(facts|codes)\?/.test(address)), `${again}`);
+  await user.leave();
+});
