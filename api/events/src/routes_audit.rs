@@ -1,9 +1,12 @@
 //! The audit trail: who changed and read what. Permission: `audit.read`.
 
+use std::collections::BTreeSet;
+
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::{About, Listing, Page, Query, Reply, Routes};
+use permanence_panel::people::names::Names;
 use permanence_service::audit::service;
 use permanence_store::audit::AuditFilter;
 use permanence_store::audit::record::AuditEvent;
@@ -84,6 +87,11 @@ pub struct AuditEventView {
     #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
     #[value(hex::encode(&event.hash))]
     pub hash: String,
+    /// The caller's name, if a person has that id. Null unless you may also read the council's people (`panel.read`).
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    #[value(None)]
+    pub actor_name: Option<String>,
 }
 
 /// List the events of the audit log
@@ -113,5 +121,14 @@ async fn list_audit_events(
     let (events, next) =
         service::list(who.services(), &who.caller(), filter, after, newest_first, query.limit)
             .await?;
-    listing.page(events.iter().map(AuditEventView::from), next).map(About::no_case)
+    let mut names = Names::default();
+    if !who.reach_of(Right::PanelRead).is_none() {
+        let actors: BTreeSet<String> = events.iter().map(|it| it.actor.id.clone()).collect();
+        names = Names::load(&who.context()?, [], [], actors).await?;
+    }
+    let view = |event: &AuditEvent| AuditEventView {
+        actor_name: names.by_reference(&event.actor.id).map(str::to_owned),
+        ..AuditEventView::from(event)
+    };
+    listing.page(events.iter().map(view), next).map(About::no_case)
 }

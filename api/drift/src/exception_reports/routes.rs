@@ -170,7 +170,9 @@ async fn get_exception_report(
 ) -> Reply<Tagged<ExceptionReportView>> {
     let context = who.context()?;
     let report = service::get(&context, path.report_id.into()).await?;
-    tagged(&context, &report).await
+    let mut answer = tagged(&context, &report).await?;
+    answer.body.written_by_name = service::author(&context, report.id).await?;
+    Ok(answer)
 }
 
 /// Sign an exception report

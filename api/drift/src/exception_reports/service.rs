@@ -5,8 +5,11 @@ use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::weekly::Window;
 use permanence_core::{ClauseId, Code, CouncilCode};
+use permanence_panel::people::names::Names;
+use permanence_service::audit::kinds::EXCEPTION_REPORT;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
 use permanence_store::Conn;
+use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde_json::json;
 
@@ -126,6 +129,20 @@ pub async fn get(
 ) -> Result<ExceptionReport, ServiceError> {
     let (report, _) = find(context, id).await?;
     Ok(report)
+}
+
+/// The name of the user who wrote a report, from the audit log.
+pub(super) async fn author(
+    context: &CouncilContext,
+    id: ExceptionReportId,
+) -> Result<Option<String>, ServiceError> {
+    let subject = Some((EXCEPTION_REPORT.name.to_owned(), id.untyped()));
+    let filter = AuditFilter { subject, changes_only: true, ..AuditFilter::default() };
+    let read = context.work().list(async move |conn, caller| {
+        audit_list(conn, &caller.council, &filter, None, false, 1).await
+    });
+    let Some(user) = read.await?.pop().map(|it| it.actor.id) else { return Ok(None) };
+    Ok(Names::load(context, [], [], [user.clone()]).await?.by_reference(&user).map(str::to_owned))
 }
 
 pub async fn list(

@@ -101,6 +101,12 @@ pub struct ExceptionReportView {
     #[schema(example = json!(["team_manager"]))]
     #[value(awaited(report).map(String::from).collect())]
     pub sign_as: Vec<String>,
+    /// Name of the user who wrote it. Only in `getExceptionReport`, and only if a person has their id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    #[value(None)]
+    pub written_by_name: Option<String>,
 }
 
 /// A signature on a report.

@@ -1,12 +1,13 @@
-//! What was agreed for each child on a server: the open actions that a person typed.
+//! What was agreed for each child on a server: the actions that a person typed, if they are open or were lately done.
 
 use std::collections::HashMap;
 
+use chrono::Days;
 use itertools::Itertools as _;
 use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::rulebook::Policy;
-use permanence_panel::follow_ups::record::FollowUp;
-use permanence_panel::follow_ups::store::open_actions_of_cases;
+use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
+use permanence_panel::follow_ups::store::recent_actions_of_cases;
 use permanence_panel::people::names::Names;
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
@@ -15,6 +16,9 @@ use permanence_store::ids::{CaseId, PersonId};
 
 use super::lists::Weekly;
 use super::notes::{Note, Notes};
+
+/// A meeting that is held once a month still sees what was done since the last one.
+const DONE_IS_SHOWN: Days = Days::new(35);
 
 /// The actions of each child, the earliest due date first.
 #[derive(Default)]
@@ -26,8 +30,11 @@ impl Agreed {
         context: &CouncilContext,
         ids: Vec<CaseId>,
     ) -> Result<Self, ServiceError> {
+        let today = context.services.today();
+        let from = today.checked_sub_days(DONE_IS_SHOWN).unwrap_or(today);
         let read = context.work().shown(async move |conn, caller, seal| {
-            let mut all = open_actions_of_cases(conn, &caller.council, &caller.scope, &ids).await?;
+            let mut all =
+                recent_actions_of_cases(conn, &caller.council, &caller.scope, &ids, from).await?;
             all.retain(|it| is_typed(it) && !seal.hides(it.id.untyped()));
             Ok::<_, StoreError>(all)
         });
@@ -45,7 +52,7 @@ impl Agreed {
     /// The next action of each child, for the weekly page.
     pub(super) fn notes(&self, lists: &Weekly, names: &Names, policy: &Policy) -> Notes {
         let notes = lists.children().filter_map(|child| {
-            let next = self.of(child.case.id).first()?;
+            let next = self.of(child.case.id).iter().find(|it| it.status == FollowUpState::Open)?;
             Some((child.case.reference.clone(), note(next, names, policy)))
         });
         notes.collect()

@@ -91,3 +91,13 @@ impl Families {
         placed.sorted_by_key(|(place, _)| *place).map(|(_, row)| row).collect()
     }
 }
+
+impl Weekly {
+    /// A child's brothers and sisters among these children.
+    pub(super) fn siblings<'a>(&'a self, child: &'a Entry) -> impl Iterator<Item = &'a Entry> {
+        let (families, id) = (&self.families, child.case.id);
+        let has_any = families.0.contains_key(&id) || families.0.values().contains(&id);
+        let others = has_any.then(|| self.children()).into_iter().flatten();
+        others.filter(move |it| it.case.id != id && families.of(it.case.id) == families.of(id))
+    }
+}

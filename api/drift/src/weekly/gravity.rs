@@ -124,7 +124,10 @@ impl Entry {
                 (at, None, group, rank)
             }
             ListKind::DueSoon => (at, None, 0, Rank::by_day(reason.due_on)),
-            ListKind::Accepted => (at, None, 0, Rank::by_day(reason.accepted_until)),
+            ListKind::Accepted => {
+                let kind = if reason.basis == Basis::Law { gravity(reason).1 } else { usize::MAX };
+                (at, None, kind, Rank::by_day(reason.accepted_until))
+            }
             ListKind::Tracker => (at, None, 0, progress.map_or(Rank::by_day(None), Rank::by_stage)),
             _ => {
                 let (basis, kind) = gravity(reason);
@@ -140,6 +143,13 @@ fn may_be_unlawful(list: ListKind, reason: &Reason) -> bool {
 }
 
 impl Weekly {
+    /// The breaches that a manager has accepted, the gravest first. That does not make them lawful.
+    pub(super) fn accepted_breaches(&self) -> Vec<&Reason> {
+        let all =
+            self.children().flat_map(|it| &it.now.accepted).filter(|it| it.basis == Basis::Law);
+        all.sorted_by_key(|it| (gravity(it), &it.matter)).collect()
+    }
+
     /// Each breach of the law, and each placement that may be unlawful, the gravest first.
     pub(super) fn breaches(&self) -> Vec<(&Entry, &Reason)> {
         let all = self.children().flat_map(|child| {

@@ -19,6 +19,8 @@ pub(super) struct Wanted<'a> {
     /// Only for the list `to_do`.
     pub reader: Option<&'a Reader>,
     pub policy: &'a Policy,
+    /// Whether the families of the lists are loaded.
+    pub has_siblings: bool,
 }
 
 impl Wanted<'_> {

@@ -11,6 +11,7 @@ use permanence_store::ids::CaseId;
 use serde::Serialize;
 
 use super::agreed::Agreed;
+use super::families::Families;
 use super::gravity;
 use super::lists::{ListKind, Row, Weekly};
 use super::meeting::{RowKey, Wanted};
@@ -106,7 +107,7 @@ pub struct ListOverdueChildren {
 /// with the longest wait as a share of the child's life.
 ///
 /// For a meeting, send `sort=gravity`. The lists `breaches`, `in_care`, `no_permanent_home` and `to_do` always have that order.
-/// A row has the open actions that were `agreed` for the child, if you may read the child's tasks.
+/// A row has the actions that were `agreed` for the child, if you may read the child's tasks.
 ///
 /// Each page has a `summary` with the counts of the lists, the missing facts and the last day of the data. New and resolved
 /// findings are counted only if the list is compared with an earlier day: see `since`.
@@ -181,9 +182,17 @@ async fn list_overdue_children(
         return Ok(WeeklyAnswer::page_one(&lists, &notes, policy, query.names));
     }
     let reader = reader.as_ref().filter(|_| list == ListKind::ToDo);
-    let wanted = Wanted { list, fact, matter: query.matter.as_deref(), reader, policy };
+    let wanted = Wanted {
+        list,
+        fact,
+        matter: query.matter.as_deref(),
+        reader,
+        policy,
+        has_siblings: is_by_gravity,
+    };
     let (listing, limit) = (listing.complete(lists.is_complete), usize::from(query.limit));
     if is_by_gravity {
+        lists.families = Box::pin(Families::load(&context, &lists)).await?;
         let mut rows = lists.gravest_first(&wanted);
         rows.retain(|(key, _)| Some(key) > after_key.as_ref());
         let page = Box::pin(page_of(&who, (&lists, &wanted), rows, (&listing, limit))).await?;

@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::record::CaseStatus;
+use permanence_cases::views::ChildName;
 use permanence_core::care::Doubt;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::rulebook::Policy;
@@ -10,6 +11,7 @@ use permanence_core::weekly::{Reason, Stage};
 use permanence_core::{Certainty, Code};
 use permanence_http::Operations;
 use permanence_http::values::texts;
+use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
 use permanence_panel::people::names::Names;
 use permanence_service::rights::Right;
 use uuid::Uuid;
@@ -20,12 +22,12 @@ use super::gravity::{breach, delay};
 use super::lists::{ListKind, Row, Weekly};
 use super::meeting::Wanted;
 use super::notes::Note;
-use super::words::Basis;
+use super::words::{Basis, plan};
 use crate::steps::sight::Sight;
 use crate::steps::views::NextStep;
 use crate::steps::{Step, UNLISTED_PLACEMENT};
 
-/// Maximum number of further agreed actions in a row.
+/// Maximum number of agreed actions in a row.
 const MAX_AGREED: usize = 200;
 
 /// A child on the weekly list.
@@ -104,9 +106,28 @@ pub struct OverdueChild {
     /// The other such actions.
     #[rule(items(0, 200))]
     pub further_agreed: Vec<AgreedAction>,
+    /// Those that were done in the last five weeks.
+    #[rule(items(0, 200))]
+    pub agreed_and_done: Vec<AgreedAction>,
+    /// The plan as the weekly page words it, such as "Adoption", "None" or "Not known"; null for a child who is not in care.
+    #[rule(len(1, 200))]
+    #[schema(example = "Adoption")]
+    pub plan_label: Option<String>,
+    /// The child's siblings among the children whom the filters admit. Only in the order of gravity, and otherwise null.
+    #[rule(items(0, 200))]
+    pub siblings: Option<Vec<Sibling>>,
 }
 
-/// An open action from `createAction`, or one that a panel set.
+/// A brother or sister.
+#[dto]
+pub struct Sibling {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The child.
+    pub child: ChildName,
+}
+
+/// An action from `createAction`, or one that a panel set.
 #[dto]
 pub struct AgreedAction {
     /// Id of the task, for `getTask`.
@@ -121,12 +142,18 @@ pub struct AgreedAction {
     pub who: String,
     /// Due date.
     pub due_on: Option<NaiveDate>,
-    /// Whether that date is before the day of the list.
+    /// Whether it is open, and that date is before the day of the list.
     pub is_late: bool,
+    /// Date of completion.
+    pub completed_on: Option<NaiveDate>,
+    /// Note added at completion.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(null))]
+    pub note: Option<String>,
 }
 
 /// A reason for which a child is on a list: the findings of law and policy on one matter.
-#[dto(from(reason: &Reason, step: Option<&Step>, list: ListKind, own: ListKind, as_of: NaiveDate, policy: &Policy))]
+#[dto(from(reason: &Reason, step: Option<&Step>, list: ListKind, (child, own): (&Entry, ListKind), as_of: NaiveDate, policy: &Policy))]
 pub struct OverdueReason {
     /// The reason in one sentence. On the list `resolved` it is that of the day `since`.
     #[rule(len(1, 4000))]
@@ -197,6 +224,9 @@ pub struct OverdueReason {
     #[schema(example = "6 weeks")]
     #[value(delay(reason, as_of).filter(|_| shows_delay(own) && reason.days_overdue(as_of).is_some()))]
     pub overdue_for: Option<String>,
+    /// Id of the exception report that accepts the delay. It says why, and who wrote it.
+    #[value(child.report_that_accepts(reason).map(Uuid::from))]
+    pub accepted_in: Option<Uuid>,
 }
 
 impl OverdueReason {
@@ -209,7 +239,14 @@ impl OverdueReason {
         policy: &Policy,
     ) -> Vec<Self> {
         let view = |(reason, list)| {
-            Self::new(reason, child.step(reason, sight), list, child.list_of(reason), as_of, policy)
+            Self::new(
+                reason,
+                child.step(reason, sight),
+                list,
+                (child, child.list_of(reason)),
+                as_of,
+                policy,
+            )
         };
         child.reasons().without_finding().map(view).collect()
     }
@@ -222,7 +259,7 @@ impl OverdueReason {
         policy: &Policy,
     ) -> Self {
         let own = child.list_of(reason);
-        Self::new(reason, child.step(reason, sight), own, own, as_of, policy)
+        Self::new(reason, child.step(reason, sight), own, (child, own), as_of, policy)
     }
 }
 
@@ -252,13 +289,15 @@ impl OverdueChild {
                 ListKind::Resolved => (None, list),
                 _ => (lists.step(row.child, reason), row.child.list_of(reason)),
             };
-            OverdueReason::new(reason, step, shown_as(reason), own, as_of, policy)
+            OverdueReason::new(reason, step, shown_as(reason), (row.child, own), as_of, policy)
         };
-        let mut agreed = agreed.of(case.id).iter().map(|action| {
-            let Note { text, who, by } = note(action, names, policy);
-            let is_late = by.is_some_and(|day| day < as_of);
-            AgreedAction { follow_up_id: action.id.into(), text, who, due_on: by, is_late }
-        });
+        let actions = |status: FollowUpState| {
+            let own = agreed.of(case.id).iter().filter(move |it| it.status == status);
+            own.map(|it| AgreedAction::new(it, as_of, names, policy)).take(MAX_AGREED)
+        };
+        let mut open = actions(FollowUpState::Open);
+        let sibling =
+            |it: &Entry| Sibling { case_id: it.case.id.into(), child: ChildName::from(&it.case) };
         Self {
             case_id: case.id.into(),
             reference: case.reference.clone(),
@@ -282,8 +321,28 @@ impl OverdueChild {
             last_review_on: progress.and_then(|it| it.last_review_on),
             waiting_for: row.child.tracked.waiting_for(),
             is_my_step: lists.is_readers(row.child, row.main, wanted),
-            agreed: agreed.next(),
-            further_agreed: agreed.take(MAX_AGREED).collect(),
+            agreed: open.next(),
+            further_agreed: open.collect(),
+            agreed_and_done: actions(FollowUpState::Completed).collect(),
+            plan_label: progress.map(|it| plan(it, policy.dictionary().vocabulary())),
+            siblings: wanted
+                .has_siblings
+                .then(|| lists.siblings(row.child).map(sibling).take(200).collect()),
+        }
+    }
+}
+
+impl AgreedAction {
+    fn new(action: &FollowUp, as_of: NaiveDate, names: &Names, policy: &Policy) -> Self {
+        let Note { text, who, by } = note(action, names, policy);
+        Self {
+            follow_up_id: action.id.into(),
+            text,
+            who,
+            due_on: by,
+            is_late: action.status == FollowUpState::Open && by.is_some_and(|day| day < as_of),
+            completed_on: action.completed_on,
+            note: action.note.clone(),
         }
     }
 }

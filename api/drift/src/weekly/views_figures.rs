@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::Code;
+use permanence_core::weekly::Reason;
 use permanence_http::values::number;
 use uuid::Uuid;
 
@@ -41,12 +42,17 @@ pub struct WeeklyFigures {
     /// The figures of the first sheet, in its order.
     #[rule(items(0, 20))]
     pub figures: Vec<WeeklyFigure>,
+    /// The children with an overdue matter of the law or the policy.
+    pub overdue: WeeklyFigure,
     /// The kinds of change since that day that occur; null if the server had no records then.
     #[rule(items(0, 50))]
     pub changes: Option<Vec<ChangeCount>>,
     /// The kinds of breach of the law that occur, the gravest first.
     #[rule(items(0, 200))]
     pub breaches: Vec<BreachCount>,
+    /// The same for the breaches whose delay a manager has accepted. They are in no figure of breaches, but are still unlawful.
+    #[rule(items(0, 200))]
+    pub accepted_breaches: Vec<BreachCount>,
     /// The children in care by stage.
     #[rule(items(0, 50))]
     pub stages: Vec<StageCount>,
@@ -91,7 +97,7 @@ pub struct ChangeCount {
 /// A kind of breach of the law.
 #[dto]
 pub struct BreachCount {
-    /// The list that has its children: `breaches`, or `questions` for a placement that may be unlawful.
+    /// The list that has its children: `breaches`, `accepted`, or `questions` for a placement that may be unlawful.
     pub list: ListKind,
     /// The value for that list's filter `matter`.
     #[rule(len(1, 80))]
@@ -219,7 +225,18 @@ impl WeeklyFigures {
             cautions: lists.cautions(),
             figures: figures.collect(),
             changes: changes.map(|it| it.by_cause().map(change).collect()),
-            breaches: BreachCount::all(lists),
+            overdue: WeeklyFigure {
+                list: ListKind::Overdue,
+                label: "Overdue".to_owned(),
+                children: number(lists.count(ListKind::Overdue)),
+                earlier: changes.map(|it| number(it.overdue)),
+            },
+            breaches: BreachCount::of(
+                lists.breaches().into_iter().map(|(child, it)| (child.list_of(it), it)),
+            ),
+            accepted_breaches: BreachCount::of(
+                lists.accepted_breaches().into_iter().map(|it| (ListKind::Accepted, it)),
+            ),
             stages: StageCount::all(lists),
             counts: CaseloadCounts::of(lists.children()),
             teams: TeamCounts::all(lists),
@@ -228,9 +245,9 @@ impl WeeklyFigures {
 }
 
 impl BreachCount {
-    fn all(lists: &Weekly) -> Vec<Self> {
-        let kinds = lists.breaches().into_iter().map(|(child, reason)| {
-            let own = child.list_of(reason);
+    /// From sorted reasons, each with its own list.
+    fn of<'a>(reasons: impl Iterator<Item = (ListKind, &'a Reason)>) -> Vec<Self> {
+        let kinds = reasons.map(|(own, reason)| {
             let list = if own == ListKind::Overdue { ListKind::Breaches } else { own };
             (list, &reason.matter, title(reason, own))
         });

@@ -210,12 +210,14 @@ pub(crate) async fn follow_up_list_within(
     Ok(FollowUpRow::records(rows))
 }
 
-/// The open actions of those of these cases that are within the scope. Those of one case have the earliest due date first.
-pub async fn open_actions_of_cases(
+/// The actions of those of these cases that are within the scope, if they are open or were completed on or after a day.
+/// Those of one case have the earliest due date first.
+pub async fn recent_actions_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
     scope: &CaseScope,
     ids: &[CaseId],
+    completed_from: NaiveDate,
 ) -> Result<Vec<FollowUp>, StoreError> {
     use follow_ups::dsl;
     let mut all = Vec::new();
@@ -225,7 +227,12 @@ pub async fn open_actions_of_cases(
                 .filter(dsl::council.eq(council.as_str()))
                 .filter(dsl::case_id.eq_any(ids))
                 .filter(dsl::kind.eq(FollowUpKind::Action.as_str()))
-                .filter(dsl::status.eq(FollowUpState::Open.as_str()))
+                .filter(dsl::status.ne(FollowUpState::Cancelled.as_str()))
+                .filter(
+                    dsl::status
+                        .eq(FollowUpState::Open.as_str())
+                        .or(dsl::completed_on.ge(completed_from)),
+                )
                 .order((dsl::due_key.asc(), dsl::id.asc()))
                 .select(FollowUpRow::as_select())
                 .into_boxed::<Db>();

@@ -4,6 +4,7 @@ use std::slice::from_ref;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
 use permanence_http::problem::Problem;
@@ -12,7 +13,7 @@ use permanence_service::ServiceError;
 use uuid::Uuid;
 
 use super::service;
-use super::service::Task;
+use super::service::{Narrowing, Task};
 use super::views::TaskView;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
@@ -71,6 +72,16 @@ pub struct ListTasks {
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub without_overdue_notices: bool,
+    /// Only tasks about the children of this social worker. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    pub social_worker: Vec<String>,
+    /// Only tasks about the children of this team. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    pub team: Vec<String>,
+    /// Leaves out the tasks that were completed before this date.
+    pub completed_from: Option<NaiveDate>,
 }
 
 /// List tasks
@@ -130,11 +141,17 @@ async fn list_tasks(
         Some(owner) => Some(owner.as_holder(&context)?),
         None => Some(PostHolder::load(&context).await?),
     };
+    let narrowing = Narrowing {
+        without_overdue_notices: query.without_overdue_notices,
+        social_worker: spellings(&query.social_worker),
+        team: spellings(&query.team),
+        completed_from: query.completed_from,
+    };
     let (found, next) = service::list_of(
         &context,
         (owner.as_ref().filter(|_| query.mine), holder),
         manager.map(|it| it.scope_of(Right::AccessManage)),
-        (&query.kind, query.without_overdue_notices),
+        (&query.kind, narrowing),
         filter,
         after,
         query.limit,

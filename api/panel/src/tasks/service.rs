@@ -38,6 +38,29 @@ pub struct Task {
     pub case: Option<Case>,
 }
 
+/// The filters that are applied to the tasks once they are read, with their cases.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Narrowing {
+    pub without_overdue_notices: bool,
+    pub social_worker: Vec<String>,
+    pub team: Vec<String>,
+    pub completed_from: Option<NaiveDate>,
+}
+
+impl Narrowing {
+    fn admits(&self, Task { follow_up, case }: &Task, hidden: &[CaseId]) -> bool {
+        // Those who manage access must not learn the worker or the team of a hidden child.
+        let case = case.as_ref().filter(|it| !hidden.contains(&it.id));
+        let has = |wanted: &[String], own: Option<&String>| {
+            wanted.is_empty() || own.is_some_and(|it| wanted.contains(it))
+        };
+        !(self.without_overdue_notices && follow_up.code == *OVERDUE)
+            && has(&self.social_worker, case.and_then(|it| it.social_worker.as_ref()))
+            && has(&self.team, case.and_then(|it| it.team.as_ref()))
+            && follow_up.completed_on.is_none_or(|day| Some(day) >= self.completed_from)
+    }
+}
+
 /// Position of the last task of a page.
 pub type TaskCursor = (NaiveDate, FollowUpId);
 
@@ -70,7 +93,7 @@ pub(super) async fn list_of(
     context: &CouncilContext,
     (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
     managed: Option<CaseScope>,
-    (kinds, without_overdue_notices): (&[FollowUpKind], bool),
+    (kinds, narrowing): (&[FollowUpKind], Narrowing),
     filter: FollowUpFilter,
     after: Option<TaskCursor>,
     limit: u16,
@@ -82,8 +105,7 @@ pub(super) async fn list_of(
         Box::pin(duties::actions::settle(context, today)).await?;
     }
     catch_up_within(context, &filter, scopes).await?;
-    let selection =
-        Selection { holder, without_overdue_notices, ..Selection::new(managed, kinds, filter) };
+    let selection = Selection { holder, narrowing, ..Selection::new(managed, kinds, filter) };
     selected(context, owner, &selection, after, limit).await
 }
 
@@ -119,9 +141,12 @@ async fn selected(
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
-        let is_wanted =
-            |it: &Task| !(selection.without_overdue_notices && it.follow_up.code == *OVERDUE);
-        tasks.extend(found.into_iter().filter(is_wanted).filter(is_own));
+        tasks.extend(
+            found
+                .into_iter()
+                .filter(|it| selection.narrowing.admits(it, &context.caller.scope.hidden))
+                .filter(is_own),
+        );
         after = next;
         if after.is_none() || tasks.len() > usize::from(limit) {
             return Ok(whole_page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
@@ -140,7 +165,7 @@ struct Selection {
     merges: bool,
     /// The caller, if they get the council's tasks only by their posts.
     holder: Option<PostHolder>,
-    without_overdue_notices: bool,
+    narrowing: Narrowing,
 }
 
 impl Selection {
@@ -154,7 +179,7 @@ impl Selection {
         let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
         let managed =
             managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
-        Self { kinds, filter, managed, merges, holder: None, without_overdue_notices: false }
+        Self { kinds, filter, managed, merges, holder: None, narrowing: Narrowing::default() }
     }
 }
 

@@ -7,6 +7,11 @@ export function day(value: string | null | undefined): string {
   return value ? DAY.format(new Date(value)) : "";
 }
 
+/** The date so many days before another, as the API writes it. */
+export function daysBefore(date: string, days: number): string {
+  return new Date(Date.parse(date) - days * 86_400_000).toISOString().slice(0, 10);
+}
+
 /** A sentence of the server, with its dates written out. */
 export function prose(text: string): string {
   return text.replace(/\b\d{4}-\d\d-\d\d\b/g, (date) => (Number.isNaN(Date.parse(date)) ? date : day(date)));

@@ -87,8 +87,11 @@ type Reason = Api["OverdueReason"];
 /** Tells a child's reasons apart. */
 export const keyOf = ({ code, matter }: Reason): string => `${matter}/${code}`;
 
+/** Whether a manager can accept a delay, or change an acceptance. */
 export function canBeAccepted({ step, list }: Reason): boolean {
-  return list !== "tracker" && (step?.canAcceptDelay === true || step?.kind === "accept_delay");
+  return (
+    list === "accepted" || (list !== "tracker" && (step?.canAcceptDelay === true || step?.kind === "accept_delay"))
+  );
 }
 
 export function wayToAgree(caseId: string): Way {
@@ -98,9 +101,8 @@ export function wayToAgree(caseId: string): Way {
 /** The form that accepts a delay, with these reasons ticked. */
 export function wayToAccept(reasons: Reason[], caseId: string): Way[] {
   const choice = reasons.filter(canBeAccepted).map(keyOf).join(" ");
-  return choice && can("exceptions.accept")
-    ? [{ to: `/children/${caseId}/accept`, name: "Accept the delay", choice }]
-    : [];
+  const name = reasons[0]?.list === "accepted" ? "Change or end the acceptance" : "Accept the delay";
+  return choice && can("exceptions.accept") ? [{ to: `/children/${caseId}/accept`, name, choice }] : [];
 }
 
 /** The screen of the step's own operation, once for each form or event that it can be about. */

@@ -180,7 +180,7 @@ async function decide(stage, child, matter, sitting, day) {
   await administrator.leave();
 
   const chair = await stage.signIn("panel_chair");
-  await chair.follow(chair.main.getByRole("heading", { name: /^No decision yet/ }).getByRole("link"));
+  await chair.follow(/^Today's sitting/);
   assert.match(await chair.main.getByRole("row", { name: child }).first().innerText(), /Complete|Missing/);
   assert(textOf(await chair.download("Pack (PDF)")).includes(child), "the pack lacks the child");
   await chair.follow("Record the decision");

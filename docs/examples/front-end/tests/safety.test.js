@@ -253,6 +253,7 @@ describe("the example front end", () => {
     await user.follow("Record a review, plan or meeting");
     await user.choose("What has happened?", "Permanence plan");
     await user.follow(name);
+    await user.unfold("What the rules could not check");
     await user.follow(/^Enter: /);
     await user.page.getByLabel("Note").fill(TYPED);
     const [local, ...others] = await user.page.evaluate(async () => [
@@ -303,7 +304,12 @@ describe("the example front end", () => {
   test("reads only the records of the screen", async () => {
     const user = await typing();
     const reads = user.addresses.flatMap((it) => it.match(/\/v1\/councils\/derby\/([^?]+)/)?.[1] ?? []);
-    assert.deepEqual(reads.sort(), [`cases/${child.caseId}`, "codes", "people"]);
+    assert.deepEqual(reads.sort(), [
+      `cases/${child.caseId}/overview`,
+      `cases/${child.caseId}/staff`,
+      "codes",
+      "people",
+    ]);
   });
 
   test("hides the screen after a time without input, and keeps the draft for the same user", async () => {
@@ -326,7 +332,7 @@ describe("the example front end", () => {
     await tab.goto(user.page.url(), { waitUntil: "commit" });
     await tab.getByRole("button", { name: "Log in" }).waitFor();
     await user.signInAgain("team_manager");
-    await user.page.getByRole("heading", { name: "My work" }).waitFor();
+    await user.page.getByRole("heading", { name: "How the children are doing" }).waitFor();
     await user.open(`/children/${child.caseId}/task`);
     assert.equal(await description(user).inputValue(), "");
     await user.leave();

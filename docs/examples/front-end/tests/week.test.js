@@ -106,7 +106,15 @@ test("an action reaches the person who is named, and the manager is back at the 
   await rowOf(user, caseId).waitFor();
   assert.equal(await placeOf(user), caseId);
   await user.follow("My work");
-  assert.equal(await user.main.getByRole("row", { name: /^Ask the aunt/ }).count(), 1);
+  await user.follow(user.main.getByRole("row", { name: /^Ask the aunt/ }).getByRole("link"));
+  await user.main.getByLabel("Note").fill("She will apply.");
+  await user.save("Mark as done");
+  await user.follow("Overview");
+  await user.follow("See the agreed actions");
+  assert.match(await user.main.innerText(), /Ring the school/);
+  await user.follow(/^Agreed actions done/);
+  assert.match(await user.main.innerText(), /Ask the aunt.\s+She will apply/);
+  await inspect(user.page, "the actions that are done");
   await user.leave();
 });
 
@@ -129,6 +137,21 @@ test("one form accepts a child's overdue step and their long wait", async () => 
   assert.equal(await placeOf(user), (overdue[at + 1] ?? overdue[at - 1]).caseId);
   for (const list of ["overdue", "waiting_longest"])
     assert(!(await rowsOf(HEAD, `list=${list}&team=south`)).some((row) => row.caseId === caseId), list);
+
+  // It was the wrong child.
+  await user.follow(/^Delay accepted/);
+  await user.follow(rowOf(user, caseId).getByRole("link", { name: "See why, and who accepted it" }));
+  assert.match(await user.main.innerText(), /Accepted by\s+\w+ \w+/);
+  await user.follow("Back to the list");
+  await user.follow(rowOf(user, caseId).getByRole("link", { name: "Change or end the acceptance" }));
+  for (const box of await user.main.getByRole("checkbox").all()) await box.check();
+  await user.fillIn("2026-06-01");
+  assert.equal(await user.save("Save"), "The acceptance has ended.");
+  for (const list of ["overdue", "waiting_longest"])
+    assert(
+      (await rowsOf(HEAD, `list=${list}&team=south`)).some((row) => row.caseId === caseId),
+      list,
+    );
   await user.leave();
 });
 
@@ -148,17 +171,17 @@ test("a reviewing officer's work has their own reviews, and no other officer's",
 
 test("the administrator arranges cover, and ends it", async () => {
   /** @type {() => Promise<number>} */
-  const children = async () => (await stage.call("other_social_worker", "GET", "/weekly-figures")).counts.inCare;
+  const children = async () => (await stage.call("social_worker", "GET", "/weekly-figures")).counts.inCare;
   const before = await children();
   const [absent, colleague] = await Promise.all(
-    ["social_worker_3", "other_social_worker"].map(
+    ["social_worker_3", "social_worker"].map(
       async (id) => (await stage.call(HEAD, "GET", `/people?reference=${id}`)).items[0],
     ),
   );
   const user = await stage.signIn("panel_administrator");
   await user.follow("Cover for leave");
   await user.choose("Who is on leave?", `${absent.name} (Social worker, east)`);
-  await user.choose("Who covers?", `${colleague.name} (Social worker, south)`);
+  await user.choose("Who covers?", `${colleague.name} (Social worker, north)`);
   await user.main.getByLabel("Last day of the cover").fill("2026-03-20");
   assert.equal(await user.save("Save the cover"), "The cover is arranged.");
   assert((await children()) > before);
@@ -206,6 +229,7 @@ test("a screen takes at most three requests, and reads the facts once", async ()
     "/overview",
     "/weekly-list",
     "/changes",
+    "/all-tasks",
     "/tasks",
     "/reports",
     "/cover",

@@ -15,7 +15,7 @@ use permanence_core::{Certainty, Code, Finding};
 use permanence_returns::LastRow;
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError, case_people};
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde_json::Value;
 
 use crate::steps::sight::Sight;
@@ -83,6 +83,13 @@ impl Entry {
     /// The step of the reason that has this finding.
     pub(crate) fn step_on(&self, finding: &Finding, sight: &Sight) -> Option<&Step> {
         self.step(self.reasons().of_finding(finding)?, sight)
+    }
+
+    /// The report that accepts a reason's delay. That of a slow step also accepts the whole wait, and the reverse.
+    pub(crate) fn report_that_accepts(&self, reason: &Reason) -> Option<ExceptionReportId> {
+        let until = Some(reason.accepted_until?);
+        let mut all = self.reports.iter().filter(|it| it.dates.accepted_until == until);
+        Some(all.clone().find(|it| *it.matter() == reason.matter).or(all.next())?.id)
     }
 
     pub(in crate::weekly) fn reasons(&self) -> Reasons<'_> {

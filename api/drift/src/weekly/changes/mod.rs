@@ -81,6 +81,8 @@ pub struct Changes<'a> {
     pub all: Vec<Change<'a>>,
     /// Those of the earlier day.
     pub figures: Option<[usize; 6]>,
+    /// The number of overdue children on that day.
+    pub overdue: usize,
 }
 
 impl ChangeKind {
@@ -143,7 +145,10 @@ impl<'a> Changes<'a> {
             all.extend(merged.into_iter().chain(one.changes()));
         }
         all.sort_by_key(|it| (it.cause, it.reference));
-        Self { since, all, figures: earlier.figures }
+        let is_overdue =
+            |it: &&Listed| it.matters.iter().any(|it| it.topic == Topic::Duty && !it.is_accepted);
+        let overdue = earlier.children.values().filter(is_overdue).count();
+        Self { since, all, figures: earlier.figures, overdue }
     }
 
     /// Whether the child is newly listed for this reason.

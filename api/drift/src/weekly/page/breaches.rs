@@ -1,7 +1,7 @@
 //! The breaches of the law on the first sheet: the number of each kind, and the children with the gravest.
 
 use itertools::Itertools as _;
-use permanence_core::weekly::{Basis, Reason};
+use permanence_core::weekly::Reason;
 use permanence_pages::{Document, Text, paragraph_within, row_within};
 
 use super::sheet::{AGREED, ROW_LINES};
@@ -19,9 +19,7 @@ fn counts<'a>(reasons: impl Iterator<Item = &'a Reason>) -> String {
 impl PageOne<'_> {
     pub(super) fn breaches(&self, page: &mut Document) {
         let (lists, all) = (self.lists, self.lists.breaches());
-        // A manager can accept a delay, but that does not make it lawful.
-        let accepted = lists.children().flat_map(|it| &it.now.accepted);
-        let accepted = counts(accepted.filter(|it| it.basis == Basis::Law));
+        let accepted = counts(lists.accepted_breaches().into_iter());
         let gravest: Vec<_> = all.iter().copied().unique_by(|(it, _)| it.case.id).collect();
         let mut summary = Vec::new();
         if gravest.len() > NAMED {

@@ -29,7 +29,7 @@ function child(row: Row): ReactElement {
     joined([row.reference, ageOf(row)]),
     joined([row.socialWorkerName ?? row.socialWorker ?? "No social worker", row.team]),
     label("stages", row.stage),
-    row.plan && `Plan: ${label("options", row.plan)}`,
+    row.planLabel && `Plan: ${row.planLabel}`,
     row.waitingFor && `Waiting ${row.waitingFor}`,
   ];
   return (
@@ -37,6 +37,11 @@ function child(row: Row): ReactElement {
       <Link to={`/children/${row.caseId}`}>{nameOf(row)}</Link>{" "}
       {row.isNew && <strong className="govuk-tag">Newly overdue</strong>}
       <span className="quiet typed">{joined(about, "\n")}</span>
+      {row.siblings?.map((sibling) => (
+        <span className="quiet" key={sibling.caseId}>
+          Sibling: <Link to={`/children/${sibling.caseId}`}>{nameOf(sibling.child)}</Link>
+        </span>
+      ))}
     </>
   );
 }
@@ -60,20 +65,25 @@ function titles(all: Api["OverdueReason"][]): string {
   return joined([...new Set(all.map(({ title }) => title))], "; ");
 }
 
-/** The open actions of a row: what, who and by when. */
+/** The actions of a row: what, who and by when. Those that were lately done come last. */
 export function agreed(row: Row): ReactNode {
-  return [row.agreed, ...row.furtherAgreed].map(
-    (action) =>
-      action && (
-        <p className="agreed" key={action.followUpId}>
-          <WayLink way={{ to: `/follow-ups/${action.followUpId}`, name: action.text }} />
-          <span className="quiet">{action.who}</span>
-          {action.dueOn && (
-            <span className={action.isLate ? "quiet late" : "quiet"}>
-              {action.isLate ? "Late: due" : "By"} {day(action.dueOn)}
+  return [...(row.agreed ? [row.agreed] : []), ...row.furtherAgreed, ...row.agreedAndDone].map(
+    ({ followUpId, text, who, dueOn, isLate, completedOn, note }) => (
+      <p className="agreed" key={followUpId}>
+        <WayLink way={{ to: `/follow-ups/${followUpId}`, name: text }} />
+        <span className="quiet">{who}</span>
+        {completedOn ? (
+          <span className="quiet">
+            <strong className="govuk-tag govuk-tag--green">Done</strong> {joined([day(completedOn), note], ": ")}
+          </span>
+        ) : (
+          dueOn && (
+            <span className={isLate ? "quiet late" : "quiet"}>
+              {isLate ? "Late: due" : "By"} {day(dueOn)}
             </span>
-          )}
-        </p>
-      ),
+          )
+        )}
+      </p>
+    ),
   );
 }

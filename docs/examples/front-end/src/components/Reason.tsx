@@ -23,13 +23,16 @@ export function Reason({ caseId, reason, sharing = [], canAgree }: Props): React
   const all = [reason, ...sharing];
   const notes = [
     reason.dueOn && reason.list !== "due_soon" && `Due ${day(reason.dueOn)}`,
-    step && `Who: ${label("roles", step.responsibleRole)}`,
-    step && reason.list !== "tracker" && howToTake(step),
+    step && !reason.acceptedIn && `Who: ${label("roles", step.responsibleRole)}`,
+    step && reason.list !== "tracker" && !reason.acceptedIn && howToTake(step),
   ];
   const { pathname } = useLocation();
   const ways = [
     ...(step ? waysOfStep(step, caseId) : []),
     ...(canAgree ? [wayToAgree(caseId)] : []),
+    ...(reason.acceptedIn
+      ? [{ to: `/exception-reports/${reason.acceptedIn}`, name: "See why, and who accepted it" }]
+      : []),
     ...wayToAccept(all, caseId),
   ];
   return (

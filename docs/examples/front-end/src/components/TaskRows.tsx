@@ -42,10 +42,11 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
 
 function title(task: Api["TaskView"]): ReactElement {
   const page = `/follow-ups/${task.id}`;
-  const way = wayOfTask(task);
+  const way = task.followUp.completedOn ? undefined : wayOfTask(task);
   return (
     <>
       <WayLink way={{ to: page, ...way, name: prose(task.title) }} />
+      {task.followUp.note && <span className="quiet typed">{task.followUp.note}</span>}
       {way && (
         <span className="quiet">
           <Link to={page}>About this task</Link>

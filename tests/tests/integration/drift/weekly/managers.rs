@@ -88,7 +88,8 @@ async fn checked_figures(reader: &Client) -> Value {
     for it in each(&all["stages"]) {
         numbers.push((format!("list=in_care&stage={}", text(&it["stage"])), &it["children"]));
     }
-    for it in each(&all["breaches"]) {
+    numbers.push(("list=overdue".to_owned(), &all["overdue"]["children"]));
+    for it in each(&all["breaches"]).chain(each(&all["acceptedBreaches"])) {
         let query = format!("list={}&matter={}", text(&it["list"]), text(&it["matter"]));
         numbers.push((query, &it["children"]));
     }
@@ -229,6 +230,62 @@ on_both_databases!(
         head.get("/overdue-children?pageOne=true&sort=gravity").await.expect(400);
     }
 
+    async fn an_accepted_breach_stays_in_sight_and_names_who_accepted_it(database: &TestDatabase) {
+        let day = second_week(database).await;
+        let (head, child) = (user(&day, "head", Role::HeadOfService), case(&day, "M2").await);
+        head.person("head", "Hal Heath").create().await;
+        let before = checked_figures(&head).await;
+        assert_eq!(before["overdue"]["earlier"], listed(&head, "asOf=2026-03-02").await.len());
+        let accept = async |reference: &str, list: &str, until: Option<&str>| {
+            let rows = head.all(&format!("/overdue-children?list={list}")).await;
+            let row = rows.iter().find(|it| it["reference"] == reference).unwrap();
+            let report = json!({ "code": row["reason"]["code"], "reasons": "No home is free.", "plan": "Search.", "acceptedUntil": until });
+            head.post(&format!("/cases/{}/exception-reports", text(&row["caseId"])), report)
+                .created()
+                .await
+        };
+        accept("M3", "waiting_longest", Some("2026-04-01")).await;
+        let report = accept("M2", "breaches", Some("2026-09-01")).await;
+        let after = checked_figures(&head).await;
+        assert_eq!(after["acceptedBreaches"][0]["label"], "Unlawful accommodation");
+        let rows = head.all("/overdue-children?list=accepted&sort=gravity").await;
+        assert_eq!(
+            (&rows[0]["caseId"], &rows[0]["reason"]["acceptedIn"]),
+            (&json!(child), &report["id"])
+        );
+        let stored =
+            day.get(Role::HeadOfService, &format!("/exception-reports/{}", id(&report))).ok().await;
+        assert_eq!(stored["writtenByName"], "Hal Heath");
+        let reads = format!("/audit-events?caseId={child}&actor=head");
+        assert_eq!(
+            day.get(Role::DataProtectionOfficer, &reads).items().await[0]["actorName"],
+            "Hal Heath"
+        );
+        assert_eq!(day.get(Role::Auditor, &reads).items().await[0]["actorName"], Value::Null);
+
+        accept("M2", "accepted", None).await;
+        assert_eq!(checked_figures(&head).await["breaches"], before["breaches"]);
+    }
+
+    async fn a_row_names_the_siblings_whom_its_reader_may_see(database: &TestDatabase) {
+        let day = first_week(database).await;
+        for reference in ["M1", "M2", "M3"] {
+            day.by(Role::PanelAdministrator)
+                .fact(&case(&day, reference).await, "siblingGroupId", "F1")
+                .success()
+                .await;
+        }
+        let siblings = async |role: Role| {
+            let rows = day.get(role, "/overdue-children?matter=statutory_review").items().await;
+            let mut all: Vec<_> =
+                each(&rows[0]["siblings"]).map(|it| text(&it["child"]["reference"])).collect();
+            all.sort();
+            all
+        };
+        assert_eq!(siblings(Role::HeadOfService).await, ["M2", "M3"]);
+        assert_eq!(siblings(Role::TeamManager).await, ["M3"]);
+    }
+
     async fn each_post_has_its_own_children_and_steps(database: &TestDatabase) {
         let day = first_week(database).await;
         let officer = |name| user(&day, name, Role::IndependentReviewingOfficer);
@@ -301,7 +358,8 @@ on_both_databases!(
         let task = id(&manager.post("/actions", first).created().await);
 
         let day = on(database, "2026-03-09").await;
-        let expected = json!({ "followUpId": task, "text": "Book a room.", "who": "Zoe Ash", "dueOn": "2026-03-04", "isLate": true });
+        let expected = json!({ "followUpId": task, "text": "Book a room.", "who": "Zoe Ash", "dueOn": "2026-03-04", "isLate": true,
+            "completedOn": null, "note": null });
         assert_eq!(row(&day).await["agreed"], expected);
         assert_eq!(row(&day).await["furtherAgreed"][0]["who"], "Social worker");
         let ash = user(&day, "ash", Role::SocialWorker);
@@ -312,7 +370,31 @@ on_both_databases!(
         assert_eq!(codes("").await, ["other_action", "overdue", "other_action"]);
         assert_eq!(codes("&withoutOverdueNotices=true").await, ["other_action", "other_action"]);
 
-        ash.post(&format!("/follow-ups/{task}/completion"), json!({})).ok().await;
+        ash.post(&format!("/follow-ups/{task}/completion"), json!({ "note": "Room 2." }))
+            .ok()
+            .await;
+        let manager = day.by(Role::TeamManager);
+        for (filter, count) in [
+            ("socialWorker=ash&completedFrom=2026-03-09", 1),
+            ("socialWorker=birch", 0),
+            ("team=south", 0),
+            ("team=north&completedFrom=2026-03-10", 0),
+        ] {
+            assert_eq!(
+                manager
+                    .all(&format!("/tasks?status=completed&code=other_action&{filter}"))
+                    .await
+                    .len(),
+                count,
+                "{filter}"
+            );
+        }
+        let done = &row(&day).await["agreedAndDone"][0];
+        assert_eq!(
+            json!([done["completedOn"], done["note"], done["isLate"]]),
+            json!(["2026-03-09", "Room 2.", false])
+        );
+        assert_eq!(row(&on(database, "2026-04-20").await).await["agreedAndDone"], json!([]));
         let row = row(&day).await;
         assert_eq!(
             (&row["agreed"]["text"], &row["furtherAgreed"]),

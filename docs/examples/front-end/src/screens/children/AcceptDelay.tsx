@@ -4,81 +4,93 @@ import { api } from "../../api/client";
 import { useId, useOverview } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
-import { count, day, joined, prose } from "../../format";
+import { day, joined, prose } from "../../format";
 import { preselected } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { anyOf, date, longText, object } from "../../forms/schema";
+import { anyOf, date, longText, object, tick } from "../../forms/schema";
 import { canBeAccepted, keyOf } from "../../steps";
 import { ChildPage } from "./ChildPage";
 
-type Answers = Pick<Api["ExceptionReportCreate"], "reasons" | "plan" | "acceptedUntil"> & { delays: string[] };
+type Reason = Api["OverdueReason"];
+type Answers = Pick<Api["ExceptionReportCreate"], "reasons" | "plan" | "acceptedUntil"> & {
+  delays: string[];
+  ends?: boolean;
+};
 
-/** A manager accepts a delay with an exception report that has a date. Each ticked delay gets its own. */
+/** The reasons behind one tick box. */
+type Delay = [Reason, ...Reason[]];
+
+const BASES: Record<string, string> = { law: "Law:", policy: "Council's policy:", practice: "Waiting too long:" };
+
+/** A manager accepts a delay with an exception report that has a date, and ends that with one that has none. */
 export function AcceptDelay(): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
   const clicked = preselected(useLocation().pathname);
-  const all = (useOverview().steps ?? []).flatMap(({ reason, furtherReasons }) => [reason, ...furtherReasons]);
-  const delays = all.filter((reason) => canBeAccepted(reason) || reason.acceptedUntil);
-  const waits = delays.filter(({ basis }) => basis === "practice");
-  const ticked = delays.map(keyOf).filter((key) => clicked?.split(" ").includes(key) ?? delays.length === 1);
+  const delays = (useOverview().steps ?? []).flatMap(delaysOf).filter(([main]) => canBeAccepted(main));
+  const ticked = delays.filter((delay) =>
+    clicked ? delay.some((one) => clicked.split(" ").includes(keyOf(one))) : delays.length === 1,
+  );
+  const isChange = ticked.length > 0 && ticked.every(([main]) => main.acceptedUntil);
+  const [title, button] = isChange
+    ? ["Change or end the acceptance", "Save"]
+    : ["Accept the delay", "Accept the delay"];
   const schema = object<Answers>(
     {
       delays: {
         ...anyOf(
-          "Which delays do you accept?",
-          delays.map((delay) => [keyOf(delay), described(delay)]),
+          "Which delays?",
+          delays.map((delay) => [keyOf(delay[0]), described(delay)]),
         ),
-        description:
-          waits.length > 1
-            ? "Accepting a slow step also accepts the whole wait for a home, and the reverse."
-            : undefined,
+        description: delays.length > 1 ? "The child stays on a list for each delay that is not accepted." : undefined,
       },
-      reasons: longText("Why is there a delay?"),
+      ends: isChange && tick("End the acceptance now, and put the child back on the list"),
+      reasons: longText(isChange ? "Why does it change?" : "Why is there a delay?"),
       plan: longText("What will happen meanwhile?", "This gives no one a task. To do that, agree an action."),
       acceptedUntil: date(
         "Accept the delay until",
         "The child is off the list for it until this date, at most a year ahead. A breach of the law is still unlawful.",
       ),
     },
-    ["delays", "reasons", "plan", "acceptedUntil"],
+    isChange ? ["delays", "reasons", "plan"] : ["delays", "reasons", "plan", "acceptedUntil"],
   );
 
-  async function save({ delays: keys, ...answers }: Answers, guards: Guards): Promise<Saved> {
-    const chosen = delays.filter((delay) => keys.includes(keyOf(delay)));
+  async function save({ delays: keys, ends, ...answers }: Answers, guards: Guards): Promise<Saved> {
+    const chosen = delays.filter(([main]) => keys.includes(keyOf(main)));
     if (chosen.length === 0) throw mistake("/delays", "Tick at least one delay.");
-    if (!answers.acceptedUntil) throw mistake("/acceptedUntil", "Give a date.");
+    if (ends && chosen.some(([main]) => !main.acceptedUntil))
+      throw mistake("/delays", "Tick only delays that are accepted.");
+    if (ends && answers.acceptedUntil) throw mistake("/acceptedUntil", "To end the acceptance, clear this date.");
+    if (!ends && !answers.acceptedUntil) throw mistake("/acceptedUntil", "Give a date.");
 
     // One after the other, so that a mistake in the answers is found before anything is saved.
-    async function accept(index: number): Promise<void> {
-      const delay = chosen[index];
-      if (!delay) return;
-      const header = { "Idempotency-Key": `${guards["Idempotency-Key"]}-${delays.indexOf(delay)}` };
-      const body = { ...answers, code: delay.code, clause: delay.clauses[0] };
+    async function send([reason, ...rest]: Reason[], isFirst: boolean): Promise<void> {
+      if (!reason) return;
+      const header = { "Idempotency-Key": `${guards["Idempotency-Key"]}-${delays.flat().indexOf(reason)}` };
+      const body = { ...answers, code: reason.code, clause: reason.clauses[0] };
       await api
         .POST("/cases/{caseId}/exception-reports", { params: { path: { caseId }, header }, body })
         .catch((failure: Error) => {
-          throw index === 0
-            ? failure
-            : new Error(`Accepted so far: ${count(index, "delay")}. The next was not. ${failure.message}`);
+          throw isFirst ? failure : new Error(`Only some of the delays were saved. ${failure.message}`);
         });
-      return accept(index + 1);
+      return send(rest, false);
     }
 
-    await accept(0);
-    return { to, message: chosen.length > 1 ? "The delays are accepted." : "The delay is accepted." };
+    await send(chosen.flat(), true);
+    const accepted = chosen.length > 1 ? "The delays are accepted." : "The delay is accepted.";
+    return { to, message: ends ? "The acceptance has ended." : accepted };
   }
 
   return (
-    <ChildPage title="Accept the delay" operation="createExceptionReport">
+    <ChildPage title={title} operation="createExceptionReport">
       {delays.length === 0 ? (
         <p>The child has no delay to accept.</p>
       ) : (
         <Form
           name={clicked}
           schema={schema}
-          stored={{ delays: ticked }}
-          button="Accept the delay"
+          stored={{ delays: ticked.map(([main]) => keyOf(main)) }}
+          button={button}
           cancel={to}
           save={save}
         />
@@ -87,7 +99,16 @@ export function AcceptDelay(): ReactElement {
   );
 }
 
-function described({ basis, message, acceptedUntil }: Api["OverdueReason"]): string {
+/** A slow step and the whole wait that it explains are one delay. Each other reason is a delay of its own. */
+function delaysOf({ reason, furtherReasons }: Api["ChildStep"]): Delay[] {
+  const all = [reason, ...furtherReasons];
+  const [wait, ...sameWait] = all.filter(({ basis }) => basis === "practice");
+  const others = all.filter(({ basis }) => basis !== "practice").map((one): Delay => [one]);
+  return wait ? [...others, [wait, ...sameWait]] : others;
+}
+
+function described(delay: Delay): string {
+  const [{ basis, acceptedUntil }] = delay;
   const until = acceptedUntil && `Already accepted until ${day(acceptedUntil)}.`;
-  return joined([basis === "law" && "Law:", prose(message), until], " ");
+  return joined([BASES[basis], ...delay.map(({ message }) => prose(message)), until], " ");
 }

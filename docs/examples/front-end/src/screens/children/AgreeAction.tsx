@@ -1,8 +1,9 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
-import { useId } from "../../api/read";
+import { useId, useOverview } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
+import { prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { date, longText, object } from "../../forms/schema";
 import { useAssigneeField, useCaseStaff } from "../work/assignees";
@@ -14,6 +15,7 @@ const WORKER = "worker";
 export function AgreeAction(): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
+  const steps = (useOverview().steps ?? []).filter(({ needsAction }) => needsAction).slice(0, 3);
   const staff = useCaseStaff(caseId);
   const worker = staff.find(({ role, isCover }) => role === "social_worker" && !isCover);
   const who = useAssigneeField("Who is to do it?", staff, worker ? [] : [[WORKER, "The child's social worker"]]);
@@ -35,6 +37,15 @@ export function AgreeAction(): ReactElement {
 
   return (
     <ChildPage title="Agree an action" operation="createAction">
+      {steps.length > 0 && (
+        <div className="govuk-inset-text narrow">
+          {steps.map(({ reason }, index) => (
+            <p className="quiet" key={index}>
+              {prose(reason.message)}
+            </p>
+          ))}
+        </div>
+      )}
       <Form schema={schema} button="Save the action" cancel={to} save={save} />
     </ChildPage>
   );

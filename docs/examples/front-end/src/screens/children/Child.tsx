@@ -43,6 +43,9 @@ export function Child(): ReactElement {
         <section>
           <h2>Open actions and tasks</h2>
           <TaskRows filter={{ caseId }} empty="There are none." />
+          <Folded title="Those that are done" reads>
+            <TaskRows filter={{ caseId, status: ["completed"], kind: ["action", "letter"] }} empty="There are none." />
+          </Folded>
         </section>
       )}
       {bookings && (
@@ -79,15 +82,21 @@ export function Child(): ReactElement {
       )}
       {!!exceptionReports?.length && (
         <section>
-          <h2>Exception reports</h2>
+          <h2>Accepted delays and exception reports</h2>
           <Table
             rows={exceptionReports}
             empty=""
             columns={{
               About: ({ id, finding }) => <Link to={`/exception-reports/${id}`}>{prose(finding.message)}</Link>,
               Written: ({ asOf }) => day(asOf),
-              Status: ({ status, acceptedUntil }) =>
-                acceptedUntil ? `Delay accepted until ${day(acceptedUntil)}` : <Tag status={status} />,
+              Status: ({ id, code, status, acceptedUntil }) =>
+                !acceptedUntil ? (
+                  <Tag status={status} />
+                ) : exceptionReports.findLast((one) => one.code === code)?.id === id ? (
+                  `Delay accepted until ${day(acceptedUntil)}`
+                ) : (
+                  "Replaced by a later one"
+                ),
             }}
           />
         </section>

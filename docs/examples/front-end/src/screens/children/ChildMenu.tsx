@@ -33,6 +33,11 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
           Book a panel
         </Button>
       </div>
+      {!can("actions.write") && can("exceptions.read") && (
+        <p className="quiet">
+          Your role cannot add an action. Ask the child's social worker or manager to agree one, also for you.
+        </p>
+      )}
       <ul className="govuk-list quiet">
         {team && <li>Team: {team}</li>}
         {people.map(({ role, name, person }, index) => (

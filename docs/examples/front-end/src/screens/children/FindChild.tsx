@@ -41,7 +41,7 @@ export function FindChild(): ReactElement {
         </Failure>
       </div>
       <p>
-        A restricted case is found only by those who have access to it.{" "}
+        A restricted case is found only by those who have access to it, which the head of service can give.{" "}
         <Link to="/emergency-access">Open a restricted case in an emergency</Link>
       </p>
     </Page>

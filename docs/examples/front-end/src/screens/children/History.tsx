@@ -48,10 +48,13 @@ export function History(): ReactElement {
         rows={entries.toReversed()}
         empty="Nothing is recorded yet."
         columns={{
-          Date: ({ dayOn, untilOn }) => joined([day(dayOn), untilOn !== dayOn && day(untilOn)], " to "),
+          Date: ({ kind, dayOn, untilOn }) =>
+            joined([day(dayOn), untilOn !== dayOn && kind !== "follow_up" && day(untilOn)], " to "),
           What: (entry) =>
             entry.kind === "care_event" && RECORDED_KINDS.includes(entry.code) ? (
               <Link to={`/children/${path.caseId}/event/${entry.subjectId}`}>{describe(entry)}</Link>
+            ) : tasks.some(({ id }) => id === entry.subjectId) ? (
+              <Link to={`/follow-ups/${entry.subjectId}`}>{describe(entry)}</Link>
             ) : (
               describe(entry)
             ),

@@ -46,6 +46,7 @@ export function Report(): ReactElement {
         rows={[
           ["Delay", prose(report.finding.message)],
           ["Written on", day(report.asOf)],
+          [report.acceptedUntil ? "Accepted by" : "Written by", report.writtenByName],
           ["Reasons", report.reasons],
           ["Plan", report.plan],
           ["Delay accepted until", day(report.acceptedUntil)],

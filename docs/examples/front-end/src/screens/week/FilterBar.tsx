@@ -3,7 +3,7 @@ import { Link, useNavigate } from "react-router";
 import { me } from "../../api/council";
 import type { Api } from "../../api/types";
 import type { Choices } from "../../forms/schema";
-import { type Filters, listAt, ofTeam, ofWorker, teamName, workerName } from "./filters";
+import { type Filters, ofTeam, ofWorker, teamName, workerName } from "./filters";
 
 /** Stands for the children without a team or a worker. The server stores no name with a space at its start. */
 const NONE = " none";
@@ -13,12 +13,14 @@ const seesOthers = me.permissions.some(
 );
 
 interface Props {
-  list: Api["ListKind"];
   filters: Filters;
-  figures: Api["WeeklyFigures"];
+  teams: Api["TeamCounts"][];
+  /** Only for a list of children, which can also be narrowed to the user's own. */
+  stages?: Api["StageCount"][];
+  addressOf(filters: Filters): string;
 }
 
-export function FilterBar({ list, filters, figures: { teams, stages } }: Props): ReactElement {
+export function FilterBar({ filters, teams, stages, addressOf }: Props): ReactElement {
   const navigate = useNavigate();
   const [team, setTeam] = useState(filters.withoutTeam ? NONE : (filters.team?.[0] ?? ""));
   const [worker, setWorker] = useState(filters.withoutWorker ? NONE : (filters.socialWorker?.[0] ?? ""));
@@ -32,10 +34,10 @@ export function FilterBar({ list, filters, figures: { teams, stages } }: Props):
     const chosen: Filters = {
       ...(team && ofTeam(team === NONE ? null : team)),
       ...(worker && ofWorker(worker === NONE ? null : worker)),
-      stage: stages.map((one) => one.stage).filter((code) => code === stage),
+      stage: stages?.map((one) => one.stage).filter((code) => code === stage),
       mine,
     };
-    void navigate(listAt(list, chosen));
+    void navigate(addressOf(chosen));
   }
 
   return (
@@ -55,8 +57,10 @@ export function FilterBar({ list, filters, figures: { teams, stages } }: Props):
         value={worker}
         onChange={setWorker}
       />
-      <Menu title="Stage" choices={stages.map((one) => [one.stage, one.label])} value={stage} onChange={setStage} />
-      {seesOthers && (
+      {stages && (
+        <Menu title="Stage" choices={stages.map((one) => [one.stage, one.label])} value={stage} onChange={setStage} />
+      )}
+      {stages && seesOthers && (
         <div className="govuk-checkboxes__item govuk-checkboxes--small">
           <input
             className="govuk-checkboxes__input"
@@ -72,7 +76,7 @@ export function FilterBar({ list, filters, figures: { teams, stages } }: Props):
       )}
       <div className="inline">
         <button className="govuk-button">Apply filters</button>
-        {Object.values(filters).some(Boolean) && <Link to={listAt(list, {})}>Clear filters</Link>}
+        {Object.values(filters).some(Boolean) && <Link to={addressOf({})}>Clear filters</Link>}
       </div>
     </form>
   );

@@ -5,10 +5,12 @@ import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { agreed } from "../../components/ChildRows";
+import { Folded } from "../../components/Folded";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
+import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
-import { ageOf, count, day, joined, nameOf } from "../../format";
+import { ageOf, day, joined, nameOf } from "../../format";
 import { type Filters, listAt, useFigures, useFilters, workerName } from "./filters";
 import { Teams } from "./Teams";
 import { WeeklyFiles } from "./WeeklyFiles";
@@ -16,6 +18,18 @@ import { WeeklyFiles } from "./WeeklyFiles";
 /** As on the first sheet of the weekly page. */
 const NAMED = 5;
 const NEWS_BY_NAME: Api["ChangeKind"][] = ["home_lost", "matched"];
+
+const MEANINGS: [figure: string, meaning: string][] = [
+  [
+    "No permanent home",
+    "The child's home is not meant to last yet. It does not follow the stages: a child who lives with long-term carers has a home, also while an order or a match is awaited.",
+  ],
+  ["Waiting too long", "The whole wait for a home, or one step of it, is longer than good practice allows."],
+  ["Overdue", "A time limit of the law or of the council's policy has run out. A child with several counts once."],
+  ["With a breach of law", "Those overdue children whose limit is the law's. Accepted delays are not counted."],
+  ["With a question", "The record probably has a gap, such as years with one carer and no long-term code."],
+  ["Newly overdue", "The child has an overdue matter that they did not have a week ago. They may have had another."],
+];
 
 interface Part {
   figures: Api["WeeklyFigures"];
@@ -26,7 +40,7 @@ interface Part {
 export function Overview(): ReactElement {
   const { team } = useFilters();
   const part = { figures: useFigures(team), filters: { team } };
-  const { asOf, knownTo, cautions, figures, counts } = part.figures;
+  const { asOf, knownTo, cautions, figures, overdue } = part.figures;
   return (
     <Page
       title="How the children are doing"
@@ -35,7 +49,7 @@ export function Overview(): ReactElement {
     >
       {cautions.length > 0 && <p className="govuk-inset-text">{cautions.join(" ")}</p>}
       <ul className="figures">
-        {figures.map(({ list, label, children, earlier }) => (
+        {figures.toSpliced(3, 0, overdue).map(({ list, label, children, earlier }) => (
           <li key={list}>
             <Link to={listAt(list, { team })}>
               <strong>{children}</strong> {label}
@@ -44,12 +58,13 @@ export function Overview(): ReactElement {
           </li>
         ))}
       </ul>
-      <div className="spread">
+      <div className="inline">
         <Link className="govuk-button" to={listAt("overdue", { team })}>
-          {`See the ${count(counts.overdue, "overdue child", "overdue children")}`}
+          Open the list for the meeting
         </Link>
-        <WeeklyFiles filters={{ team }} list={["overdue", "the overdue list"]} />
+        <Link to={withQuery("/all-tasks", { show: "agreed", team })}>See the agreed actions</Link>
       </div>
+      <WeeklyFiles filters={{ team }} list={["overdue", "the overdue list"]} />
       <List name="Overview">
         <div className="halves">
           <News {...part} />
@@ -58,6 +73,9 @@ export function Overview(): ReactElement {
         <Breaches {...part} />
       </List>
       <Teams teams={part.figures.teams} />
+      <Folded title="What the figures mean">
+        <Summary rows={MEANINGS} />
+      </Folded>
     </Page>
   );
 }
@@ -121,20 +139,24 @@ function Stages({ figures, filters }: Part): ReactElement {
   );
 }
 
-function Breaches({ figures: { breaches }, filters }: Part): ReactElement {
+function Breaches({ figures: { breaches, acceptedBreaches }, filters }: Part): ReactElement {
   const gravest = useRead("breaches", () =>
     body(api.GET("/overdue-children", { params: { query: { ...filters, list: "breaches", limit: NAMED } } })),
+  );
+  const link = ({ list, matter, label, children }: Api["BreachCount"]): ReactElement => (
+    <Link key={label + matter} to={listAt(list, filters, matter)}>
+      {label}: {children}
+    </Link>
   );
   return (
     <section>
       <h2>Breaches of the law</h2>
-      <p className="inline">
-        {breaches.map(({ list, matter, label, children }) => (
-          <Link key={label + matter} to={listAt(list, filters, matter)}>
-            {label}: {children}
-          </Link>
-        ))}
-      </p>
+      <p className="inline">{breaches.map(link)}</p>
+      {acceptedBreaches.length > 0 && (
+        <p className="inline">
+          <strong className="late">Accepted for now, but still unlawful:</strong> {acceptedBreaches.map(link)}
+        </p>
+      )}
       <Table
         rows={gravest.items}
         empty="No legal duty is known to be overdue, apart from any accepted delays."
@@ -153,7 +175,7 @@ function Breaches({ figures: { breaches }, filters }: Part): ReactElement {
               {overdueFor && `, for ${overdueFor}`}
             </>
           ),
-          Agreed: (row) => (row.agreed ? agreed(row) : "Nothing yet"),
+          Agreed: (row) => (row.agreed || row.agreedAndDone.length > 0 ? agreed(row) : "Nothing yet"),
         }}
       />
       {gravest.nextCursor && (

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { Link, useSearchParams } from "react-router";
 import { api } from "../../api/client";
+import { withQuery } from "../../api/files";
 import { usePages } from "../../api/read";
 import { ChildRows } from "../../components/ChildRows";
 import { Page } from "../../components/Page";
@@ -48,7 +49,12 @@ export function WeeklyList(): ReactElement {
           The records end on {day(summary.oldDataEndsOn)}, so later steps are not shown.
         </p>
       )}
-      <FilterBar list={list} filters={filters} figures={figures} />
+      <FilterBar
+        filters={filters}
+        teams={figures.teams}
+        stages={figures.stages}
+        addressOf={(chosen) => listAt(list, chosen)}
+      />
       <nav className="tabs inline" aria-label="Lists">
         {LISTS.filter(([code, , figure, isKept]) => isKept || code === list || summary[figure]).map(
           ([code, title, figure]) => (
@@ -58,7 +64,12 @@ export function WeeklyList(): ReactElement {
           ),
         )}
       </nav>
-      <h2>{matter ? `${name}: ${rows.items[0]?.reason.title ?? "one kind"}` : name}</h2>
+      <div className="spread">
+        <h2>{matter ? `${name}: ${rows.items[0]?.reason.title ?? "one kind"}` : name}</h2>
+        <Link to={withQuery("/all-tasks", { show: "agreed", team: filters.team, socialWorker: filters.socialWorker })}>
+          See the agreed actions
+        </Link>
+      </div>
       {notes[list] && <p>{notes[list]}</p>}
       <WeeklyFiles filters={filters} list={[list, "this list"]} matter={matter} />
       <List name="Weekly list">

@@ -1,14 +1,69 @@
 import type { ReactElement } from "react";
+import { Link, useSearchParams } from "react-router";
+import { can } from "../../api/council";
+import { withQuery } from "../../api/files";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { TaskRows } from "../../components/TaskRows";
+import { daysBefore } from "../../format";
+import { FilterBar } from "../week/FilterBar";
+import { type Filters, useFigures, useFilters } from "../week/filters";
+
+const VIEWS = [
+  ["open", "All open tasks"],
+  ["agreed", "Agreed actions"],
+  ["done", "Agreed actions done in the last five weeks"],
+] as const;
 
 export function AllTasks(): ReactElement {
   return (
-    <Page title="All open tasks" back={["/tasks", "My work"]}>
-      <List name="All open tasks">
-        <TaskRows filter={{}} empty="There are no open tasks that you can see." />
-      </List>
+    <Page title="Actions and tasks" back={["/tasks", "My work"]}>
+      {can("exceptions.read") ? (
+        <Filtered />
+      ) : (
+        <List name="Actions and tasks">
+          <TaskRows filter={{}} empty="There are no open tasks that you can see." />
+        </List>
+      )}
     </Page>
+  );
+}
+
+/** The tasks about the children of a team or a worker, for a meeting or a supervision. */
+function Filtered(): ReactElement {
+  const [search] = useSearchParams();
+  const [show] = VIEWS.find(([code]) => code === search.get("show")) ?? VIEWS[0];
+  const { team, socialWorker } = useFilters();
+  const { asOf, teams } = useFigures();
+  const addressOf = (filters: Filters, view = show): string => withQuery("/all-tasks", { show: view, ...filters });
+  const named = teams.flatMap((one) =>
+    one.team === null ? [] : [{ ...one, workers: one.workers.filter((worker) => worker.socialWorker !== null) }],
+  );
+  return (
+    <>
+      <FilterBar filters={{ team, socialWorker }} teams={named} addressOf={addressOf} />
+      <nav className="tabs inline" aria-label="Kinds of task">
+        {VIEWS.map(([code, name]) => (
+          <Link
+            key={code}
+            to={addressOf({ team, socialWorker }, code)}
+            aria-current={code === show ? "page" : undefined}
+          >
+            {name}
+          </Link>
+        ))}
+      </nav>
+      <List name="Actions and tasks">
+        <TaskRows
+          filter={{
+            team,
+            socialWorker,
+            ...(show !== "open" && { code: ["other_action"] }),
+            ...(show === "done" && { status: ["completed"], completedFrom: daysBefore(asOf, 35) }),
+          }}
+          empty="There are none that you can see."
+        />
+      </List>
+    </>
   );
 }

@@ -5,6 +5,7 @@ import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
+import { WayLink } from "../../components/WayLink";
 import { day } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
@@ -41,6 +42,10 @@ export function Cover(): ReactElement {
           "On leave": described,
           "Covered by": ({ coveredBy }) => users.find(({ reference }) => reference === coveredBy)?.name ?? coveredBy,
           "Last day": ({ coveredUntil }) => day(coveredUntil),
+          Actions: (person) =>
+            own.includes(person) && (
+              <WayLink way={{ to: "/cover", name: "Change or end", choice: person.id }} about={person.name} />
+            ),
         }}
       />
     </Page>

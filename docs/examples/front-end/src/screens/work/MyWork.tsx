@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
-import { can, me } from "../../api/council";
+import { can, me, panelName } from "../../api/council";
 import { usePages, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { ChildRows } from "../../components/ChildRows";
@@ -11,7 +11,7 @@ import { List } from "../../components/place";
 import { SittingRows } from "../../components/SittingRows";
 import { More } from "../../components/Table";
 import { TaskRows, useTasks } from "../../components/TaskRows";
-import { count } from "../../format";
+import { count, daysBefore } from "../../format";
 import { listAt } from "../week/filters";
 
 /** The sections of my children's steps, in the order of the list `to_do`. */
@@ -23,8 +23,6 @@ const SECTIONS: [list: Api["ListKind"], title: string][] = [
   ["not_in_files", "Not in the latest files"],
   ["missing_data", "Missing data"],
 ];
-
-const FORTNIGHT_MS = 14 * 86_400_000;
 
 export function MyWork(): ReactElement {
   return (
@@ -45,14 +43,16 @@ export function MyWork(): ReactElement {
 
 /** The most urgent work is at the top. */
 function WithChildren(): ReactElement {
-  const hasLateTask = useTasks({ mine: true }).items.some(({ followUp }) => followUp.status === "overdue");
+  const tasks = useTasks({ mine: true });
+  const hasLateTask = tasks.items.some(({ followUp }) => followUp.status === "overdue");
   const rows = usePages("to do", (cursor) =>
     api.GET("/overdue-children", { params: { query: { list: "to_do", cursor, limit: 100 } } }),
   );
-  const heldFrom = new Date(Date.parse(rows.first.summary.asOf) - FORTNIGHT_MS).toISOString().slice(0, 10);
+  const heldFrom = daysBefore(rows.first.summary.asOf, 14);
   const sittings = useRead("sittings", () =>
     body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 6 } } })),
   );
+  const today = sittings.items.filter(({ heldOn }) => heldOn === rows.first.summary.asOf && can("panel.record"));
   const others = rows.items.filter(({ isMyStep }) => !isMyStep);
 
   const sections = SECTIONS.flatMap(([list, title]) => {
@@ -68,12 +68,21 @@ function WithChildren(): ReactElement {
   const beforeTasks = !hasLateTask && sections[0]?.list === "overdue" ? 1 : 0;
   return (
     <>
-      {sections.length > 1 && (
+      {today.map(({ id, panel }) => (
+        <p className="govuk-inset-text" key={id}>
+          <Link to={`/sittings/${id}`}>Today's sitting: {panelName(panel)}</Link>
+        </p>
+      ))}
+      {sections.length > 0 && (
         <p className="inline">
+          <button className="link" onClick={() => goTo("tasks")}>
+            My tasks ({tasks.items.length}
+            {tasks.more && " and more"})
+          </button>
           {sections.map(({ list, title, own }, index) => (
             <button className="link" key={list} onClick={() => goTo(list)}>
               {title} ({own.length}
-              {rows.more && index === sections.length - 1 && others.length === 0 && " so far"})
+              {rows.more && index === sections.length - 1 && others.length === 0 && " and more"})
             </button>
           ))}
         </p>
@@ -120,7 +129,7 @@ function WithoutChildren(): ReactElement {
 
 function Tasks(): ReactElement {
   return (
-    <section>
+    <section id="tasks" tabIndex={-1}>
       <h2>My tasks</h2>
       <TaskRows filter={{ mine: true }} empty="You have no tasks." />
       <p>

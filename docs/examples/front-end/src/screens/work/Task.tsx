@@ -28,7 +28,7 @@ export function Task(): ReactElement {
   const lacksContent = content?.required?.some((name) => fieldsOf(content)[name]?.default === undefined);
   const isUnwritten = operations.includes("draftLetter") && lacksContent;
   return (
-    <Page title="Task" heading={prose(task.title)} caption="Task" back={["/tasks", "My work"]}>
+    <Page title="Task" heading={prose(task.title)} caption={nameOf(task) || undefined} back={["/tasks", "My work"]}>
       <Summary
         rows={[
           ["What to do", description && description !== task.title && prose(description)],
