@@ -125,7 +125,7 @@ fn screens(
     let overview = "weekly-figures weekly-changes?kind=home_lost&kind=matched&limit=10 overdue-children?list=breaches&limit=5";
     let tasks = "tasks?withoutOverdueNotices=true";
     let work = format!(
-        "{tasks}&mine=true&limit=10 overdue-children?list=to_do&limit=100 sittings?status=held&status=scheduled&limit=6"
+        "{tasks}&mine=true&limit=10 overdue-children?list=to_do&limit=100 sittings?status=held&status=scheduled&limit=8"
     );
     let all = [
         ("a head of service's overview", HEAD, overview.to_owned()),
@@ -143,7 +143,7 @@ fn screens(
         (
             "agreeing an action",
             MANAGER,
-            format!("cases/{case} cases/{case}/staff people?kind=staff&limit=200"),
+            format!("cases/{case}/overview cases/{case}/staff people?kind=staff&limit=200"),
         ),
         ("my cases", HEAD, "cases?status=open&limit=50".to_owned()),
         ("today's sitting", HEAD, format!("sittings/{sitting}/agenda")),

@@ -24,6 +24,10 @@ const SECTIONS: [list: Api["ListKind"], title: string][] = [
   ["missing_data", "Missing data"],
 ];
 
+const hasChildren = me.roles.some((role) =>
+  ["social_worker", "team_manager", "independent_reviewing_officer"].includes(role),
+);
+
 export function MyWork(): ReactElement {
   return (
     <Page title="My work">
@@ -48,9 +52,9 @@ function WithChildren(): ReactElement {
   const rows = usePages("to do", (cursor) =>
     api.GET("/overdue-children", { params: { query: { list: "to_do", cursor, limit: 100 } } }),
   );
-  const heldFrom = daysBefore(rows.first.summary.asOf, 14);
+  const heldFrom = daysBefore(rows.first.summary.asOf, 7);
   const sittings = useRead("sittings", () =>
-    body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 6 } } })),
+    body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 8 } } })),
   );
   const today = sittings.items.filter(({ heldOn }) => heldOn === rows.first.summary.asOf && can("panel.record"));
   const others = rows.items.filter(({ isMyStep }) => !isMyStep);
@@ -98,9 +102,11 @@ function WithChildren(): ReactElement {
         </Folded>
       )}
       <More pages={rows} />
-      <p>
-        <Link to={listAt("in_care", { mine: true })}>See all my children</Link>
-      </p>
+      {hasChildren && (
+        <p>
+          <Link to={listAt("in_care", { mine: true })}>See all my children</Link>
+        </p>
+      )}
       <Sittings rows={sittings.items} />
     </>
   );
