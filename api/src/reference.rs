@@ -142,7 +142,7 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Bookings",
         about: "A child's place at a sitting, with the papers and the legal advice for it.",
-        operations: "getNextFreeSitting createBooking putExternalBooking listBookings getBooking
+        operations: "getNextFreeSitting getBookingForm createBooking putExternalBooking listBookings getBooking
             getExternalBooking submitPaperwork putExternalPaper getExternalPaper
             uploadPaperFile downloadPaperFile withdrawPaper
             recordLegalAdvice listLegalAdvice overridePaperworkRemoval moveBooking deferBooking

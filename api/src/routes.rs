@@ -55,6 +55,7 @@ pub fn with_templates(routes: &mut Routes) {
         .configure(panel::sittings::routes_free::configure)
         .configure(panel::bookings::routes::configure)
         .configure(panel::bookings::routes_external::configure)
+        .configure(panel::bookings::routes_form::configure)
         .configure(panel::papers::routes::configure)
         .configure(panel::papers::routes_external::configure)
         .configure(panel::papers::routes_files::configure)

@@ -1,4 +1,4 @@
-//! The JSON Schema of the body of `recordDecision` for one outcome.
+//! The JSON Schema of the body of `recordDecision` or `recordUrgentDecision` for one outcome.
 
 use serde_json::{Map, Value, json};
 
@@ -24,6 +24,10 @@ const MEMBERS: [(&str, &str); 9] = [
     (fact::DECIDED_BY, "decidedBy"),
 ];
 
+/// The members that only a decision of the panel has.
+const ONLY_AT_PANEL: [&str; 5] =
+    ["consensus", "memberViews", "chairDecision", "actions", "reviewOn"];
+
 /// The roles that a decision may name as its maker.
 pub(super) struct Deciders<'a> {
     /// Empty if the policy names none.
@@ -37,33 +41,57 @@ pub(super) fn schema(
     deciders: &Deciders<'_>,
     needs: &[Need],
 ) -> Value {
-    let dictionary = context.policy().dictionary();
+    let members = usual_members(context, outcome);
+    with_members(context, (members, &MEMBERS), outcome, deciders, needs)
+}
+
+/// The same for a decision outside panel.
+pub(super) fn outside_panel(
+    context: &Context<'_>,
+    outcome: &Code,
+    deciders: &Deciders<'_>,
+    needs: &[Need],
+) -> Value {
     let mut members = usual_members(context, outcome);
+    members.retain(|name, _| !ONLY_AT_PANEL.contains(&name.as_str()));
+    members.insert("decidedOn".into(), titled("Date of the decision, if not today", day()));
+    let listed = needs.iter().find(|it| it.fact == fact::REASON && !it.values.is_empty());
+    let reason = listed.map_or_else(
+        || text(2000),
+        |it| of_kind(context.policy().dictionary(), &FactType::Text, &it.values),
+    );
+    members.insert("reason".into(), titled("Why it could not wait for the panel", reason));
+    let mut setting = MEMBERS.to_vec();
+    setting.retain(|(_, member)| !ONLY_AT_PANEL.contains(member));
+    setting.push((fact::REASON, "reason"));
+    with_members(context, (members, &setting), outcome, deciders, needs)
+}
+
+/// `setting` has the facts that these members set.
+fn with_members(
+    context: &Context<'_>,
+    (mut members, setting): (Map<String, Value>, &[(&str, &str)]),
+    outcome: &Code,
+    deciders: &Deciders<'_>,
+    needs: &[Need],
+) -> Value {
+    let dictionary = context.policy().dictionary();
     let mut required: Vec<&str> = vec!["outcome", "rationale"];
     if !deciders.roles.is_empty() {
         let roles = dictionary.choice(deciders.roles);
         members.insert("decidedBy".into(), titled("Decided by", roles));
         required.extend(deciders.is_required.then_some("decidedBy"));
     }
-    let mut facts: Map<String, Value> = Map::new();
-    let mut required_facts: Vec<String> = Vec::new();
+    let mut others: Vec<&Need> = Vec::new();
     for need in needs {
-        match MEMBERS.iter().find(|(name, _)| need.fact == *name) {
+        match setting.iter().find(|(name, _)| need.fact == *name) {
             Some((_, member)) => required.extend(need.is_required.then_some(*member)),
-            None => {
-                facts.extend(
-                    dictionary
-                        .field(&need.fact, &need.values)
-                        .map(|field| (need.fact.camel(), field)),
-                );
-                required_facts.extend(need.is_required.then(|| need.fact.camel()));
-            }
+            None => others.push(need),
         }
     }
-    if !facts.is_empty() {
-        required.extend((!required_facts.is_empty()).then_some("facts"));
-        let facts = json!({ "type": "object", "properties": facts, "required": required_facts });
-        members.insert("facts".into(), titled("What the policy asks for", facts));
+    if let Some(facts) = facts(dictionary, &others) {
+        required.extend(others.iter().any(|it| it.is_required).then_some("facts"));
+        members.insert("facts".into(), facts);
     }
     json!({
         "title": dictionary.vocabulary().label(outcome),
@@ -71,6 +99,16 @@ pub(super) fn schema(
         "properties": members,
         "required": distinct(required),
     })
+}
+
+/// The member `facts` of a body; `None` if nothing is needed.
+pub(super) fn facts(dictionary: &Dictionary, needs: &[&Need]) -> Option<Value> {
+    let field = |it: &&Need| Some((it.fact.camel(), dictionary.field(&it.fact, &it.values)?));
+    let fields: Map<String, Value> = needs.iter().filter_map(field).collect();
+    let required = needs.iter().filter(|it| it.is_required).map(|it| it.fact.camel());
+    let required: Vec<String> = required.collect();
+    let facts = json!({ "type": "object", "properties": fields, "required": required });
+    (!needs.is_empty()).then(|| titled("What the policy asks for", facts))
 }
 
 /// The members that a decision can have in every council.

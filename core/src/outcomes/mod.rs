@@ -5,12 +5,14 @@
 
 mod form;
 mod needs;
+#[doc(hidden)]
+pub mod requests;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use self::needs::{Verdict, named_codes};
+use self::needs::{Asked, Verdict, named_codes};
 use crate::code::{ClauseId, Code, FactName};
 use crate::contract::code::{PANEL, is_favourable, postpones};
 use crate::contract::fact;
@@ -18,7 +20,7 @@ use crate::evaluation::{Answer, Capability, Question};
 use crate::facts::{FactValue, Facts};
 use crate::lists::distinct;
 use crate::mechanism::Context;
-use crate::rulebook::{Policy, Rule};
+use crate::rulebook::Policy;
 
 /// The result of `evaluateDecision` with the codes of the outcomes.
 const RESULT: &str = "outcomes";
@@ -28,6 +30,9 @@ const USUAL: [&str; 3] = ["approved", "rejected", "deferred"];
 
 /// Stands for every role that no rule names.
 const ANY_OTHER_ROLE: &str = "any_other_role";
+
+/// The rules on a decision of the panel.
+const AT_PANEL: Asked = &[Capability::Decision];
 
 /// An outcome that the council's policy allows, with the form of the decision.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -109,14 +114,8 @@ impl AllowedOutcome {
     fn of(policy: &Policy, mut question: Question, code: Code) -> Option<Self> {
         set(&mut question.facts, fact::OUTCOME, &code);
         let heard_by = question.facts.code(fact::PANEL).cloned();
-        let is_usual = USUAL.contains(&code.as_str())
-            || named_codes(policy, heard_by.as_ref(), fact::OUTCOME).tested.contains(&code);
-        let verdict = |question: &Question| {
-            let question = policy.with_derived(rules(policy), question);
-            let verdict = Verdict::of(&Context::new(policy, question.as_of, &question.facts));
-            let is_offered = verdict.is_listed.unwrap_or(is_usual);
-            (is_offered && verdict.may_decide).then_some(verdict)
-        };
+        let is_usual = is_usual(policy, heard_by.as_ref(), &code);
+        let verdict = |question: &Question| verdict(policy, AT_PANEL, question, is_usual);
         let of_panel = verdict(&question);
         let mut by_role = |role: &Code| {
             set(&mut question.facts, fact::DECIDED_BY, role);
@@ -124,17 +123,17 @@ impl AllowedOutcome {
         };
         let is_for_anyone = Code::new(ANY_OTHER_ROLE).is_ok_and(|role| by_role(&role).is_some());
         let mut roles: Vec<Code> = Vec::new();
-        let mut of_role: Option<Verdict> = None;
+        let mut of_roles: Vec<Verdict> = Vec::new();
         if !(is_for_anyone && of_panel.is_some()) {
-            for role in named_codes(policy, heard_by.as_ref(), fact::DECIDED_BY).all() {
+            for role in named_codes(policy, AT_PANEL, heard_by.as_ref(), fact::DECIDED_BY).all() {
                 if let Some(verdict) = by_role(&role) {
                     roles.push(role);
-                    of_role.get_or_insert(verdict);
+                    of_roles.push(verdict);
                 }
             }
         }
         let panel = of_panel.as_ref().and_then(|_| Code::new(PANEL).ok());
-        let verdict = of_panel.or(of_role)?;
+        let verdict = together(of_panel.into_iter().chain(of_roles))?;
         let dictionary = policy.dictionary();
         let context = Context::new(policy, question.as_of, &question.facts);
         let deciders = form::Deciders { roles: &roles, is_required: panel.is_none() };
@@ -151,11 +150,36 @@ impl AllowedOutcome {
     }
 }
 
+/// Whether an outcome is offered if no rule lists the outcomes of the request.
+fn is_usual(policy: &Policy, panel: Option<&Code>, outcome: &Code) -> bool {
+    USUAL.contains(&outcome.as_str())
+        || named_codes(policy, AT_PANEL, panel, fact::OUTCOME).tested.contains(outcome)
+}
+
+/// `None` if the rules do not offer the outcome of the question to its decision maker.
+fn verdict(policy: &Policy, asked: Asked, question: &Question, is_usual: bool) -> Option<Verdict> {
+    let mut verdict = Verdict::of(policy, asked, question);
+    (verdict.is_listed.unwrap_or(is_usual) && verdict.may_decide).then(|| {
+        verdict.follow_answers(policy, asked, question);
+        verdict
+    })
+}
+
+/// The verdict for the first decision maker, with what only the others need as optional facts.
+fn together(all: impl Iterator<Item = Verdict>) -> Option<Verdict> {
+    all.reduce(|mut first, mut other| {
+        other.needs.retain(|it| it.is_required);
+        first.offer(other.needs);
+        first
+    })
+}
+
 /// Every outcome that might be allowed.
 fn candidates(policy: &Policy, panel: Option<&Code>) -> Vec<Code> {
     let usual = USUAL.into_iter().filter_map(|code| Code::new(code).ok());
-    let mut codes =
-        distinct(named_codes(policy, panel, fact::OUTCOME).all().into_iter().chain(usual));
+    let mut codes = distinct(
+        named_codes(policy, AT_PANEL, panel, fact::OUTCOME).all().into_iter().chain(usual),
+    );
     // A form begins with the yes, and ends with the postponement.
     let dictionary = policy.dictionary();
     codes.sort_by_key(|code| (!is_favourable(dictionary, code), postpones(dictionary, code)));
@@ -164,9 +188,4 @@ fn candidates(policy: &Policy, panel: Option<&Code>) -> Vec<Code> {
 
 fn set(facts: &mut Facts, name: &'static str, code: &Code) {
     facts.insert(FactName::known(name), FactValue::Code(code.clone()));
-}
-
-/// The rules that are put the question.
-fn rules(policy: &Policy) -> impl Iterator<Item = &Rule> {
-    policy.rules(Capability::Decision)
 }

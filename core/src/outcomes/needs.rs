@@ -1,27 +1,30 @@
-//! The refusals and missing values that the rules on decisions report for an outcome and a deciding role.
+//! The refusals and missing values that the rules report for a booking, or for an outcome and a deciding role.
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
-use super::rules;
 use crate::code::{ClauseId, Code, FactName};
 use crate::condition::{Condition, Literal, Test};
 use crate::contract::code::RECOMMENDATION_MISSING;
 use crate::contract::fact;
 use crate::contract::record::RecordKind;
-use crate::evaluation::Effect;
+use crate::evaluation::{Capability, Effect, Question};
+use crate::facts::{FactType, FactValue, Facts};
 use crate::lists::distinct;
 use crate::mechanism::{Checklist, ClosedList, Context, Mechanism};
 use crate::rulebook::{Policy, Recorded, Rule};
 
-/// A fact that a decision lacks.
+/// The capabilities whose rules can refuse a request.
+pub(super) type Asked = &'static [Capability];
+
+/// A fact that a request lacks.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Need {
     pub(super) fact: FactName,
     /// The values that the rule accepts; empty if it accepts any.
     pub(super) values: Vec<Value>,
-    /// Whether the decision is refused without it.
+    /// Whether the request is refused without it.
     pub(super) is_required: bool,
 }
 
@@ -37,7 +40,48 @@ pub(super) struct Verdict {
 }
 
 impl Verdict {
-    pub(super) fn of(context: &Context<'_>) -> Self {
+    pub(super) fn of(policy: &Policy, asked: Asked, question: &Question) -> Self {
+        let question = policy.with_derived(rules(policy, asked), question);
+        Self::within(&Context::new(policy, question.as_of, &question.facts), asked)
+    }
+
+    /// Adds the facts that a rule requires only after some answer to the form, as optional ones.
+    pub(super) fn follow_answers(&mut self, policy: &Policy, asked: Asked, question: &Question) {
+        let mut triggers: BTreeSet<FactName> = BTreeSet::new();
+        for rule in rules(policy, asked).filter(|_| !self.needs.is_empty()) {
+            let mut read: BTreeSet<FactName> = BTreeSet::new();
+            rule.concerns.iter().chain(&rule.when).for_each(|it| it.facts(&mut read));
+            if let Mechanism::ClosedList(list) = &rule.rule {
+                list.needed_when.iter().for_each(|it| it.facts(&mut read));
+            }
+            triggers.extend(read);
+        }
+        // Each need is followed once, with the answers that led to it.
+        let mut open: Vec<(Need, Question)> =
+            self.needs.iter().map(|it| (it.clone(), question.clone())).collect();
+        while let Some((need, question)) = open.pop() {
+            for answer in
+                answers(policy, &need, &question).filter(|_| triggers.contains(&need.fact))
+            {
+                let mut further = Self::of(policy, asked, &answer).needs;
+                further.retain(|it| it.is_required && !self.asks_for(&it.fact));
+                open.extend(further.iter().map(|it| (it.clone(), answer.clone())));
+                self.offer(further);
+            }
+        }
+    }
+
+    /// Adds what another way of answering needs, as optional facts.
+    pub(super) fn offer(&mut self, mut needs: Vec<Need>) {
+        needs.retain(|it| !self.asks_for(&it.fact));
+        self.needs.extend(needs.into_iter().map(|it| Need { is_required: false, ..it }));
+    }
+
+    fn asks_for(&self, fact: &FactName) -> bool {
+        self.needs.iter().any(|it| it.fact == *fact)
+    }
+
+    fn within(context: &Context<'_>, asked: Asked) -> Self {
         let mut verdict = Self {
             is_listed: None,
             may_decide: true,
@@ -47,7 +91,7 @@ impl Verdict {
         };
         let applies =
             |rule: &&Rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(context));
-        for rule in rules(context.policy()).filter(applies) {
+        for rule in rules(context.policy(), asked).filter(applies) {
             match &rule.rule {
                 Mechanism::ClosedList(list) => verdict.closed_list(context, rule, list),
                 Mechanism::Checklist(list) => verdict.checklist(context, rule, list),
@@ -125,6 +169,9 @@ impl Verdict {
             for need in wanted(requires, context).unwrap_or_default() {
                 self.add(context, rule, Need { is_required: blocks, ..need });
             }
+            for fact in behind(requires, context).into_iter().filter(|_| blocks) {
+                self.add(context, rule, Need { fact, values: Vec::new(), is_required: false });
+            }
         }
     }
 
@@ -149,6 +196,61 @@ impl Verdict {
         } else {
             self.needs.push(need);
         }
+    }
+}
+
+/// The rules that are put the question.
+fn rules(policy: &Policy, asked: Asked) -> impl Iterator<Item = &Rule> {
+    asked.iter().flat_map(|capability| policy.rules(*capability))
+}
+
+/// The question with each answer that a user might give for a fact.
+fn answers<'a>(
+    policy: &'a Policy,
+    need: &'a Need,
+    question: &'a Question,
+) -> impl Iterator<Item = Question> + 'a {
+    let usual = || vec![json!(true), json!(false), json!(question.as_of)];
+    let values = if need.values.is_empty() { usual() } else { need.values.clone() };
+    values.into_iter().filter_map(|value| {
+        let sent = Map::from_iter([(need.fact.camel(), value)]);
+        let value = Facts::read(&sent, policy.dictionary()).ok()?.get(need.fact.as_str())?.clone();
+        let mut answered = question.clone();
+        answered.facts.insert(need.fact.clone(), value);
+        Some(answered)
+    })
+}
+
+/// The unknown facts on which a failing condition depends without testing them: the sources of a derived fact, and what a fact is
+/// compared with.
+fn behind(condition: &Condition, context: &Context<'_>) -> Vec<FactName> {
+    let policy = context.policy();
+    match condition {
+        _ if condition.holds(context) => Vec::new(),
+        Condition::All(all) => all.iter().flat_map(|it| behind(it, context)).collect(),
+        Condition::Any(any) => any.iter().take(1).flat_map(|it| behind(it, context)).collect(),
+        Condition::Not(_) | Condition::Member(..) => Vec::new(),
+        Condition::Fact(name, _) => {
+            let mut read: BTreeSet<FactName> = BTreeSet::new();
+            condition.facts(&mut read);
+            read.retain(|it| it != name || policy.rulebook.derived.contains_key(it));
+            let is_simple = |it: &FactName| {
+                let kind = policy.dictionary().get(it.as_str()).map(|it| &it.kind);
+                !matches!(kind, Some(FactType::List(_) | FactType::Entries { .. }))
+            };
+            let sources = read.iter().flat_map(|it| sources_of(it, context));
+            let is_unknown =
+                |it: &FactName| matches!(context.value(it), None | Some(FactValue::None));
+            sources.filter(|it| is_unknown(it) && is_simple(it)).collect()
+        }
+    }
+}
+
+/// The fact itself, or those from which it is derived.
+fn sources_of(name: &FactName, context: &Context<'_>) -> Vec<FactName> {
+    match context.policy().rulebook.derived.get(name) {
+        Some(derived) => derived.named_facts().flat_map(|it| sources_of(it, context)).collect(),
+        None => vec![name.clone()],
     }
 }
 
@@ -224,9 +326,16 @@ impl Named {
     }
 }
 
-pub(super) fn named_codes(policy: &Policy, panel: Option<&Code>, fact: &str) -> Named {
+pub(super) fn named_codes(
+    policy: &Policy,
+    asked: Asked,
+    panel: Option<&Code>,
+    fact: &str,
+) -> Named {
     let mut named = Named::default();
-    for rule in rules(policy).filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it))) {
+    for rule in
+        rules(policy, asked).filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it)))
+    {
         let mut conditions: Vec<&Condition> = rule.when.iter().chain(&rule.concerns).collect();
         match &rule.rule {
             Mechanism::ClosedList(list) if list.fact == fact => {

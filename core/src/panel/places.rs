@@ -47,6 +47,15 @@ pub fn place<I: Ids>(
     if let Some(with) = place.with {
         return join(booking, with, new_item, others);
     }
+    // If the case's service does not say which session hears it, the first with room does.
+    if place.session.is_none() {
+        for session in sitting.sessions_for(&booking.request_type, service) {
+            let within = Place { session: Some(session.session.clone()), ..place.clone() };
+            if placed(booking, &within, service, sitting, others).is_ok() {
+                return Ok(());
+            }
+        }
+    }
     match placed(booking, place, service, sitting, others) {
         Err(Rejection::ConflictAt(fault)) if place.or_wait && fault.code == SITTING_FULL => {
             (booking.slot_starts_at, booking.slot_ends_at) = (None, None);

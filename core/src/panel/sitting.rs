@@ -135,6 +135,19 @@ impl<I: Ids> Sitting<I> {
         fitting.clone().find(of_service).or_else(|| fitting.next())
     }
 
+    /// The sessions that can hear a request: that of the service, or else all that hear its type.
+    #[doc(hidden)]
+    pub fn sessions_for(&self, kind: &Code, service: Option<&str>) -> Vec<&SittingSession> {
+        let first = self.session_for(kind, service);
+        let is_own = |it: &&SittingSession| {
+            it.services.is_empty() || it.services.iter().any(|own| Some(own.as_str()) == service)
+        };
+        match first.filter(is_own) {
+            Some(own) => vec![own],
+            None => self.sessions.iter().filter(|it| it.request_types.contains(kind)).collect(),
+        }
+    }
+
     /// A sitting accepts bookings until the end of its day, also after its attendance was recorded.
     pub fn takes_bookings(&self, today: NaiveDate) -> Result<(), Rejection> {
         match self.status {

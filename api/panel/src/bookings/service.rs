@@ -23,7 +23,7 @@ use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::Tx;
-use permanence_store::ids::{BookingId, CaseId, PaperworkId};
+use permanence_store::ids::{BookingId, CaseId, PaperworkId, SittingId};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
@@ -188,26 +188,10 @@ async fn plan(
     let mut details = json!({});
     set_refs(&mut details, read_refs(&new.external_refs, &[]));
     let mut booking = Booking::from(Columns {
-        id: BookingId::generate(),
-        case_id: new.case_id,
-        sitting_id: sitting.id,
-        session: None,
-        slot_starts_at: None,
-        slot_ends_at: None,
-        request_type: new.request_type,
-        status: BookingStatus::Listed,
-        status_reason: None,
-        maintained_by_chair: false,
-        booked_by: new.requested_by.to_string(),
-        booked_on: today,
-        moved_from: None,
         facts: new.facts,
         details,
-        version: 1,
-        created_at: now,
-        updated_at: now,
-        item_id: None,
         continues_id: new.continues,
+        ..unplaced((new.case_id, sitting.id), new.request_type, &new.requested_by, (today, now))
     });
     place(context, &mut booking, &new.place, (&child.case, &sitting), &mut others)?;
     if let Some((sibling, is_same)) =
@@ -227,6 +211,37 @@ async fn plan(
     let due = due(&judged.item, &judged.judgement);
     let asked = asked_for(judged.item.edition(context)?, &judged.judgement.booking);
     Ok((judged, due, asked))
+}
+
+/// A new booking without a session, a slot or facts.
+pub(super) fn unplaced(
+    (case_id, sitting_id): (CaseId, SittingId),
+    request_type: Code,
+    requested_by: &Code,
+    (today, now): (NaiveDate, DateTime<Utc>),
+) -> Columns {
+    Columns {
+        id: BookingId::generate(),
+        case_id,
+        sitting_id,
+        session: None,
+        slot_starts_at: None,
+        slot_ends_at: None,
+        request_type,
+        status: BookingStatus::Listed,
+        status_reason: None,
+        maintained_by_chair: false,
+        booked_by: requested_by.to_string(),
+        booked_on: today,
+        moved_from: None,
+        facts: Map::new(),
+        details: json!({}),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+        item_id: None,
+        continues_id: None,
+    }
 }
 
 fn handed_in(booking: &Booking, document: Code) -> Paper {

@@ -36,3 +36,26 @@ pub(crate) fn with(mut schema: Value, keyword: &str, value: impl Into<Value>) ->
     }
     schema
 }
+
+/// An id that the user does not choose.
+pub(crate) fn fixed(title: &str, id: Value) -> Value {
+    with(json!({ "title": title, "type": "string" }), "const", id)
+}
+
+/// Adds a field to a form, or replaces it.
+pub(crate) fn add_field(form: &mut Value, name: &str, field: Value, is_required: bool) {
+    if let Some(Value::Object(fields)) = form.get_mut("properties") {
+        fields.insert(name.to_owned(), field);
+    }
+    if is_required {
+        require(form, name);
+    }
+}
+
+pub(crate) fn require(form: &mut Value, name: &str) {
+    if let Some(Value::Array(required)) = form.get_mut("required")
+        && required.iter().all(|it| it != name)
+    {
+        required.push(name.into());
+    }
+}

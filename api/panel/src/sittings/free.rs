@@ -59,19 +59,20 @@ impl Wanted {
         policy: &Policy,
     ) -> Option<FreeSitting> {
         sitting.know_parts_of_day(policy);
-        let session = sitting.session_for(&self.request_type, self.service.as_deref());
-        if session.is_none() && !sitting.sessions.is_empty() {
-            return None;
-        }
+        let fitting = sitting.sessions_for(&self.request_type, self.service.as_deref());
+        let whole = sitting.sessions.is_empty().then_some(None);
         let bookings = &columns_of(bookings);
-        let places_left = places_left(&sitting, session, bookings);
-        let hours = Hours::of(&sitting, session);
-        // Without an end, each slot would be followed by another one, so only the next is listed.
-        let most = if hours.ends() { MAX_SLOTS } else { 1 };
-        let slots: Vec<_> = free_slots(&hours, session, bookings).take(most).collect();
-        let full = places_left == Some(0) || (hours.has_slots() && slots.is_empty());
-        let session = session.map(|session| session.session.clone());
-        (!full).then_some(FreeSitting { sitting, session, slots, places_left })
+        let (session, slots, places_left) =
+            fitting.into_iter().map(Some).chain(whole).find_map(|session| {
+                let places_left = places_left(&sitting, session, bookings);
+                let hours = Hours::of(&sitting, session);
+                // Without an end, each slot would be followed by another one, so only the next is listed.
+                let most = if hours.ends() { MAX_SLOTS } else { 1 };
+                let slots: Vec<_> = free_slots(&hours, session, bookings).take(most).collect();
+                let full = places_left == Some(0) || (hours.has_slots() && slots.is_empty());
+                (!full).then(|| (session.map(|it| it.session.clone()), slots, places_left))
+            })?;
+        Some(FreeSitting { sitting, session, slots, places_left })
     }
 }
 

@@ -23,6 +23,6 @@ pub mod texts;
 pub(crate) mod views;
 pub(crate) mod views_agenda;
 pub(crate) mod views_creation;
-mod views_forms;
+pub(crate) mod views_forms;
 pub(crate) mod views_sessions;
 pub mod waiting;

@@ -44,7 +44,12 @@ pub(super) async fn of_sitting(
     Ok(forms)
 }
 
-fn booking(context: &CouncilContext, policy: &Policy, panel: &Panel, sitting: &Sitting) -> Value {
+pub(crate) fn booking(
+    context: &CouncilContext,
+    policy: &Policy,
+    panel: &Panel,
+    sitting: &Sitting,
+) -> Value {
     let choice = |codes: &[Code]| policy.dictionary().choice(codes);
     let requests = match panel.request_types.is_empty() {
         true => listed(policy, "request_types"),

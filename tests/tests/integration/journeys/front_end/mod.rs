@@ -1,5 +1,6 @@
 //! A front end that knows no council: it learns types of request, posts, outcomes, forms and labels from the API.
 
+mod booking_form;
 mod deciders;
 mod desk;
 mod etags;
