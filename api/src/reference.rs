@@ -137,7 +137,7 @@ const GROUPS: &[Group] = &[
         name: "Sittings",
         about: "The days of a panel, their agendas, and who attended.",
         operations: "createSitting listSittings getSitting updateSitting reinstateSitting listSittingChanges
-            getAgenda getAgendaPage getSittingPack recordAttendance",
+            getAgenda setAgendaTimes getAgendaPage getSittingPack recordAttendance getHearing recordAttendanceAtItem",
     },
     Group {
         name: "Bookings",
@@ -157,7 +157,7 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Decisions and minutes",
         about: "What was recommended and decided, and the minutes of a sitting.",
-        operations: "recordRecommendation recordDecision recordUrgentDecision ratifyUrgentDecision
+        operations: "recordRecommendation recordDecision getUrgentDecisionForm recordUrgentDecision ratifyUrgentDecision
             listDecisions getDecision correctDecision withdrawDecision draftMinutes listMinutes getMinutes
             getMinutesPage updateMinutes approveSittingMinutes distributeMinutes",
     },

@@ -12,6 +12,7 @@ pub mod due_work;
 pub mod duties;
 pub mod follow_ups;
 pub mod forms;
+pub mod hearings;
 pub mod legal_advice;
 pub mod letters;
 pub mod mail;

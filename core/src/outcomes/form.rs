@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::needs::Need;
 use crate::code::{Code, FactName};
+use crate::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use crate::contract::fact;
 use crate::evaluation::Capability;
 use crate::facts::schema::{described, titled};
@@ -119,7 +120,9 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
     let posts: Vec<Code> = distinct(posts.map(|post| post.role.clone()));
     let responsible = policy.rulebook.rules.iter().filter_map(|rule| rule.responsible.clone());
     let known = |role: &Code| dictionary.vocabulary().entry("roles", role).is_some();
-    let acting: Vec<Code> = distinct(responsible.chain(posts.iter().cloned()).filter(known));
+    let of_child = [SOCIAL_WORKER, TEAM_MANAGER].into_iter().filter_map(|it| Code::new(it).ok());
+    let acting: Vec<Code> =
+        distinct(responsible.chain(posts.iter().cloned()).chain(of_child).filter(known));
     let agreement = json!({ "type": "string", "oneOf": [
         { "const": "reached", "title": "All members agreed" },
         { "const": "not_reached", "title": "Not all members agreed" },

@@ -4,6 +4,7 @@
 //! decide, and their refusals and missing values become the form. Coded rules are not run.
 
 mod form;
+mod named;
 mod needs;
 #[doc(hidden)]
 pub mod requests;
@@ -12,7 +13,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use self::needs::{Asked, Verdict, named_codes};
+use self::named::named_codes;
+use self::needs::{Asked, Verdict};
 use crate::code::{ClauseId, Code, FactName};
 use crate::contract::code::{PANEL, is_favourable, postpones};
 use crate::contract::fact;

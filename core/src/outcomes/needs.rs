@@ -5,13 +5,12 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value, json};
 
 use crate::code::{ClauseId, Code, FactName};
-use crate::condition::{Condition, Literal, Test};
+use crate::condition::{Condition, Test};
 use crate::contract::code::RECOMMENDATION_MISSING;
 use crate::contract::fact;
 use crate::contract::record::RecordKind;
 use crate::evaluation::{Capability, Effect, Question};
 use crate::facts::{FactType, FactValue, Facts};
-use crate::lists::distinct;
 use crate::mechanism::{Checklist, ClosedList, Context, Mechanism};
 use crate::rulebook::{Policy, Recorded, Rule};
 
@@ -37,6 +36,8 @@ pub(super) struct Verdict {
     pub(super) lacks_recommendation: bool,
     pub(super) needs: Vec<Need>,
     pub(super) clauses: Vec<ClauseId>,
+    /// Whether there is no sitting and no booking, so that the request itself has to name any papers and people.
+    is_outside_panel: bool,
 }
 
 impl Verdict {
@@ -88,6 +89,7 @@ impl Verdict {
             lacks_recommendation: false,
             needs: Vec::new(),
             clauses: Vec::new(),
+            is_outside_panel: asked.contains(&Capability::UrgentDecision),
         };
         let applies =
             |rule: &&Rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(context));
@@ -122,7 +124,9 @@ impl Verdict {
         if list.fact == fact::OUTCOME {
             self.is_listed = Some(is_met && self.is_listed != Some(false));
             self.clauses.extend(rule.clauses.iter().cloned());
-        } else if list.fact == fact::DECIDED_BY {
+        } else if list.fact == fact::DECIDED_BY
+            || (self.is_outside_panel && list.fact == fact::REQUEST_TYPE)
+        {
             self.may_decide &= is_met || !blocks;
         } else if !is_met {
             let values = allowed.iter().map(|code| json!(code)).collect();
@@ -132,10 +136,15 @@ impl Verdict {
 
     fn checklist(&mut self, context: &Context<'_>, rule: &Rule, list: &Checklist) {
         // Papers and people are records of their own.
-        if list.given.iter().any(is_of_other_record) {
+        let is_required = list.effect == Effect::Block && list.flag.is_some();
+        if let Some(fact) = list.given.iter().find(|it| is_of_other_record(it)) {
+            let missing = list.missing(context).into_iter();
+            let values: Vec<Value> = missing.map(|it| json!(it.split('|').next())).collect();
+            if !values.is_empty() {
+                self.add(context, rule, Need { fact: fact.clone(), values, is_required });
+            }
             return;
         }
-        let is_required = list.effect == Effect::Block && list.flag.is_some();
         for entry in list.missing(context) {
             // Of several alternatives the first is asked for.
             if let Ok(fact) = FactName::new(entry.split('|').next().unwrap_or_default()) {
@@ -158,7 +167,9 @@ impl Verdict {
         let blocks = effect == Effect::Block;
         let mut read: BTreeSet<FactName> = BTreeSet::new();
         requires.facts(&mut read);
-        if read.contains(fact::DECIDED_BY) {
+        let is_about_request =
+            self.is_outside_panel && read.iter().all(|it| *it == fact::REQUEST_TYPE);
+        if read.contains(fact::DECIDED_BY) || is_about_request {
             self.may_decide &= !blocks;
         } else if code.is_some_and(|code| *code == RECOMMENDATION_MISSING)
             && gives_recommendations(context.policy())
@@ -177,7 +188,10 @@ impl Verdict {
 
     fn add(&mut self, context: &Context<'_>, rule: &Rule, need: Need) {
         let policy = context.policy();
-        if is_of_other_record(&need.fact)
+        let is_list =
+            [fact::DOCUMENTS, fact::PRESENT, fact::ATTENDED].contains(&need.fact.as_str());
+        let is_stated = self.is_outside_panel && is_list && need.is_required;
+        if (is_of_other_record(&need.fact) && !is_stated)
             || policy.dictionary().get(need.fact.as_str()).is_none()
             || policy.rulebook.derived.contains_key(&need.fact)
         {
@@ -190,8 +204,10 @@ impl Verdict {
             self.lacks_recommendation |= need.is_required;
         } else if let Some(known) = self.needs.iter_mut().find(|it| it.fact == need.fact) {
             known.is_required |= need.is_required;
-            if known.values.is_empty() {
-                known.values = need.values;
+            if known.values.is_empty() || is_stated {
+                let new: Vec<Value> =
+                    need.values.into_iter().filter(|it| !known.values.contains(it)).collect();
+                known.values.extend(new);
             }
         } else {
             self.needs.push(need);
@@ -200,7 +216,7 @@ impl Verdict {
 }
 
 /// The rules that are put the question.
-fn rules(policy: &Policy, asked: Asked) -> impl Iterator<Item = &Rule> {
+pub(super) fn rules(policy: &Policy, asked: Asked) -> impl Iterator<Item = &Rule> {
     asked.iter().flat_map(|capability| policy.rules(*capability))
 }
 
@@ -229,11 +245,15 @@ fn behind(condition: &Condition, context: &Context<'_>) -> Vec<FactName> {
         _ if condition.holds(context) => Vec::new(),
         Condition::All(all) => all.iter().flat_map(|it| behind(it, context)).collect(),
         Condition::Any(any) => any.iter().take(1).flat_map(|it| behind(it, context)).collect(),
-        Condition::Not(_) | Condition::Member(..) => Vec::new(),
-        Condition::Fact(name, _) => {
+        Condition::Member(..) => Vec::new(),
+        Condition::Fact(..) | Condition::Not(_) => {
+            let Some(tested) = wanted(condition, context) else { return Vec::new() };
             let mut read: BTreeSet<FactName> = BTreeSet::new();
             condition.facts(&mut read);
-            read.retain(|it| it != name || policy.rulebook.derived.contains_key(it));
+            read.retain(|name| {
+                policy.rulebook.derived.contains_key(name)
+                    || tested.iter().all(|it| it.fact != *name)
+            });
             let is_simple = |it: &FactName| {
                 let kind = policy.dictionary().get(it.as_str()).map(|it| &it.kind);
                 !matches!(kind, Some(FactType::List(_) | FactType::Entries { .. }))
@@ -307,67 +327,6 @@ fn wanted(condition: &Condition, context: &Context<'_>) -> Option<Vec<Need>> {
                 _ => Vec::new(),
             };
             Some(vec![Need { fact: name.clone(), values, is_required: false }])
-        }
-    }
-}
-
-/// The codes that the rules on decisions name as values of a fact.
-#[derive(Debug, Default)]
-pub(super) struct Named {
-    /// Those of closed lists.
-    listed: Vec<Code>,
-    /// Those that conditions test for.
-    pub(super) tested: Vec<Code>,
-}
-
-impl Named {
-    pub(super) fn all(self) -> Vec<Code> {
-        distinct(self.listed.into_iter().chain(self.tested))
-    }
-}
-
-pub(super) fn named_codes(
-    policy: &Policy,
-    asked: Asked,
-    panel: Option<&Code>,
-    fact: &str,
-) -> Named {
-    let mut named = Named::default();
-    for rule in
-        rules(policy, asked).filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it)))
-    {
-        let mut conditions: Vec<&Condition> = rule.when.iter().chain(&rule.concerns).collect();
-        match &rule.rule {
-            Mechanism::ClosedList(list) if list.fact == fact => {
-                let by = list.allowed_by.iter().flat_map(|by| by.lists.values().flatten());
-                named.listed.extend(list.allowed.iter().chain(by).cloned());
-            }
-            Mechanism::MustBeRecorded(it) => conditions.push(&it.requires),
-            Mechanism::Requirements(it) => {
-                conditions.extend(it.all.iter().map(|one| &one.requires));
-            }
-            _ => {}
-        }
-        for condition in conditions {
-            tested(condition, fact, &mut named.tested);
-        }
-    }
-    named
-}
-
-fn tested(condition: &Condition, fact: &str, into: &mut Vec<Code>) {
-    let values: &[Literal] = match condition {
-        Condition::All(all) | Condition::Any(all) => {
-            return all.iter().for_each(|it| tested(it, fact, into));
-        }
-        Condition::Not(not) => return tested(not, fact, into),
-        Condition::Fact(name, Test::Is(value)) if *name == fact => std::slice::from_ref(value),
-        Condition::Fact(name, Test::OneOf(values)) if *name == fact => values,
-        Condition::Fact(..) | Condition::Member(..) => &[],
-    };
-    for value in values {
-        if let Literal::Code(code) = value {
-            into.push(code.clone());
         }
     }
 }

@@ -2,7 +2,8 @@
 
 use serde_json::Value;
 
-use super::needs::{Asked, Need, Verdict, named_codes};
+use super::named::named_codes;
+use super::needs::{Asked, Need, Verdict};
 use super::{ANY_OTHER_ROLE, AllowedOutcome, candidates, form, is_usual, set, together, verdict};
 use crate::code::Code;
 use crate::contract::code::{PANEL, is_favourable, postpones};

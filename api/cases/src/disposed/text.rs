@@ -69,6 +69,8 @@ const CODED: &[&str] = &[
 pub fn is_free(path: &[String], text: &str) -> bool {
     let is_typed = is_among(path, TYPED)
         || is_name(path)
+        // A guest's name in minutes.
+        || path == ["content", "present", "name"]
         || path.last().is_some_and(|name| name.ends_with("Reason"));
     !is_fixed(path) && (is_typed || !(is_code(text) || is_value(text)))
 }

@@ -33,6 +33,12 @@ pub(super) struct Corrected {
     chair: Option<Code>,
 }
 
+impl Corrected {
+    pub(super) fn loses_quorum(&self) -> bool {
+        self.is_void == Some(true) && Quorum::of_stored(&self.decision.quorum).allows_decisions()
+    }
+}
+
 /// The decisions at a sitting for which a new attendance list changes the quorum, or a finding on it.
 pub(super) async fn corrected(
     context: &CouncilContext,

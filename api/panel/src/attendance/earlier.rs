@@ -10,8 +10,8 @@ use crate::people::names::Names;
 
 pub(crate) struct StoodDownBefore {
     pub(crate) booking_id: BookingId,
-    pub(super) person: String,
-    pub(super) name: Option<String>,
+    pub(crate) person: String,
+    pub(crate) name: Option<String>,
     pub(super) sitting_id: SittingId,
 }
 

@@ -7,3 +7,10 @@ use permanence_service::records::RecordIds;
 pub use permanence_service::records::Attendance;
 
 pub type Interest = panel::Interest<RecordIds>;
+
+/// The member of the details with the name of a person of whom the council has no record.
+pub(super) const GUEST_NAME: &str = "guestName";
+
+pub(crate) fn guest_name(entry: &Attendance) -> Option<String> {
+    Some(entry.details.get(GUEST_NAME)?.as_str()?.to_owned())
+}

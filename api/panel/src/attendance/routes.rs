@@ -11,7 +11,8 @@ use permanence_store::ids::{PanelMemberId, SittingId};
 use uuid::Uuid;
 
 use super::record::Capacity;
-use super::service::{AttendanceList, Present};
+use super::service::{AttendanceList, Present, SentWith};
+use super::ticked::Ticked;
 use super::views::{ApologyRecord, InterestRecord};
 use super::{record as stored, service, ticked};
 use crate::sittings::routes::SittingPath;
@@ -50,6 +51,20 @@ pub struct AttendanceRecord {
     #[rule(len(1, 2000))]
     #[schema(example = json!(null))]
     pub reason: Option<String>,
+    /// The council's ids for social workers and team managers of children on the agenda. The server adds each to `present`, only
+    /// for their own children's bookings.
+    #[serde(default)]
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    pub workers_present: Vec<String>,
+    /// Ids of panel members who sent their apologies. The server adds each to `apologies`, with their name.
+    #[serde(default)]
+    #[rule(items(0, 100))]
+    #[schema(example = json!([]))]
+    pub members_apologising: Vec<Uuid>,
+    /// Whether to refuse the list with 409 if a recorded decision would lose its quorum. Default: false.
+    #[schema(example = false)]
+    pub keep_quorum: Option<bool>,
 }
 
 /// A person at a sitting.
@@ -92,6 +107,10 @@ pub struct PresentInput {
     #[rule(items(0, 100), nested)]
     #[schema(example = json!([]))]
     pub interests: Vec<InterestRecord>,
+    /// Name of a person of whom the council has no record, such as a carer.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub guest_name: Option<String>,
 }
 
 /// Chair of a session.
@@ -123,12 +142,21 @@ impl AttendanceRecord {
         self,
         context: &CouncilContext,
         sitting_id: SittingId,
-    ) -> Reply<AttendanceList> {
-        let members: Vec<PanelMemberId> =
-            self.members_present.iter().map(|&id| id.into()).collect();
+    ) -> Reply<(AttendanceList, SentWith)> {
+        let ids = |all: &[Uuid]| all.iter().map(|&id| id.into()).collect::<Vec<PanelMemberId>>();
+        let ticked = Ticked {
+            present: ids(&self.members_present),
+            apologising: ids(&self.members_apologising),
+            workers: self.workers_present.iter().map(owned_id).collect(),
+        };
+        let mut with = SentWith {
+            guest_names: self.present.iter().map(|it| it.guest_name.clone()).collect(),
+            apology_names: self.apologies.iter().map(|it| it.name.clone()).collect(),
+            keeps_quorum: self.keep_quorum.unwrap_or_default(),
+        };
         let mut list = self.read()?;
-        ticked::add(context, sitting_id, &members, &mut list.present).await?;
-        Ok(list)
+        ticked::add(context, sitting_id, &ticked, (&mut list, &mut with)).await?;
+        Ok((list, with))
     }
 
     fn read(self) -> Reply<AttendanceList> {
@@ -177,7 +205,7 @@ impl AttendanceRecord {
 /// with `standsDown: false`.
 ///
 /// A correction also changes the `quorum` of decisions that are already recorded. If the panel was not quorate for one of them,
-/// its chair gets the task `confirm_decision`.
+/// its chair gets the task `confirm_decision`. If someone arrives or leaves during the sitting, use `recordAttendanceAtItem`.
 ///
 /// Entries with the same `personRef` are one person, and each entry without a name counts as another person. If the quorum
 /// requires an independent or an experienced member, give that person's `memberId` or `personRef`.
@@ -194,6 +222,7 @@ async fn record_attendance(
 ) -> Reply<About<Tagged<SittingDetail>>> {
     let context = who.context()?;
     let list = body.0.list(&context, path.sitting_id.into()).await?;
-    let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
+    let attended =
+        service::record_with(&context, path.sitting_id.into(), admits(version), list).await?;
     SittingDetail::tagged(&context, &attended).await
 }

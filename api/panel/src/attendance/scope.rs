@@ -127,7 +127,7 @@ fn is_same_person(one: &Attendance, other: &Attendance) -> Option<bool> {
 }
 
 /// Keeps the interest of someone who was taken off the list. Without `person_ref` the entry gives no access.
-fn absent(old: &Attendance, interest: Interest) -> Result<Attendance, StoreError> {
+pub(crate) fn absent(old: &Attendance, interest: Interest) -> Result<Attendance, StoreError> {
     let mut entry = Attendance {
         booking_id: Some(interest.booking_id),
         capacity: Capacity::Observer,

@@ -2,36 +2,32 @@
 
 use std::collections::HashMap;
 
-use permanence_core::contract::{Quorum, fact};
+use permanence_core::contract::fact;
 use permanence_core::panel::AttendanceDetails;
 use permanence_core::rejection::with_choices;
-use permanence_core::{Answer, Capability, Code, Facts};
-use permanence_service::ask::refuse_blocked;
+use permanence_core::{Answer, Code, Facts};
 use permanence_service::codes::known_code;
 use permanence_service::records::RecordIds;
-use permanence_service::rights::{Right, Role, reach};
-use permanence_service::{Admits, Caller, CouncilContext, Fault, ServiceError, Subject, current};
+use permanence_service::{Admits, CouncilContext, Fault, ServiceError, current};
 use permanence_store::ALL_ROWS;
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
-use super::chair::name_deputies;
-use super::correction::{correct_in_txn, corrected};
-use super::quorum::{ItemQuorum, quorum, quorum_facts};
+use super::quorum::{ItemQuorum, quorum};
 use super::record::{Apology, Attendance, Capacity, Interest};
+use super::saving::{admit, late_seat, save};
 use super::scope::Visible;
-use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
+use super::store::attendance_list_of_sitting;
+use super::typed_names::{name_apologies, name_guest};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
 use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_get, panel_member_list};
-use crate::minutes::store::minutes_list_of_sitting;
 use crate::people::names::attendee_names;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
-use crate::sittings::store::sitting_lock_in_txn;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Present {
@@ -48,6 +44,24 @@ pub struct Present {
     pub interests: Vec<Interest>,
 }
 
+impl Present {
+    /// A person who is known only by their post, and attends the whole sitting.
+    pub(crate) fn new(role: Code, capacity: Capacity) -> Self {
+        Self {
+            role,
+            capacity,
+            mode: None,
+            person_ref: None,
+            member_id: None,
+            substitute_for: None,
+            grade: None,
+            member_grade: None,
+            booking_id: None,
+            interests: Vec::new(),
+        }
+    }
+}
+
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AttendanceList {
     pub present: Vec<Present>,
@@ -56,6 +70,17 @@ pub struct AttendanceList {
     pub session_chairs: Vec<(Code, Code)>,
     pub apologies: Vec<Apology>,
     pub reason: Option<String>,
+}
+
+/// What a request says beside the list itself.
+#[derive(Debug, Default)]
+pub(crate) struct SentWith {
+    /// The typed name of each person who is present, in the order of the list.
+    pub(crate) guest_names: Vec<Option<String>>,
+    /// The same for the apologies.
+    pub(crate) apology_names: Vec<Option<String>>,
+    /// Whether to refuse a list with which a recorded decision loses its quorum.
+    pub(crate) keeps_quorum: bool,
 }
 
 /// A sitting with its attendance and the policy's answers on the quorum.
@@ -73,7 +98,7 @@ pub struct Attended {
 }
 
 impl Attended {
-    async fn new(
+    pub(super) async fn new(
         context: &CouncilContext,
         sitting: Sitting,
         attendance: Vec<Attendance>,
@@ -101,34 +126,36 @@ pub async fn record(
     admits: Admits,
     list: AttendanceList,
 ) -> Result<Attended, ServiceError> {
+    record_with(context, id, admits, (list, SentWith::default())).await
+}
+
+/// The same, with what else the request says.
+pub(crate) async fn record_with(
+    context: &CouncilContext,
+    id: SittingId,
+    admits: Admits,
+    (list, with): (AttendanceList, SentWith),
+) -> Result<Attended, ServiceError> {
     let before = current(Some(sitting(context, id).await?), &admits)?;
     takes_attendance(&before)?;
     check(context, &before, &list)?;
-    let (work, today) = (context.work(), context.services.today());
+    let now = context.services.now();
     catch_up(context, About::Sitting(id), Extent::Status).await?;
     let mut attendance: Vec<Attendance> =
-        list.present.iter().map(|one| entry(one, id, work.now)).collect();
+        list.present.iter().map(|one| entry(one, id, now)).collect();
+    for (entry, name) in attendance.iter_mut().zip(with.guest_names) {
+        name_guest(entry, name)?;
+    }
     let mut after = before.clone();
     after
         .edit_details(|details| {
             details.chair.clone_from(&list.chair);
             details.chairs = list.session_chairs.iter().cloned().collect();
             details.apologies.clone_from(&list.apologies);
+            name_apologies(details, &with.apology_names);
         })
         .map_err(StoreError::from)?;
-    name_deputies(context.policy(after.held_on)?, &mut after, &attendance)
-        .map_err(StoreError::from)?;
-    // Rejects substitutes whom the policy does not allow.
-    let there: Vec<&Attendance> = attendance.iter().collect();
-    let asked = quorum_facts(&after, None, &there).into_facts();
-    let as_of = after.held_on.min(today);
-    let mut answer = context.ask(Capability::Quorum, as_of, asked).await?;
-    let policy = context.policy(as_of)?;
-    answer.findings.retain(|finding| Quorum::forbids_attendance(policy, finding));
-    refuse_blocked([&answer], "/present")?;
-    if after.held_on <= today {
-        after.status = SittingStatus::Held;
-    }
+    admit(context, &mut after, &attendance).await?;
     // The version of the sitting, which the transaction checks, changes with its list.
     let complete = async |conn: &mut Conn| {
         let council = &context.caller.council;
@@ -142,61 +169,7 @@ pub async fn record(
         if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
     };
     context.services.store.read(complete).await?;
-    let decisions = corrected(context, &after, &attendance).await?;
-    let why = list.reason;
-    let (sitting, attendance, bookings) = work
-        .write(async move |unit| {
-            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
-            let bookings = booking_list_of_sitting(unit.tx, unit.council, id).await?;
-            let changed = unit.update(after, why.clone()).await?;
-            attendance_replace_in_txn(unit.tx, unit.council, id, &attendance).await?;
-            let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
-            for booking in
-                bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id))
-            {
-                let document = of_booking(id, booking.id, &attendance);
-                let subject = Subject {
-                    kind: "attendance",
-                    id: booking.id.untyped(),
-                    version: changed.version,
-                    case_id: Some(booking.case_id),
-                };
-                unit.audit_as(subject, &document, why.clone())?;
-            }
-            for decision in decisions {
-                correct_in_txn(unit, decision, why.clone()).await?;
-            }
-            Ok((changed, attendance, bookings))
-        })
-        .await?;
-    Attended::new(context, sitting, attendance, &bookings).await
-}
-
-/// An error if callers give themselves a seat after the minutes were approved, and would read more with it.
-async fn late_seat(
-    conn: &mut Conn,
-    caller: &Caller,
-    id: SittingId,
-    stored: &[Attendance],
-    new: &[Attendance],
-) -> Result<Option<Fault>, StoreError> {
-    let is_own = |it: &Attendance| it.person_ref.as_ref() == Some(&caller.actor.id);
-    let is_added = |it: &Attendance| {
-        is_own(it)
-            && !stored.iter().any(|old| {
-                is_own(old) && (old.booking_id.is_none() || old.booking_id == it.booking_id)
-            })
-    };
-    let reads_all =
-        |role: &Role| caller.rights.has_role(*role) && reach(*role, Right::CasesRead).council;
-    let Some(index) = new.iter().position(is_added).filter(|_| !Role::ALL.iter().any(reads_all))
-    else {
-        return Ok(None);
-    };
-    let minutes = minutes_list_of_sitting(conn, &caller.council, id).await?;
-    let message = "The minutes are approved, so you cannot add yourself to this list. Ask the panel administrator.";
-    let fault = Fault::new(format!("/present/{index}/personRef"), "post_not_held", message);
-    Ok(minutes.iter().any(|it| it.approved_on.is_some()).then_some(fault))
+    save(context, after, attendance, list.reason, with.keeps_quorum).await
 }
 
 /// An error for each booking that a person refers to and that is neither on the sitting nor on its stored list.
@@ -318,7 +291,11 @@ fn check(
     Ok(())
 }
 
-fn entry(one: &Present, sitting_id: SittingId, now: chrono::DateTime<chrono::Utc>) -> Attendance {
+pub(crate) fn entry(
+    one: &Present,
+    sitting_id: SittingId,
+    now: chrono::DateTime<chrono::Utc>,
+) -> Attendance {
     let details = AttendanceDetails::<RecordIds> {
         grade: one.grade.clone(),
         member_grade: one.member_grade.clone(),

@@ -5,10 +5,10 @@ use uuid::Uuid;
 
 use super::earlier::StoodDownBefore;
 use super::record as stored;
-use super::record::Capacity;
+use super::record::{Capacity, guest_name};
 
 /// The apologies of a person who does not attend.
-#[dto(both, from(apology: stored::Apology))]
+#[dto(both, from(apology: stored::Apology, name: Option<String>))]
 pub struct ApologyRecord {
     /// Role of the person, a code of the list `roles`.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
@@ -22,6 +22,11 @@ pub struct ApologyRecord {
     #[rule(len(1, 2000))]
     #[schema(example = "On leave.")]
     pub reason: Option<String>,
+    /// Name of the person, as it was sent. Without it, the minutes have the name that belongs to `personRef`.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    #[value(name)]
+    pub name: Option<String>,
 }
 
 /// An interest that a person declares in a booking.
@@ -77,7 +82,7 @@ pub struct AttendanceView {
     pub member_grade: Option<String>,
     /// Id of the only booking that the person attends for; null for all.
     pub booking_id: Option<Uuid>,
-    /// Name of the person, if the council has a record of them.
+    /// Name of the person, from the council's record of them, or else `guestName`.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     #[value(name.cloned())]
@@ -90,6 +95,11 @@ pub struct AttendanceView {
     /// True if the person was taken off the list by someone who could not see this interest. The entry only keeps the interest.
     #[value(entry.is_absent().then_some(true))]
     pub absent: Option<bool>,
+    /// The name that was typed for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    #[value(guest_name(entry))]
+    pub guest_name: Option<String>,
 }
 
 /// A person who stood down for a booked child at another sitting.

@@ -38,7 +38,7 @@ use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::waiting::fill_places_in_txn;
 
 /// Why the tasks of a booking at its earlier place are cancelled.
-const MOVED: &str = "booking_moved";
+pub(super) const MOVED: &str = "booking_moved";
 
 /// The sitting to which a deferred booking should move.
 pub type Target = panel::Target<RecordIds>;

@@ -43,7 +43,11 @@ fn legal_advice(policy: &Policy) -> Value {
     object(fields, &["kind"])
 }
 
-fn recommendation(context: &CouncilContext, policy: &Policy, outcomes: &[AllowedOutcome]) -> Value {
+pub(crate) fn recommendation(
+    context: &CouncilContext,
+    policy: &Policy,
+    outcomes: &[AllowedOutcome],
+) -> Value {
     let codes = outcomes.iter().map(|it| it.code.clone()).collect_vec();
     let codes = if codes.is_empty() { listed(policy, "outcomes") } else { codes };
     let mut required = vec!["outcome", "rationale"];

@@ -190,7 +190,8 @@ async fn record_attendance_lists(
                 return Err(not_in_the_chair("/sittingId").into());
             }
             let list = entry.attendance.list(&context, id.into()).await?;
-            attendance::record(&context, id.into(), admits(IfMatch::of(&entry.etag)), list).await?;
+            attendance::record_with(&context, id.into(), admits(IfMatch::of(&entry.etag)), list)
+                .await?;
             Ok::<_, Problem>(())
         };
         results.push((id, record.await));

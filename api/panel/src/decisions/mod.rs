@@ -2,6 +2,7 @@
 
 pub(crate) mod authority;
 mod awaited;
+mod continued;
 pub(crate) mod decision_maker;
 pub(crate) mod hearing;
 pub mod history;

@@ -1,8 +1,9 @@
 //! A panel's recommendation on an item, for councils where another role decides. The item stays on the list, and the later
 //! decision refers to the recommendation.
 
+use permanence_core::contract::code::PANEL;
 use permanence_core::{Code, Effect, Finding};
-use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
 
@@ -36,30 +37,64 @@ pub async fn recommend(
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
-    let planned = plan(context, id, &admits, &new).await;
-    let work = context.work();
-    work.create(once, async move |unit| {
-        let (item, recommendation) = planned?;
-        let mut booking = unchanged_in_txn(unit, &item.booking).await?;
-        let recommendation = create_in_txn(unit, recommendation, None).await?;
-        refer(&mut booking, Some(recommendation.id))?;
-        unit.update(booking, None).await?;
-        held_in_txn(unit, item.sitting.id).await?;
-        add_follow_ups_in_txn(unit, recommendation, item.child.case, Vec::new()).await
-    })
-    .await
+    let planned = async {
+        let item = load(context, id).await?;
+        if !admits(item.booking.version) {
+            return Err(ServiceError::Stale);
+        }
+        plan(context, item, &new).await
+    };
+    let planned = planned.await;
+    context.work().create(once, async move |unit| write_in_txn(unit, planned?).await).await
+}
+
+pub(super) async fn write_in_txn(
+    unit: &mut Unit<'_>,
+    (item, recommendation): (Item, Decision),
+) -> Result<Decided, ServiceError> {
+    let mut booking = unchanged_in_txn(unit, &item.booking).await?;
+    let recommendation = create_in_txn(unit, recommendation, None).await?;
+    refer(&mut booking, Some(recommendation.id))?;
+    unit.update(booking, None).await?;
+    held_in_txn(unit, item.sitting.id).await?;
+    add_follow_ups_in_txn(unit, recommendation, item.child.case, Vec::new()).await
+}
+
+/// The recommendation that replaces another one. The decision maker's time does not start again.
+pub(super) async fn corrected(
+    context: &CouncilContext,
+    mut item: Item,
+    old: &Decision,
+    new: &NewDecision,
+) -> Result<(Item, Decision), ServiceError> {
+    let of_decision = [
+        ("/timescale", new.timescale.is_some()),
+        ("/chairDecision", new.chair_decision.is_some()),
+        ("/decidedBy", new.decided_by.as_ref().is_some_and(|it| *it != *PANEL)),
+        ("/actions", !new.actions.is_empty()),
+        ("/facts", !new.facts.is_empty()),
+        ("/reviewOn", new.review_on.is_some()),
+    ];
+    if let Some((pointer, _)) = of_decision.into_iter().find(|(_, is_sent)| *is_sent) {
+        let message = "A recommendation does not have this field.";
+        return Err(ServiceError::invalid(pointer, "not_allowed", message));
+    }
+    forget(&mut item.booking)?;
+    // The head of service can correct what the panel recorded.
+    item.decision_id = Some(old.id);
+    let (item, mut made) = plan(context, item, new).await?;
+    made.note(|details| {
+        details.corrects = Some(old.id);
+        details.minutes_received_on = old.details().minutes_received_on;
+    });
+    Ok((item, made))
 }
 
 async fn plan(
     context: &CouncilContext,
-    id: BookingId,
-    admits: &Admits,
+    item: Item,
     new: &NewDecision,
 ) -> Result<(Item, Decision), ServiceError> {
-    let item = load(context, id).await?;
-    if !admits(item.booking.version) {
-        return Err(ServiceError::Stale);
-    }
     decided_by_whom(context, new)?;
     let today = context.services.today();
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
@@ -71,9 +106,9 @@ async fn plan(
     let judged = hearing.quorum(context, on).await?;
     hearing.may_decide(context, &judged.answer, on, false)?;
     let kind = DecisionKind::Recommendation;
-    let by = "panel".to_owned();
+    let by = PANEL.to_owned();
     let mut made = decision(context, item.booking.case_id, kind, new, on, by, &judged);
-    made.booking_id = Some(id);
+    made.booking_id = Some(item.booking.id);
     made.sitting_id = Some(item.sitting.id);
     made.operation = permanence_core::Capability::Quorum.as_str().to_owned();
     let unknown = unknown_outcome(context, &item, &new.outcome)?;

@@ -2,10 +2,12 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::routes::CasePath;
+use permanence_core::outcomes::AllowedOutcome;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::values::{code, optional_code};
-use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
+use permanence_http::{About, Created, Idempotency, IfMatch, Json, Path, Query, Reply, Routes};
 use permanence_service::CouncilContext;
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::chairs::not_in_the_chair;
@@ -17,11 +19,13 @@ use super::service::NewDecision;
 use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
+use crate::bookings::routes_form::child_and_request;
 use crate::offers::decisions::Origin;
+use crate::offers::views_urgent;
 use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(record_urgent_decision).add(ratify_urgent_decision);
+    routes.add(get_urgent_decision_form).add(record_urgent_decision).add(ratify_urgent_decision);
 }
 
 /// An urgent decision made outside panel.
@@ -86,6 +90,23 @@ pub struct RatificationRecord {
     pub decision: DecisionRecord,
 }
 
+/// What was decided outside panel.
+#[dto(query)]
+pub struct GetUrgentDecisionForm {
+    /// Type of request, a code of the list `request_types`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "special_guardianship_support")]
+    pub request_type: String,
+}
+
+/// The form of a decision outside panel.
+#[dto]
+pub struct UrgentDecisionForm {
+    /// The outcomes that the policy allows outside panel. Each `schema` is that of the body of `recordUrgentDecision`.
+    #[rule(items(0, 200))]
+    pub outcomes: Vec<AllowedOutcome>,
+}
+
 impl UrgentDecisionRecord {
     fn read(self, context: &CouncilContext) -> Reply<NewUrgentDecision> {
         let decided_by =
@@ -114,6 +135,23 @@ impl UrgentDecisionRecord {
             decided_by,
         })
     }
+}
+
+/// Get the form of a decision outside panel
+///
+/// Returns the outcomes for one child and one type of request. The form of each has the posts that may decide, and all that the
+/// council's rules ask of the decision and the child's records do not give.
+#[op(get "/v1/councils/{council}/cases/{caseId}/urgent-decision-form", tag = "Panel")]
+async fn get_urgent_decision_form(
+    who: Authz<scope::PanelRecord>,
+    path: Path<CasePath>,
+    query: Query<GetUrgentDecisionForm>,
+) -> Reply<About<Json<UrgentDecisionForm>>> {
+    let context = who.context()?;
+    let (child, kind) =
+        child_and_request(&context, path.case_id.into(), &query.request_type).await?;
+    let outcomes = views_urgent::outcomes(&context, &child, &kind)?;
+    Ok(About::cases([child.case.id], Json(UrgentDecisionForm { outcomes })))
 }
 
 /// Record a decision outside panel

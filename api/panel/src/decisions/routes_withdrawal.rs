@@ -71,7 +71,10 @@ async fn withdraw_decision(
 /// Correct a decision
 ///
 /// Withdraws a panel's decision and records another one on the same booking, with its own tasks. The council's policy checks it
-/// like any other decision; if it forbids the correction, nothing changes.
+/// like any other decision; if it forbids the correction, nothing changes. `getHearing` has its form, with what was recorded.
+/// A recommendation is corrected in the same way, until it is decided.
+///
+/// The panel's actions are replaced by `actions`. Send one again with `continuesId` to keep what has been done on it.
 ///
 /// If the decision was imported as `history`, its correction is history too, and is not checked. The correction keeps the date,
 /// the panel and the type of request, unless you send `decidedOn`, `facts.panel` or `facts.requestType`.
@@ -94,11 +97,19 @@ async fn correct_decision(
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
+    let continued = decision.actions.iter().map(|it| it.continues_id.map(Into::into)).collect();
     let new = decision.read()?;
     let origin = Origin::Sitting(permitted(&who, id).await?.sitting_id);
     let readable = who.scope_of(Right::CasesRead);
     let record = |once| {
-        withdrawal::correct_as(&context, &readable, id, admits(version), (reason, new), once)
+        withdrawal::correct_as(
+            &context,
+            &readable,
+            id,
+            admits(version),
+            (reason, new, continued),
+            once,
+        )
     };
     record_once(&context, &key, origin, record).await
 }

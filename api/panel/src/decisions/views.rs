@@ -77,6 +77,10 @@ pub struct ActionSet {
     /// Due date.
     #[schema(example = "2026-04-10")]
     pub due_on: Option<NaiveDate>,
+    /// Only for `correctDecision`: id of the action of the corrected decision that this one continues. It keeps its assignee, its
+    /// reminder and its completion.
+    #[schema(example = json!(null))]
+    pub continues_id: Option<Uuid>,
 }
 
 /// The policy, and the rulebook or plugin, that assessed a decision.

@@ -12,25 +12,29 @@ use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
 use permanence_store::CaseScope;
-use permanence_store::ids::{BookingId, DecisionId};
+use permanence_store::ids::{BookingId, DecisionId, FollowUpId};
 
 use super::authority::{is_readable, note_change};
+use super::continued::Continued;
 use super::decision_maker::decides_later;
 use super::history::{corrected, is_history};
 use super::judgement::{Planned, judge_item};
 use super::ratification::await_again_in_txn;
-use super::recommendation::forget;
+use super::recommendation::{self, forget};
 use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, Ratification, on_behalf_of};
 use super::recorder::recorder;
 use super::service::{Decided, NewDecision, create_in_txn, get, write_in_txn};
 use super::store::decision_get;
+use crate::bookings::item::Item;
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
-use crate::follow_ups::corrections::{close_as_in_txn, due_after, is_closed_as, put_right_in_txn};
+use crate::follow_ups::corrections::{
+    close_as_in_txn, due_after, hand_over_in_txn, is_closed_as, put_right_in_txn,
+};
 use crate::follow_ups::engine;
 use crate::follow_ups::judgement::is_approved;
 use crate::follow_ups::marks::Marks;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, Verdict};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
 use crate::follow_ups::service::Origin;
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::minutes::record::MinutesItem;
@@ -77,6 +81,7 @@ pub(super) async fn withdraw_as(
 enum Replacement {
     Judged(Box<Planned>),
     Past(Box<Decision>),
+    Recommended(Box<(Item, Decision)>),
 }
 
 /// Replaces a panel's decision by another one on the same booking, which follows the same rules as any other. A decision that
@@ -92,18 +97,19 @@ pub async fn correct(
     new: NewDecision,
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
-    correct_as(context, &context.caller.scope, id, admits, (reason, new), once).await
+    correct_as(context, &context.caller.scope, id, admits, (reason, new, Vec::new()), once).await
 }
 
-/// The same for a caller who can open only these cases.
+/// The same for a caller who can open only these cases. `continued` has the earlier action that each new one continues.
 pub(super) async fn correct_as(
     context: &CouncilContext,
     readable: &CaseScope,
     id: DecisionId,
     admits: Admits,
-    (reason, new): (String, NewDecision),
+    (reason, new, continued): (String, NewDecision, Vec<Option<FollowUpId>>),
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
+    let actions = new.actions.clone();
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although the
     // decision is already withdrawn.
     let planned = async {
@@ -118,9 +124,14 @@ pub(super) async fn correct_as(
         };
         refuse_for_siblings(&new).map_err(|error| error.below("/decision"))?;
         let mut item = load(context, booking_id).await?;
-        item.booking.status = item.booking.after(BookingMove::Reopen)?;
         // The withdrawal, which comes first, changes the booking once.
         item.booking.version += 1;
+        if decision.kind == DecisionKind::Recommendation {
+            let planned = Box::pin(recommendation::corrected(context, item, &decision, &new)).await;
+            let planned = planned.map_err(|error| error.below("/decision"))?;
+            return Ok((decision, Replacement::Recommended(Box::new(planned))));
+        }
+        item.booking.status = item.booking.after(BookingMove::Reopen)?;
         // A correction does not make the decision maker late.
         let same_day = decides_later(context, &item, &new)?.then_some(decision.decided_on);
         let mut new = NewDecision { decided_on: new.decided_on.or(same_day), ..new.clone() };
@@ -142,9 +153,12 @@ pub(super) async fn correct_as(
         let corrected_by = Some(match &replacement {
             Replacement::Judged(planned) => planned.1.id,
             Replacement::Past(past) => past.id,
+            Replacement::Recommended(planned) => planned.1.id,
         });
         let mut kept = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
         let was_minuted = kept.iter().any(is_approved);
+        let mut continued = Continued::among(&kept, &continued, &actions)?;
+        kept.retain(|old| continued.iter().all(|it| it.old.id != old.id));
         // With the same outcome, what has been done need not be done again.
         kept.retain(|old| {
             let Replacement::Judged(planned) = &replacement else { return false };
@@ -152,7 +166,10 @@ pub(super) async fn correct_as(
                 planned.2.iter().map(|it| it.clone().into_follow_up(Origin::default(), unit.now));
             planned.1.outcome == decision.outcome && new.any(|new| is_closed_as(old, &new))
         });
-        withdraw_in_txn(unit, decision, Withdrawal { reason, corrected_by }, &kept).await?;
+        let closed =
+            continued.iter().map(|it| &it.old).filter(|it| it.status != FollowUpState::Open);
+        let done: Vec<FollowUp> = kept.iter().chain(closed).cloned().collect();
+        withdraw_in_txn(unit, decision, Withdrawal { reason, corrected_by }, &done).await?;
         match replacement {
             Replacement::Judged(mut planned) => {
                 for draft in planned.2.iter_mut().filter(|it| was_minuted && it.code == *MINUTES) {
@@ -160,12 +177,16 @@ pub(super) async fn correct_as(
                 }
                 let mut decided = write_in_txn(unit, *planned).await?;
                 for new in &mut decided.follow_ups {
-                    if let Some(old) = kept.iter().find(|old| is_closed_as(old, new)) {
+                    if let Some(place) = continued.iter().position(|it| it.is_followed_by(new)) {
+                        *new = hand_over_in_txn(unit, continued.remove(place).old, new.clone())
+                            .await?;
+                    } else if let Some(old) = kept.iter().find(|old| is_closed_as(old, new)) {
                         *new = close_as_in_txn(unit, old, new.clone()).await?;
                     }
                 }
                 Ok(decided)
             }
+            Replacement::Recommended(planned) => recommendation::write_in_txn(unit, *planned).await,
             Replacement::Past(past) => {
                 let case = case_get(unit.tx, unit.council, unit.scope, past.case_id).await?;
                 let case = case.ok_or(ServiceError::NotFound)?;
@@ -200,7 +221,9 @@ pub(super) async fn is_own_slip(
     let is_minuted = |it: &MinutesItem| {
         Some(it.booking_id) == decision.booking_id
             && it.decision.as_ref().is_some_and(|it| {
-                it.kind != DecisionKind::Recommendation || decision.kind == it.kind
+                it.kind != DecisionKind::Recommendation
+                    || decision.kind == it.kind
+                    || it.decision_id == Some(decision.id)
             })
     };
     Ok(!revisions
@@ -288,7 +311,6 @@ pub(crate) fn correctable(decision: &Decision) -> Result<Option<BookingId>, Serv
     if is_history(decision) {
         return Ok(None);
     }
-    let id = decision.booking_id.filter(|_| decision.kind != DecisionKind::Recommendation);
     let reason = "Withdraw this decision, and record another one as you recorded it.";
-    id.map(Some).ok_or_else(|| ServiceError::Conflict(reason.into()))
+    decision.booking_id.map(Some).ok_or_else(|| ServiceError::Conflict(reason.into()))
 }

@@ -8,7 +8,7 @@ use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
 use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::engine::{add_in_txn, apply_in_txn};
 use super::judgement::is_approved;
@@ -42,6 +42,36 @@ pub(crate) async fn close_as_in_txn(
 ) -> Result<FollowUp, ServiceError> {
     let FollowUp { status, completed_on, completed_by, note, details, .. } = old.clone();
     unit.update(FollowUp { status, completed_on, completed_by, note, details, ..new }, None).await
+}
+
+/// Gives the action of a corrected decision all that was done on the one that it continues. An open action for another post begins again.
+pub(crate) async fn hand_over_in_txn(
+    unit: &mut Unit<'_>,
+    old: FollowUp,
+    new: FollowUp,
+) -> Result<FollowUp, ServiceError> {
+    if old.status == FollowUpState::Open && old.responsible_role != new.responsible_role {
+        return Ok(new);
+    }
+    let FollowUp {
+        status, completed_on, completed_by, note, details, assignee_id, remind_on, ..
+    } = old;
+    let mut next = FollowUp {
+        status,
+        completed_on,
+        completed_by,
+        note,
+        details,
+        assignee_id,
+        remind_on,
+        ..new.clone()
+    };
+    if let Value::Object(details) = &mut next.details {
+        for typed in ["description", "assignedTo"] {
+            details.insert(typed.to_owned(), new.details.get(typed).cloned().unwrap_or_default());
+        }
+    }
+    if next == new { Ok(new) } else { unit.update(next, None).await }
 }
 
 /// Creates the tasks for a withdrawn decision with these follow-ups. They do not belong to the decision, which requires

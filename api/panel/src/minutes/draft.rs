@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::codes::label;
@@ -19,11 +20,12 @@ use super::record::{
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
+use crate::attendance::typed_names::apology_name;
 use crate::bookings::lists::decisions_of;
 use crate::bookings::record::about_in;
 use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
 use crate::bookings::store::booking_list_of_sitting;
-use crate::decisions::record::{Decision, on_behalf_of};
+use crate::decisions::record::{Decision, DecisionKind, on_behalf_of};
 use crate::decisions::store::decision_get;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
@@ -129,8 +131,9 @@ pub(super) async fn drafted(
     for name in deciders {
         *name = away.by_reference(name).unwrap_or(name).to_owned();
     }
-    let apologies = sitting.apologies().into_iter().map(|one| {
-        let name = one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned));
+    let apologies = sitting.apologies().into_iter().enumerate().map(|(place, one)| {
+        let known = || one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned));
+        let name = apology_name(sitting, place).or_else(known);
         MinutesPerson { role: one.role, name, booking_id: None, capacity: None }
     });
     Ok(MinutesContent {
@@ -210,6 +213,12 @@ fn item(
     let there = Attendance::of_item(&attended.attendance, &heard.item);
     let chair =
         chair_of(policy, (&attended.sitting, booking.session.as_ref()), &there, &attended.names);
+    // The planned chair did not chair an item for which they left or stood down.
+    let is_away = |post: &Code| {
+        attended.attendance.iter().any(|it| it.role == *post)
+            && there.iter().all(|it| it.role != *post)
+    };
+    let chair = chair.filter(|(post, _)| !is_away(post));
     let chair =
         chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
     let sent = heard.decision.as_ref().and_then(|it| it.0.details().facts).unwrap_or_default();
@@ -271,6 +280,8 @@ pub(crate) fn made(
         responsible_role: one.responsible_role.clone(),
         due_on: one.due_on,
     };
+    // The policy takes it as a recommendation, although it was sent as the decision.
+    let is_awaited = follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION);
     let details = decision.details();
     let mut sent = details.facts.unwrap_or_default();
     sent.retain(|_, value| value.as_str() != Some(decision.rationale.as_str()));
@@ -281,7 +292,7 @@ pub(crate) fn made(
         decided_on: Some(decision.decided_on),
         review_on: details.review_on.flatten(),
         facts: facts::minuted(policy, sent),
-        kind: decision.kind,
+        kind: if is_awaited { DecisionKind::Recommendation } else { decision.kind },
         on_behalf: OnBehalf::all_in(&decision.details),
         outcome: decision.outcome,
         rationale: decision.rationale,

@@ -5,6 +5,7 @@ mod extract;
 pub(crate) mod facts;
 mod held;
 pub(crate) mod page;
+mod presence;
 pub mod record;
 pub mod routes;
 pub mod routes_approval;

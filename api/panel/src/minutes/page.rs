@@ -7,6 +7,7 @@ use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::facts;
+use super::presence::Seat;
 use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
 use crate::attendance::record::Capacity;
@@ -47,12 +48,21 @@ pub(crate) fn minutes(
     let has_one_chair = !restricted && items(shown, false).all(|item| item.chair.as_ref() == first);
     if !restricted {
         let planned = || content.chair.as_ref().map(|role| label(policy, role.as_str()));
-        let chair = first.map(|chair| named(policy, chair)).or_else(planned);
+        // An item with a number and no chair is one at which the planned chair was away.
+        let is_planned = items(shown, false).all(|item| item.number.is_none());
+        let chair =
+            first.map(|chair| named(policy, chair)).or_else(|| planned().filter(|_| is_planned));
         if let Some(chair) = chair.filter(|_| has_one_chair) {
             document.paragraph(format!("Chair: {chair}"));
         }
-        let present = content.present_for(&items(shown, false).cloned().collect::<Vec<_>>());
-        people(&mut document, policy, "Present", &present);
+        let seats = content.seats(&items(shown, false).cloned().collect::<Vec<_>>());
+        let line = |Seat { person, note }: Seat| {
+            let note = note.map(|it| format!(" ({it})")).unwrap_or_default();
+            Text::from(format!("{}{note}", named(policy, &person)))
+        };
+        if !seats.is_empty() {
+            document.heading(2, "Present").list(seats.into_iter().map(line).collect());
+        }
         people(&mut document, policy, "Apologies", &content.apologies);
         if let Some(opening) = &content.opening {
             document.heading(2, "Opening").paragraph(opening.clone());
@@ -78,7 +88,9 @@ pub(crate) fn minutes(
             people(&mut document, policy, "Present for this case", &present);
         }
         if is_restricted(first) || !restricted {
-            heard(&mut document, policy, together, !has_one_chair);
+            let cases: Vec<MinutesItem> = together.iter().copied().cloned().collect();
+            let visitors = if restricted { Vec::new() } else { content.visitors(&cases) };
+            heard(&mut document, policy, together, !has_one_chair, &visitors);
         }
         for text in together.iter().filter_map(|item| item.privileged.clone()) {
             document.heading(3, "Legally privileged").paragraph(text);
@@ -141,13 +153,26 @@ fn people(document: &mut Document, policy: &Policy, title: &str, people: &[Minut
 }
 
 /// An item, with the discussion once and a decision for each child.
-fn heard(document: &mut Document, policy: &Policy, together: &[&MinutesItem], names_chair: bool) {
+fn heard(
+    document: &mut Document,
+    policy: &Policy,
+    together: &[&MinutesItem],
+    names_chair: bool,
+    visitors: &[MinutesPerson],
+) {
     let Some(first) = together.first() else { return };
     let mut lines = vec![format!("Request: {}", label(policy, first.request_type.as_str()))];
     lines.extend(first.about.as_ref().map(|it| format!("About: {}", label(policy, it.as_str()))));
     lines.extend(first.starts_at.map(|time| format!("Time: {}", time.format("%H:%M"))));
     let chair = first.chair.as_ref().filter(|_| names_chair);
     lines.extend(chair.map(|chair| format!("Chair: {}", named(policy, chair))));
+    // A guest who does not present the case may still have spoken.
+    let visitor = |it: &MinutesPerson| {
+        let capacity = it.capacity.filter(|it| *it != Capacity::Observer);
+        named(policy, &MinutesPerson { capacity, ..it.clone() })
+    };
+    let visitors: Vec<String> = visitors.iter().map(visitor).collect();
+    lines.extend((!visitors.is_empty()).then(|| format!("Also present: {}", visitors.join("; "))));
     document.paragraph(lines.join("\n"));
     let interests: Vec<Text> =
         together.iter().flat_map(|it| &it.interests).map(|it| it.as_str().into()).collect();

@@ -125,6 +125,10 @@ pub struct MinutesItemUpdate {
     #[rule(len(1, 20000))]
     #[schema(example = json!(null))]
     pub privileged: Patch<String>,
+    /// Whether `discussion` is also for the siblings who are heard together with the child. A sibling's own text is never replaced.
+    /// Default: it is for those who have no text yet.
+    #[schema(example = json!(null))]
+    pub for_siblings: Option<bool>,
 }
 
 /// The cases whose privileged text the caller may read.
@@ -251,6 +255,7 @@ async fn update_minutes(
         Ok(view)
     };
     let body = body.read(stored).await?;
+    let for_siblings = body.entries.iter().map(|item| item.for_siblings).collect();
     let items = body.entries.into_iter().map(|item| ItemChanges {
         booking_id: item.booking_id.into(),
         discussion: item.discussion.into_change(),
@@ -262,7 +267,13 @@ async fn update_minutes(
         closing: body.closing.into_change(),
         refresh: false,
     };
-    let changed = service::update_for_caller(&context, id, admits(version), changes, privileged);
+    let changed = service::update_for_caller(
+        &context,
+        id,
+        admits(version),
+        (changes, for_siblings),
+        privileged,
+    );
     Ok(tagged(&context, &changed.await?).await)
 }
 

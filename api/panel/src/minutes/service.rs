@@ -254,7 +254,7 @@ pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes
     Ok(all)
 }
 
-/// Changes a draft.
+/// Changes a draft. `for_siblings` says for each of its items whether the siblings share the discussion.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are approved;
@@ -263,7 +263,7 @@ pub(crate) async fn update_for_caller(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
-    changes: MinutesChanges,
+    (changes, for_siblings): (MinutesChanges, Vec<Option<bool>>),
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
@@ -296,9 +296,8 @@ pub(crate) async fn update_for_caller(
                 item.privileged = text;
             }
             if let Some(text) = change.discussion {
-                content.discuss(change.booking_id, text.as_ref(), |it| {
-                    may.shares(change.booking_id, it)
-                });
+                let said = (text.as_ref(), for_siblings.get(index).copied().flatten());
+                content.discuss(change.booking_id, said, |from, to| may.shares(from, to));
             }
         }
         keep_wordings(unit, stored, &mut minutes.content.items).await?;

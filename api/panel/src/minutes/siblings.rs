@@ -49,12 +49,13 @@ impl MinutesContent {
         });
     }
 
-    /// Sets the discussion of a case. It is stored once, and the siblings who have none of their own refer to it.
+    /// Sets the discussion of a case. It is stored once, and the siblings who have none of their own refer to it. With
+    /// `for_siblings` false none does; with true, so do those whose text the case has had.
     pub(super) fn discuss(
         &mut self,
         id: BookingId,
-        text: Option<&String>,
-        shares: impl Fn(BookingId) -> bool,
+        (text, for_siblings): (Option<&String>, Option<bool>),
+        shares: impl Fn(BookingId, BookingId) -> bool,
     ) {
         // A client may send back what it has read.
         let source =
@@ -64,11 +65,19 @@ impl MinutesContent {
         }) {
             return;
         }
+        let joint = source.map(|it| it.booking_id).filter(|_| for_siblings == Some(true));
         for item in &mut self.items {
+            let is_joint = joint
+                .is_some_and(|it| it == item.booking_id || Some(it) == item.discussed_with)
+                && shares(item.booking_id, id);
             let is_free = item.discussion.is_none() && item.discussed_with.is_none();
             if item.booking_id == id {
                 (item.discussion, item.discussed_with) = (text.cloned(), None);
-            } else if item.discussed_with == Some(id) || (is_free && shares(item.booking_id)) {
+            } else if for_siblings == Some(false) {
+                item.discussed_with = item.discussed_with.filter(|it| *it != id);
+            } else if item.discussed_with == Some(id)
+                || ((is_free || is_joint) && shares(id, item.booking_id))
+            {
                 (item.discussion, item.discussed_with) = (None, text.map(|_| id));
             }
         }

@@ -9,7 +9,7 @@ use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
+use super::record::{Minutes, MinutesContent, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::{MinutesForCaller, editable, refuse_second_draft};
 use super::sign_off::{after_approval, not_to_send};
 use super::views_decision::MinutesDecisionView;
@@ -130,6 +130,20 @@ pub struct MinutesView {
     #[rule(items(0, 50))]
     #[schema(value_type = Option<Vec<UnofferedOperation>>)]
     pub not_offered: Option<NotOffered>,
+    /// Those of `present` who came for the sitting, each once. The others are in `alsoPresent` of their cases.
+    #[rule(items(0, 500))]
+    pub present_for_sitting: Vec<MinutesSeatView>,
+}
+
+/// A person who came for a sitting.
+#[dto]
+pub struct MinutesSeatView {
+    /// The person.
+    pub person: MinutesPersonView,
+    /// When they arrived or left; null if they were there for every item.
+    #[rule(len(1, 4000))]
+    #[schema(example = "left before item 5")]
+    pub note: Option<String>,
 }
 
 /// A required recipient who has not been sent the minutes.
@@ -159,7 +173,7 @@ pub struct MinutesPersonView {
 }
 
 /// A case in minutes.
-#[dto(from(item: &MinutesItem, restricted: bool))]
+#[dto(from(item: &MinutesItem, restricted: bool, content: &MinutesContent))]
 pub struct MinutesItemView {
     /// Number on the agenda; null in minutes of earlier versions.
     #[schema(minimum = 1, example = 1)]
@@ -216,6 +230,15 @@ pub struct MinutesItemView {
     #[schema(example = false)]
     #[value(restricted)]
     pub restricted: bool,
+    /// The workers and guests who came for this case.
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    #[value(content.visitors(std::slice::from_ref(item)).iter().map(Into::into).collect())]
+    pub also_present: Vec<MinutesPersonView>,
+    /// Whether a sibling has the same `discussion`, because it was typed once for both.
+    #[schema(example = false)]
+    #[value(item.discussed_with.is_some() || content.items.iter().any(|it| it.discussed_with == Some(item.booking_id)))]
+    pub shares_discussion: bool,
 }
 
 fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Operations {
@@ -251,7 +274,7 @@ impl From<&MinutesForCaller> for MinutesView {
     ) -> Self {
         let content = &shown.minutes.content;
         let item = |item: &MinutesItem| {
-            MinutesItemView::new(item, shown.restricted.contains(&item.case_id))
+            MinutesItemView::new(item, shown.restricted.contains(&item.case_id), content)
         };
         let mut missing: Vec<MissingRecipient> = Vec::new();
         for one in &shown.unsent {
@@ -283,6 +306,11 @@ impl From<&MinutesForCaller> for MinutesView {
             minutes,
             missing_recipients: missing,
             not_offered: None,
+            present_for_sitting: content
+                .seats(&content.items)
+                .into_iter()
+                .map(|it| MinutesSeatView { person: (&it.person).into(), note: it.note })
+                .collect(),
             complete: *is_complete,
             sent_to_chair_on: progress.with_chair_on(),
             chair: content.chair.as_ref().map(Code::to_string),

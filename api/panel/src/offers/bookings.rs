@@ -100,6 +100,10 @@ impl BookingOffers {
         self.0.get(&id).cloned().map(Heard::named).unwrap_or_default()
     }
 
+    pub(super) fn recommends(&self, id: BookingId) -> Check {
+        self.0.get(&id).map_or(Ok(()), |it| it.recommends.clone())
+    }
+
     pub(super) fn decides(&self, id: BookingId) -> Check {
         self.0.get(&id).map_or(Ok(()), |it| it.decides.clone())
     }

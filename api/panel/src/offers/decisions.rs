@@ -112,9 +112,14 @@ impl DecisionOffers {
             None => Err(ServiceError::Conflict("Book the case on a sitting first.".into())),
         };
         let bookings = self.file.bookings(decision.case_id);
+        let changes = changes.and(is_last_word(decision, bookings));
+        let records = |id: BookingId| match decision.kind {
+            DecisionKind::Recommendation => self.hearings.recommends(id),
+            _ => decides(id),
+        };
         vec![
-            (WITHDRAW, changes.clone().and(is_last_word(decision, bookings))),
-            (CORRECT, changes.and(decision.booking_id.map_or(Ok(()), decides))),
+            (WITHDRAW, changes.clone()),
+            (CORRECT, changes.and(decision.booking_id.map_or(Ok(()), records))),
             (RATIFY, ratifies),
         ]
     }

@@ -10,6 +10,7 @@ pub(crate) mod minutes;
 pub(crate) mod schemas;
 pub mod tasks;
 pub(crate) mod views;
+pub(crate) mod views_urgent;
 
 use permanence_service::ServiceError;
 

@@ -10,7 +10,7 @@ use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::{Paper, PaperFile};
+use super::record::{FileType, Paper, PaperFile};
 use super::service::changeable;
 use crate::bookings::record::Booking;
 use crate::posts::views::OnBehalfView;
@@ -70,6 +70,9 @@ pub struct PaperView {
     pub written_on: Option<NaiveDate>,
     /// Whether it was added after the decision, so that the panel did not have it.
     pub after_decision: bool,
+    /// Whether the pack prints it: its latest file is a PDF file, or it is a record such as a form. A PDF file that is damaged or needs
+    /// a password is found only when the pack is made.
+    pub in_pack: bool,
 }
 
 /// One version of the file of a paper.
@@ -127,6 +130,8 @@ impl PaperView {
             ])
             .of_case(paper.case_id),
             link: details.link,
+            in_pack: paper.record().is_some()
+                || paper.file().is_some_and(|it| it.file_type == FileType::Pdf),
             after_decision: paper.is_after_decision(),
             files: details.files.into_iter().map(PaperFileView::from).collect(),
         }

@@ -11,7 +11,7 @@ use permanence_store::ids::{AttendanceId, CaseId, PanelMemberId, PersonId};
 
 use super::record::Person;
 use super::store::person_list_known;
-use crate::attendance::record::Attendance;
+use crate::attendance::record::{Attendance, guest_name};
 use crate::members::store::{panel_member_get, panel_member_names};
 
 /// Names for a list of records. The caller may see all of its records, so also the names.
@@ -127,6 +127,8 @@ pub(crate) async fn attendee_names(
         let name = entry.person().and_then(|person| people.by_reference(&person));
         if let Some(name) = name {
             names.entry(entry.id).or_insert_with(|| name.to_owned());
+        } else if let Some(name) = guest_name(entry) {
+            names.entry(entry.id).or_insert(name);
         }
     }
     Ok(names)

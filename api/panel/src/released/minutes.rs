@@ -55,7 +55,9 @@ pub async fn update(
     changes: MinutesChanges,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
-    Ok(service::update_for_caller(context, id, admits, changes, privileged).await?.into())
+    Ok(service::update_for_caller(context, id, admits, (changes, Vec::new()), privileged)
+        .await?
+        .into())
 }
 
 /// Records the chair's approval.

@@ -16,6 +16,7 @@ pub mod reinstatement;
 pub mod routes;
 pub mod routes_changes;
 pub mod routes_free;
+pub mod routes_times;
 pub mod service;
 pub mod store;
 pub mod store_days;

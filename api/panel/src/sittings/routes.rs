@@ -289,8 +289,14 @@ async fn get_agenda(
     who: Authz<scope::PanelRead>,
     path: Path<SittingPath>,
 ) -> Reply<Tagged<Agenda>> {
-    let context = who.context()?;
-    let (mut sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
+    agenda(who.context()?, path.sitting_id).await
+}
+
+pub(super) async fn agenda(
+    context: permanence_service::CouncilContext,
+    id: Uuid,
+) -> Reply<Tagged<Agenda>> {
+    let (mut sitting, entries) = lists::agenda(&context, id.into()).await?;
     SittingTexts::of(&context).await?.limit_sitting(&mut sitting);
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     let status = vec![BookingStatus::RemovedFromList];

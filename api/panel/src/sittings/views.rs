@@ -21,6 +21,7 @@ use crate::attendance::earlier::stood_down_before;
 use crate::attendance::quorum::ItemQuorum;
 use crate::attendance::record::Attendance;
 use crate::attendance::service as attendance;
+use crate::attendance::typed_names::apology_name;
 use crate::attendance::views::{ApologyRecord, AttendanceView, StoodDownView};
 use crate::minutes::service::{has_taken_place, refuse_second_draft, with_draft};
 use crate::offers::views::OperationForm;
@@ -206,6 +207,7 @@ impl SittingDetail {
         let named = named.chain(earlier.iter().map(|it| it.booking_id));
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
         let sitting = SittingView::checked(context, &attended.sitting).await?;
+        let apologies = attended.sitting.apologies().into_iter().enumerate();
         let mut detail = Self {
             id: sitting.id,
             etag: sitting.etag.clone(),
@@ -217,14 +219,16 @@ impl SittingDetail {
                 .map(|entry| AttendanceView::new(&entry, attended.names.get(&entry.id)))
                 .collect(),
             booking_quorum: items.map(BookingQuorumView::from).collect(),
-            apologies: attended.sitting.apologies().into_iter().map(Into::into).collect(),
+            apologies: apologies
+                .map(|(place, it)| ApologyRecord::new(it, apology_name(&attended.sitting, place)))
+                .collect(),
             quorum: attended
                 .quorum
                 .iter()
                 .map(|(session, answer)| QuorumView::new(session.as_ref(), answer))
                 .collect(),
         };
-        detail.forms = of_sitting(context, &attended.sitting, &detail).await?;
+        detail.forms = of_sitting(context, attended, &detail).await?;
         let cases = bookings.filter_map(|id| visible.case_of(id));
         Ok(About::cases(cases, Tagged::computed(detail, attended.sitting.version)))
     }

@@ -12,8 +12,10 @@ use uuid::Uuid;
 
 use super::record::Sitting;
 use super::views::SittingDetail;
+use crate::attendance::service::Attended;
 use crate::attendance::terms::all_terms;
 use crate::attendance::views::AttendanceView;
+use crate::attendance::workers::{self, Worker};
 use crate::members::record::PanelMember;
 use crate::offers::schemas::{listed, object, text, tick, with};
 use crate::offers::views::{OperationForm, form};
@@ -21,11 +23,23 @@ use crate::offers::views::{OperationForm, form};
 const BOOKS: &str = "createBooking";
 const ATTENDS: &str = "recordAttendance";
 
+const GUESTS: [&str; 8] = [
+    "supervising_social_worker",
+    "independent_reviewing_officer",
+    "foster_carer",
+    "carer",
+    "parent",
+    "extended_family_member",
+    "child",
+    "professional",
+];
+
 pub(super) async fn of_sitting(
     context: &CouncilContext,
-    sitting: &Sitting,
+    attended: &Attended,
     view: &SittingDetail,
 ) -> Result<Vec<OperationForm>, ServiceError> {
+    let sitting = &attended.sitting;
     let offers = |name| view.sitting.operations.offers(name, context.caller.rights);
     let policy = context.policy(sitting.held_on).ok();
     let Some((policy, panel)) =
@@ -39,7 +53,10 @@ pub(super) async fn of_sitting(
     }
     if offers(ATTENDS) {
         let members = all_terms(context).await?;
-        forms.push(form(ATTENDS, attendance(policy, panel, (sitting, view), &members)));
+        let mut workers = Worker::all(context, sitting, &attended.visible).await?;
+        workers.retain(|it| !it.is_on(&attended.attendance));
+        let workers = workers::ticks(context, policy, &workers).await?;
+        forms.push(form(ATTENDS, attendance(policy, panel, (sitting, view), &members, workers)));
     }
     Ok(forms)
 }
@@ -83,6 +100,7 @@ fn attendance(
     panel: &Panel,
     (sitting, view): (&Sitting, &SittingDetail),
     members: &[PanelMember],
+    workers: Option<Value>,
 ) -> Value {
     let (dictionary, details) = (policy.dictionary(), sitting.read_details().ok());
     let (chairing, chairs) = details.map(|it| (it.chair, it.chairs)).unwrap_or_default();
@@ -90,7 +108,7 @@ fn attendance(
     let recorded = present.iter().flat_map(|it| it.substitute_for.iter().chain([&it.role]));
     let recorded = recorded.chain(view.apologies.iter().map(|it| &it.role));
     let recorded = recorded.filter_map(|it| Code::new(it.as_str()).ok());
-    let known = roles(policy, panel)
+    let known = attending(policy, panel)
         .into_iter()
         .chain(recorded)
         .chain(chairing.iter().chain(chairs.values()).cloned());
@@ -110,16 +128,23 @@ fn attendance(
             members.iter().any(|it| Uuid::from(it.id) == id && it.person_ref != entry.person_ref)
         };
         let person = entry.person_ref.as_ref().filter(|_| member.is_none_or(has_other_id));
-        with(with(json!(entry), "memberId", json!(member)), "personRef", json!(person))
+        let row = with(json!(entry), "name", Value::Null);
+        with(with(row, "memberId", json!(member)), "personRef", json!(person))
     };
     let rows = present.iter().map(row).collect_vec();
     let members = members.iter().filter(|it| {
         it.panel == sitting.panel && (it.includes(sitting.held_on) || is_named(it.id.into()))
     });
-    let members = members.map(|it| {
-        json!({ "const": it.id, "title": format!("{}, {}", it.name, label(policy, it.role.as_str())) })
-    });
-    let members = members.collect_vec();
+    let choice = |it: &PanelMember| json!({ "const": it.id, "title": format!("{}, {}", it.name, label(policy, it.role.as_str())) });
+    let has_apologised = |member: &&PanelMember| {
+        view.apologies
+            .iter()
+            .any(|it| member.role == *it.role && it.name.as_ref() == Some(&member.name))
+    };
+    let away = members.clone().filter(|it| !has_apologised(it)).map(choice).collect_vec();
+    let away = members_to_tick(&away, &[])
+        .map(|it| ("membersApologising", "Members who sent apologies", it));
+    let members = members.map(choice).collect_vec();
     let ticks = members_to_tick(&members, &rows);
     let member = (!members.is_empty())
         .then(|| ("memberId", "Member", json!({ "type": "string", "oneOf": members })));
@@ -134,6 +159,7 @@ fn attendance(
         ("role", "Post", role.clone()),
         ("capacity", "Attends as", dictionary.choice(&capacities)),
         ("substituteFor", "Substitutes for", role.clone()),
+        ("guestName", "Name, if not a member or one of the staff", text(200)),
         ("personRef", "Staff id, if not chosen as a member", text(200)),
         ("grade", "Grade of the substitute", text(200)),
         ("memberGrade", "Grade of the member who is substituted", text(200)),
@@ -142,8 +168,15 @@ fn attendance(
         ("mode", "Takes part", dictionary.choice(&listed(policy, "attendance_modes"))),
     ];
     let person = object(member.into_iter().chain(person), &["role", "capacity"]);
-    let apology =
-        object([("role", "Post", role.clone()), ("reason", "Reason", text(2000))], &["role"]);
+    let apology = object(
+        [
+            ("name", "Name", text(200)),
+            ("role", "Post", role.clone()),
+            ("reason", "Reason", text(2000)),
+            ("personRef", "Staff id", text(200)),
+        ],
+        &["role"],
+    );
     let sessions = sitting.sessions.iter().map(|it| it.session.clone()).collect_vec();
     let chair =
         [("session", "Session", dictionary.choice(&sessions)), ("chair", "Chair", role.clone())];
@@ -163,7 +196,8 @@ fn attendance(
     let chairs =
         (!sessions.is_empty()).then_some(("sessionChairs", "Other chairs of sessions", chairs));
     let ticks = ticks.map(|it| ("membersPresent", "Members who are present", it));
-    object(ticks.into_iter().chain(fields).chain(chairs), &["present"])
+    let workers = workers.map(|it| ("workersPresent", "Workers who present their children", it));
+    object(ticks.into_iter().chain(workers).chain(fields).chain(away).chain(chairs), &["present"])
 }
 
 /// The members who are not on the list yet, none of them ticked. They are choices and not rows of the default, so that a
@@ -187,10 +221,17 @@ fn roles(policy: &Policy, panel: &Panel) -> Vec<Code> {
     all.filter(|it| known_code(policy, "roles", "", it).is_ok()).collect()
 }
 
+/// The same, and the usual guests.
+pub(crate) fn attending(policy: &Policy, panel: &Panel) -> Vec<Code> {
+    let guests = GUESTS.into_iter().filter_map(|it| Code::new(it).ok());
+    let guests = guests.filter(|it| known_code(policy, "roles", "", it).is_ok());
+    roles(policy, panel).into_iter().chain(guests).unique().collect()
+}
+
 /// A record without its empty fields and those that only a response has.
 fn sent(mut record: Value) -> Value {
     if let Value::Object(fields) = &mut record {
-        fields.retain(|name, it| !it.is_null() && !["id", "name"].contains(&name.as_str()));
+        fields.retain(|name, it| !it.is_null() && name != "id");
     }
     record
 }

@@ -14,6 +14,7 @@ mod due_work;
 mod duties;
 mod facts;
 mod forms;
+mod hearings;
 mod holders;
 mod item;
 mod legal_advice;

@@ -14,9 +14,9 @@ const DRIFT: &str = "trackers steps weekly exceptions exception_reports comparis
 const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings papers legal_advice bookings \
     decisions letters minutes panel_file forms duties due_work calendars mail";
 const PANEL_USE_CASES: &str = "refusal panel_file members people posts follow_ups duties sittings bookings due_work \
-    attendance letters decisions minutes legal_advice papers offers forms calendars mail tasks bulk";
-const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";
-const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance letters decisions minutes \
+    attendance letters decisions minutes legal_advice papers offers hearings forms calendars mail tasks bulk";
+const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings hearings minutes forms tasks bulk";
+const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance hearings letters decisions minutes \
     legal_advice bulk papers forms calendars tasks";
 
 const DUE_WORK_FIRST: &str = "a request first does the due work of what it is about";

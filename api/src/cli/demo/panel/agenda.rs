@@ -56,6 +56,18 @@ impl Panel<'_> {
             self.own("updateSitting", "sittingId", at(&changed, "/id"));
             self.body("updateSitting", json!({ "location": "Committee room 2" }));
         }
+        if let (Some(sitting), Some(case)) = (self.sitting(105).await?, self.spare())
+            && let Some(made) = self.book(&case, &sitting, &json!([])).await?
+        {
+            let booking = at(&made, "/booking");
+            let start = booking["slotStartTime"].as_str().unwrap_or("10:00");
+            let entry = json!({ "bookingId": booking["id"], "slotStartTime": start });
+            self.own("setAgendaTimes", "sittingId", at(&sitting, "/id"));
+            self.body("setAgendaTimes", json!({ "entries": [entry] }));
+            let guest = json!({ "name": "Robin Heath", "role": "foster_carer" });
+            self.own("recordAttendanceAtItem", "bookingId", &booking["id"]);
+            self.body("recordAttendanceAtItem", json!({ "guests": [guest] }));
+        }
         if let Some(cancelled) = self.sitting(98).await? {
             let path = format!("{}/sittings/{}", self.base, text(&cancelled, "/id"));
             let body = json!({ "status": "cancelled", "reason": "The room is flooded." });

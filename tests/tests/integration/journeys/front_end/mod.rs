@@ -4,6 +4,7 @@ mod booking_form;
 mod deciders;
 mod desk;
 mod etags;
+mod every_form;
 mod hidden;
 mod known_values;
 mod labels;

@@ -214,7 +214,9 @@ impl Presser {
             | "approveMinutes"
             | "approveSittingMinutes" => vec![json!({})],
             "correctDecision" => {
-                let decisions = self.bodies_of("recordDecision", user, record, form).into_iter();
+                let is_advice = record["kind"] == "recommendation";
+                let like = if is_advice { "recordRecommendation" } else { "recordDecision" };
+                let decisions = self.bodies_of(like, user, record, form).into_iter();
                 decisions.map(|it| json!({ "reason": "A slip.", "decision": it })).collect()
             }
             _ => self

@@ -155,7 +155,17 @@ on_both_databases!(
             let made = morning.book(&day, reference, &sitting).await.expect(201).json();
             assert_eq!(made["booking"]["session"], "sgo_morning");
         }
-        named(&morning.book(&day, "CH-3", &sitting).await, 409, "/sittingId", "sitting_full");
+        let clerk = day.by(Role::PanelAdministrator);
+        let case = clerk.case("CH-3").id().await;
+        let third = || clerk.booking(&case, &sitting, morning.request_type);
+        named(
+            &third().set("session", "sgo_morning").request().await,
+            409,
+            "/sittingId",
+            "sitting_full",
+        );
+        // The case has no service, so the other session that hears the request takes it.
+        assert_eq!(third().create().await["session"], "sgo_afternoon");
     }
 
     async fn the_next_free_sitting_is_named_with_its_slots(database: &TestDatabase) {

@@ -1,0 +1,80 @@
+//! Who was there for the sitting, and who came for one item. The minutes store an entry for each booking that a person attended, unless
+//! they attended all.
+
+use itertools::Itertools as _;
+
+use super::record::{MinutesContent, MinutesItem, MinutesPerson};
+use crate::attendance::record::Capacity;
+
+/// A person who came for the sitting.
+pub(super) struct Seat {
+    pub(super) person: MinutesPerson,
+    /// When they arrived or left, if they missed an item.
+    pub(super) note: Option<String>,
+}
+
+fn is_visitor(person: &MinutesPerson) -> bool {
+    person.booking_id.is_some()
+        && matches!(person.capacity, Some(Capacity::Presenter | Capacity::Observer))
+}
+
+fn is_alike(one: &MinutesPerson, other: &MinutesPerson) -> bool {
+    (&one.role, &one.name, one.capacity) == (&other.role, &other.name, other.capacity)
+}
+
+impl MinutesContent {
+    /// Those who came for the sitting and heard some of these cases, each once.
+    pub(super) fn seats(&self, cases: &[MinutesItem]) -> Vec<Seat> {
+        let mut people: Vec<Vec<MinutesPerson>> = Vec::new();
+        for entry in self.present_for(cases).into_iter().filter(|it| !is_visitor(it)) {
+            // Two entries without a name are two people if they are at the same item.
+            let is_theirs = |own: &&mut Vec<MinutesPerson>| {
+                let is_apart = |it: &MinutesPerson| {
+                    it.booking_id.zip(entry.booking_id).is_some_and(|(one, other)| one != other)
+                };
+                own.iter().all(|it| is_alike(it, &entry) && (it.name.is_some() || is_apart(it)))
+            };
+            match people.iter_mut().find(is_theirs) {
+                Some(own) => own.push(entry),
+                None => people.push(vec![entry]),
+            }
+        }
+        let heard = || cases.iter().filter(|it| it.postponed.is_none() || it.discussion.is_some());
+        let all = heard().filter_map(|it| it.number).sorted().dedup().collect_vec();
+        let seat = |own: Vec<MinutesPerson>| {
+            let attends = |item: &&MinutesItem| {
+                own.iter().any(|it| it.booking_id.is_none_or(|id| id == item.booking_id))
+            };
+            let numbers =
+                heard().filter(attends).filter_map(|it| it.number).sorted().dedup().collect_vec();
+            Some(Seat { note: note(&all, &numbers), person: own.into_iter().next()? })
+        };
+        people.into_iter().filter_map(seat).collect()
+    }
+
+    /// The workers and guests who came for these cases, each once.
+    pub(super) fn visitors(&self, cases: &[MinutesItem]) -> Vec<MinutesPerson> {
+        let mut all: Vec<MinutesPerson> = Vec::new();
+        for person in self.present_for(cases).into_iter().filter(is_visitor) {
+            let is_repeated = |it: &MinutesPerson| {
+                is_alike(it, &person) && (it.name.is_some() || it.booking_id != person.booking_id)
+            };
+            if !all.iter().any(is_repeated) {
+                all.push(person);
+            }
+        }
+        all
+    }
+}
+
+/// It names an item that the person missed, so it stays true for a reader who does not see every item.
+fn note(all: &[u32], own: &[u32]) -> Option<String> {
+    let missed = all.iter().filter(|it| !own.contains(it)).collect_vec();
+    let (first, last) = (missed.first()?, missed.last()?);
+    Some(match missed.len() {
+        _ if !own.is_empty() && all.starts_with(own) => format!("left before item {first}"),
+        _ if !own.is_empty() && all.ends_with(own) => format!("arrived after item {last}"),
+        1 => format!("away for item {first}"),
+        _ => format!("away for items {}", missed.iter().join(", ")),
+    })
+}

@@ -1,0 +1,67 @@
+//! The order and the times of an agenda. Permission: `panel.manage`, within the caller's scope.
+
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::admits;
+use permanence_http::problem::Problem;
+use permanence_http::values::time;
+use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+use uuid::Uuid;
+
+use super::routes::{SittingPath, agenda};
+use super::views_agenda::Agenda;
+use crate::bookings::timetable::{self, Slot};
+
+pub fn configure(routes: &mut Routes) {
+    routes.add(set_agenda_times);
+}
+
+/// New times of items.
+#[dto(input)]
+pub struct AgendaTimes {
+    /// The items, each with one of its bookings. Items that are not named keep their times.
+    #[rule(items(1, 500), nested)]
+    pub entries: Vec<AgendaTime>,
+}
+
+/// The time of one item.
+#[dto(both)]
+pub struct AgendaTime {
+    /// Id of the booking.
+    pub booking_id: Uuid,
+    /// Start of the slot, in local time.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "10:00")]
+    pub slot_start_time: String,
+    /// End of the slot, in local time. Default: the slot keeps its length.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "10:30")]
+    pub slot_end_time: Option<String>,
+}
+
+/// Set the times of an agenda
+///
+/// Gives several items their slots at once, so that they can change places. The agenda is in the order of these times. Each item
+/// stays in its session, and siblings who are heard together move together. The policy checks each slot as in `moveBooking`; if
+/// one is refused, nothing changes.
+#[op(put "/v1/councils/{council}/sittings/{sittingId}/agenda/times", tag = "Panel", also(409, 503))]
+async fn set_agenda_times(
+    who: Authz<scope::PanelManage>,
+    path: Path<SittingPath>,
+    version: IfMatch,
+    body: Json<AgendaTimes>,
+) -> Reply<Tagged<Agenda>> {
+    let slot = |(index, it): (usize, &AgendaTime)| {
+        let starts_at =
+            time(&format!("/entries/{index}/slotStartTime"), Some(&it.slot_start_time))?;
+        Ok(Slot {
+            booking_id: it.booking_id.into(),
+            starts_at: starts_at.ok_or_else(|| Problem::internal("a valid time was not read"))?,
+            ends_at: time(&format!("/entries/{index}/slotEndTime"), it.slot_end_time.as_ref())?,
+        })
+    };
+    let slots = body.entries.iter().enumerate().map(slot).collect::<Reply<_>>()?;
+    let context = who.context()?;
+    Box::pin(timetable::set(&context, path.sitting_id.into(), &admits(version), slots)).await?;
+    agenda(context, path.sitting_id).await
+}
