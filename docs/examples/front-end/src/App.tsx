@@ -12,12 +12,11 @@ import { Restrict } from "./screens/access/Restrict";
 import { RestrictedCases } from "./screens/access/RestrictedCases";
 import { TakeEmergencyAccess } from "./screens/access/TakeEmergencyAccess";
 import { Booking } from "./screens/bookings/Booking";
+import { CorrectDecision } from "./screens/bookings/CorrectDecision";
 import { CorrectPaper } from "./screens/bookings/CorrectPaper";
-import { Decide } from "./screens/bookings/Decide";
 import { GiveAdvice } from "./screens/bookings/GiveAdvice";
 import { MoveBooking } from "./screens/bookings/MoveBooking";
 import { PutBack } from "./screens/bookings/PutBack";
-import { Recommend } from "./screens/bookings/Recommend";
 import { SendPaper } from "./screens/bookings/SendPaper";
 import { TakeOff } from "./screens/bookings/TakeOff";
 import { WithdrawDecision } from "./screens/bookings/WithdrawDecision";
@@ -38,11 +37,14 @@ import { Report } from "./screens/children/Report";
 import { SubmittedForm } from "./screens/children/SubmittedForm";
 import { Tracker } from "./screens/children/Tracker";
 import { WriteReport } from "./screens/children/WriteReport";
+import { Item } from "./screens/item/Item";
 import { AppointMember } from "./screens/members/AppointMember";
 import { ChangeMember } from "./screens/members/ChangeMember";
 import { Members } from "./screens/members/Members";
+import { AgendaTimes } from "./screens/sittings/AgendaTimes";
 import { ApproveMinutes } from "./screens/sittings/ApproveMinutes";
 import { Attendance } from "./screens/sittings/Attendance";
+import { BookSeveral } from "./screens/sittings/BookSeveral";
 import { ChangeSitting } from "./screens/sittings/ChangeSitting";
 import { CorrectMinutes } from "./screens/sittings/CorrectMinutes";
 import { Minutes } from "./screens/sittings/Minutes";
@@ -98,8 +100,8 @@ export default function App(): ReactElement {
           <Route path="bookings/:id/paper" element={<SendPaper />} />
           <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />
           <Route path="bookings/:id/legal-advice" element={<GiveAdvice />} />
-          <Route path="bookings/:id/recommendation" element={<Recommend />} />
-          <Route path="bookings/:id/decision" element={<Decide />} />
+          <Route path="bookings/:id/decision" element={<Item />} />
+          <Route path="bookings/:id/correction" element={<CorrectDecision />} />
           <Route path="bookings/:id/move" element={<MoveBooking />} />
           <Route path="bookings/:id/take-off" element={<TakeOff />} />
           <Route path="bookings/:id/put-back" element={<PutBack />} />
@@ -108,10 +110,11 @@ export default function App(): ReactElement {
           <Route path="sittings/new" element={<ScheduleSittings />} />
           <Route path="sittings/:id" element={<Sitting />} />
           <Route path="sittings/:id/change" element={<ChangeSitting />} />
+          <Route path="sittings/:id/book" element={<BookSeveral />} />
+          <Route path="sittings/:id/times" element={<AgendaTimes />} />
           <Route path="sittings/:id/attendance" element={<Attendance />} />
           <Route path="sittings/:id/minutes" element={<Minutes />} />
           <Route path="sittings/:id/minutes/text" element={<WriteMinutes />} />
-          <Route path="sittings/:id/minutes/text/:part" element={<WriteMinutes />} />
           <Route path="sittings/:id/minutes/approve" element={<ApproveMinutes />} />
           <Route path="sittings/:id/minutes/send" element={<SendMinutes />} />
           <Route path="sittings/:id/minutes/correct" element={<CorrectMinutes />} />

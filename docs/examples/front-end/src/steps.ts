@@ -29,7 +29,7 @@ const SCREENS: Partial<Record<Api["Operation"], [name: string, permission: Api["
   putCaseFact: ["Enter a fact", "cases.write", "/children/{caseId}/fact"],
   recordDecision: ["Record the decision", "panel.record", "/bookings/{bookingId}/decision"],
   recordLegalAdvice: ["Record legal advice", "legal.write", "/bookings/{bookingId}/legal-advice"],
-  recordRecommendation: ["Record the recommendation", "panel.record", "/bookings/{bookingId}/recommendation"],
+  recordRecommendation: ["Record the recommendation", "panel.record", "/bookings/{bookingId}/decision"],
   recordTrackerEntry: ["Add to a tracker", "trackers.write", "/children/{caseId}/tracker"],
   recordUrgentDecision: ["Record the decision", "panel.record", "/children/{caseId}/decision"],
   reopenCase: ["Reopen the case", "cases.write", "/children/{caseId}/status"],

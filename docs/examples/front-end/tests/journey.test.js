@@ -178,14 +178,14 @@ async function decide(stage, child, matter, sitting, day) {
 
   const chair = await stage.signIn("panel_chair");
   await chair.follow(chair.main.getByRole("heading", { name: /^No decision yet/ }).getByRole("link"));
-  assert.match(await chair.main.getByRole("row", { name: child }).first().innerText(), /Complete|Missing/);
+  assert.match(await chair.main.getByRole("row", { name: child }).first().innerText(), /Not in the pack|Complete/);
   assert(textOf(await chair.download("Pack (PDF)")).includes(child), "the pack lacks the child");
-  await chair.follow("Record the decision");
+  await chair.follow("Start with the first item");
   await chair.choose("What was decided?", matter.outcome);
   await chair.main.getByRole("button", { name: /^Add to Further actions/ }).press("Enter");
   await chair.main.getByLabel("What is to be done").fill(ACTION);
   await chair.fillIn(day);
-  assert.equal(await chair.save("Record the decision"), "The decision is recorded.");
+  assert.equal(await chair.save("Save and next"), `Saved for ${child}: the decision.`);
   await chair.leave();
 }
 
@@ -198,7 +198,7 @@ async function approveMinutes(stage, child, sitting, day) {
   assert((await administrator.main.innerText()).includes(`No discussion is written for: ${child}`));
   await administrator.follow(/^Write what was said/);
   await administrator.main.getByLabel("What was said").fill(DISCUSSION);
-  await administrator.save("Save the minutes");
+  await administrator.save("Save and next");
   await administrator.leave();
 
   await stage.moveClock(after(day, DAYS.signing));

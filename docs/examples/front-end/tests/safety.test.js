@@ -155,7 +155,8 @@ describe("the example front end", () => {
       .getByLabel("File", { exact: true })
       .setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer: Buffer.from([0, 1, 2]) });
     await user.press("Send the paper");
-    await user.main.getByText(/its file is not/).waitFor();
+    await user.main.getByText(/The paper is not sent/).waitFor();
+    assert.equal((await papers()).length, before);
     const network = await user.page.context().newCDPSession(user.page);
     await network.send("Network.enable");
     await network.send("Network.emulateNetworkConditions", {

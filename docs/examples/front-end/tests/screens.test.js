@@ -159,6 +159,10 @@ async function visitPanel({ call, signIn, moveClock }) {
   await saveAll(user, `/sittings/${listed.sittingId}`, { "/change": /changed/ });
   await visit(user, `/sittings/${listed.sittingId}/attendance`);
   await visit(user, `${held}/attendance`, "-recorded");
+  await visit(user, `/sittings/${listed.sittingId}/times`);
+  await user.press("Fill in the times");
+  await save(user, /new order/);
+  await visit(user, `/sittings/${listed.sittingId}/book`);
   await visit(user, `/bookings/${decided.id}`, "-decided");
   const letter = `/follow-ups/${(await first("/tasks?kind=letter")).id}`;
   await visit(user, letter, "-unwritten");
@@ -172,7 +176,9 @@ async function visitPanel({ call, signIn, moveClock }) {
   await user.open(`${held}/minutes`);
   await user.follow("Send the draft to the chair");
   await save(user, /with the chair/);
-  await saveAll(user, `${held}/minutes`, { [`/text/${decided.id}`]: /saved/ });
+  await visit(user, `/bookings/${decided.id}/decision`, "-decided");
+  await user.main.getByLabel("What was said").fill("The carer spoke.");
+  assert.match(await user.save("Save and next"), /the notes/);
   await saveAll(user, `${held}/minutes`, {
     "/text": /saved/,
     "/approve": /approved/,
@@ -181,7 +187,9 @@ async function visitPanel({ call, signIn, moveClock }) {
   });
 
   const chair = await signIn("panel_chair");
-  await saveAll(chair, `/decisions/${decided.decisionId}`, { "/withdraw": /withdrawn/ });
+  await saveAll(chair, `/bookings/${decided.id}`, { "/correction": /corrected/ });
+  const { decisionId } = (await call(ADMINISTRATOR, "GET", `/bookings/${decided.id}`)).booking;
+  await saveAll(chair, `/decisions/${decisionId}`, { "/withdraw": /withdrawn/ });
   await moveClock(listed.heldOn);
   const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
   await visit(chair, `${removed}/put-back`);
@@ -330,12 +338,13 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
       present: [],
       membersPresent: members.map((/** @type {{ id: string }} */ it) => it.id),
     });
-    await visit(user, `/bookings/${booking.id}/recommendation`);
-    await save(user, /recommendation is recorded/);
+    await visit(user, `/bookings/${booking.id}/decision`, "-to-recommend");
+    await user.choose("What was decided?", "Recommend: Approved");
+    await user.fillIn(TODAY);
+    assert.match(await user.save("Save and next"), /the recommendation/);
     await visit(user, `/children/${child.id}/decision`);
     await user.choose("What was the request?", "Permanence plan tracking");
     await user.choose("What was decided?", "Agreed");
-    await user.choose("Post of the person who decided", "Head of service");
     await save(user, /decision is recorded/);
     await saveAll(user, `/children/${child.id}`, { "/status": /closed/ });
     await saveAll(user, `/children/${child.id}`, { "/status": /open again/ });

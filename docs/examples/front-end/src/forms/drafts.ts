@@ -7,6 +7,8 @@ export interface Draft {
   /** The version of the record that the user saw when they began to type. */
   etag?: string;
   idempotencyKey: string;
+  /** For a form that saves several records: their values when the user began, or last saved them. */
+  recorded?: Values;
   /** The heading of the form's screen, and the answer to that screen's first question. */
   title?: string;
   choice?: string;

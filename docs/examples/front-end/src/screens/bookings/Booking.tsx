@@ -1,8 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
-import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
-import { useBooking, useRead } from "../../api/read";
+import { useBooking } from "../../api/read";
 import { Button } from "../../components/Button";
 import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
@@ -10,12 +9,15 @@ import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { day, joined, nameOf, prose } from "../../format";
+import { useHearing } from "../item/reads";
 import { LegalAdvice } from "./LegalAdvice";
 import { Papers } from "./Papers";
+import { Recorded } from "./Recorded";
 
 export function Booking(): ReactElement {
   const view = useBooking();
   const { booking, dates, findings, notOffered } = view;
+  const { recommendationId } = useHearing();
   const whyNoDecision = notOffered.find(({ operation }) => operation === "recordDecision")?.reason;
   return (
     <Page title="Booking" heading={label("request_types", booking.requestType)} caption={nameOf(booking.child)}>
@@ -40,17 +42,10 @@ export function Booking(): ReactElement {
           ]}
         />
         <ul className="govuk-list side">
-          {booking.operations.includes("recordRecommendation") && (
+          {view.heldOn <= view.asOf && (
             <li>
-              <Button to="recommendation" isMain>
-                Record the recommendation
-              </Button>
-            </li>
-          )}
-          {booking.operations.includes("recordDecision") && (
-            <li>
-              <Button to="decision" isMain>
-                Record the decision
+              <Button to="decision" isMain={booking.operations.includes("recordDecision")}>
+                Notes and decision
               </Button>
             </li>
           )}
@@ -79,38 +74,16 @@ export function Booking(): ReactElement {
           )}
         </ul>
       </div>
-      {booking.decisionId ? <Decision decisionId={booking.decisionId} /> : <Findings findings={findings} />}
+      {!booking.decisionId && <Findings findings={findings} />}
+      <Recorded view={view} recommendationId={recommendationId} />
+      {booking.decisionId && (
+        <section>
+          <h2>Open tasks from the decision</h2>
+          <TaskRows filter={{ decisionId: booking.decisionId, caseId: booking.caseId }} empty="There are none." />
+        </section>
+      )}
       <Papers view={view} />
       <LegalAdvice bookingId={view.id} />
     </Page>
-  );
-}
-
-function Decision({ decisionId }: { decisionId: string }): ReactElement {
-  const decision = useRead("decision", () =>
-    body(api.GET("/decisions/{decisionId}", { params: { path: { decisionId } } })),
-  );
-  return (
-    <section>
-      <h2>Decision</h2>
-      <Summary
-        rows={[
-          ["Outcome", label("outcomes", decision.outcome)],
-          ["Decided", joined([day(decision.decidedOn), label("roles", decision.decidedBy)])],
-          ["Reasons", decision.rationale],
-          ["Conditions", decision.conditions.join("\n")],
-          ["Timescale", decision.timescale && prose(decision.timescale)],
-          ["Review on", day(decision.reviewOn)],
-        ]}
-      />
-      <Findings findings={decision.findings} />
-      {decision.operations.includes("withdrawDecision") && (
-        <p>
-          <Link to={`/decisions/${decisionId}/withdraw`}>Withdraw a wrong decision</Link>
-        </p>
-      )}
-      <h2>Open tasks from the decision</h2>
-      <TaskRows filter={{ decisionId, caseId: decision.caseId }} empty="There are none." />
-    </section>
   );
 }

@@ -53,8 +53,7 @@ function Replace({ paper, to }: { paper: Api["PaperView"]; to: string }): ReactE
 
   async function replace(): Promise<Saved> {
     if (!file.hasFile) throw new Error("Choose a file.");
-    await file.send(paper);
-    return { to, message: "The file is replaced." };
+    return { to, message: "The file is replaced.", warnings: await file.send(paper) };
   }
 
   return (

@@ -1,4 +1,4 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
@@ -15,6 +15,67 @@ export function paperName(document: string): string {
     .split("|")
     .map((code) => label("documents", code))
     .join(" or ");
+}
+
+/** The papers that the members will not find in the pack. An approval can be a further record of a paper, without a file. */
+export function notInPack(papers: Api["PaperView"][]): Api["PaperView"][] {
+  const hasFile = (document: string): boolean =>
+    papers.some((paper) => paper.document === document && (paper.inPack || paper.files.length > 0));
+  return papers.filter(
+    ({ document, inPack, afterDecision, files }) =>
+      !inPack && !afterDecision && (files.length > 0 || !hasFile(document)),
+  );
+}
+
+/** Names those papers, each with a link to replace its file. */
+export function NotInPack({ bookingId, papers }: { bookingId: string; papers: Api["PaperView"][] }): ReactNode {
+  const lacking = notInPack(papers);
+  if (lacking.length === 0) return null;
+  return (
+    <>
+      <span className="late">Not in the pack</span>
+      {lacking.map(({ id, document, files, operations }) => (
+        <span className="quiet" key={id}>
+          {paperName(document)} ({files.length > 0 ? "not a PDF file" : "no file"}){" "}
+          {operations.includes("uploadPaperFile") && (
+            <WayLink
+              way={{ to: `/bookings/${bookingId}/paper/${id}`, name: "Send a PDF file", choice: "uploadPaperFile" }}
+              about={paperName(document)}
+            />
+          )}
+        </span>
+      ))}
+    </>
+  );
+}
+
+/** The papers to read, and those that are missing. */
+export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["BookingView"] }): ReactElement {
+  const missing = checklist.filter(({ required, counts }) => required && !counts);
+  const files = papers.filter(({ operations }) => operations.includes("downloadPaperFile"));
+  return (
+    <ul className="govuk-list">
+      {papers.length + missing.length === 0 && <li>No paper was sent.</li>}
+      {files.map((paper) => (
+        <li key={paper.id}>
+          <Download path={`/papers/${paper.id}/file`} name="paper" mediaType={paper.files.at(-1)?.mediaType}>
+            {paperName(paper.document)}
+          </Download>
+        </li>
+      ))}
+      {missing.length > 0 && (
+        <li>
+          <span className="late">Missing</span>
+          <span className="quiet">{missing.map(({ document }) => paperName(document)).join(", ")}</span>
+        </li>
+      )}
+      {notInPack(papers).length > 0 && (
+        <li>
+          <NotInPack bookingId={id} papers={papers} />
+        </li>
+      )}
+    </ul>
+  );
 }
 
 /** A booking's checklist, and the files of its papers. */
@@ -47,6 +108,11 @@ export function Papers({
       <h2>Papers</h2>
       {checklist.length > 0 && (
         <p>{papersComplete ? "All the required papers are in." : "Some required papers are still to come."}</p>
+      )}
+      {notInPack(papers).length > 0 && (
+        <p className="govuk-inset-text">
+          <NotInPack bookingId={id} papers={papers} />
+        </p>
       )}
       <Table
         rows={checklist}

@@ -16,6 +16,9 @@ const PLACE = {
 } satisfies Fields<Api["PaperSubmission"]>;
 const ANY_PAPER = object<Api["PaperSubmission"]>({ document: oneOf("Paper", choices("documents")) }, ["document"]);
 
+/** The key for the next attempt of a form whose paper was withdrawn. With its own key it would get that paper again. */
+const laterKeys = new Map<string, string>();
+
 export function SendPaper(): ReactElement {
   const { checklist } = useBooking();
   const entries: Choices = checklist.map(({ document }) => [document, paperName(document)]);
@@ -40,7 +43,7 @@ export function SendPaper(): ReactElement {
 }
 
 function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactElement {
-  const { id: bookingId, checklist } = useBooking();
+  const { id: bookingId, checklist, papers: before } = useBooking();
   const to = `/bookings/${bookingId}`;
   const file = useUpload();
   // An approval is about a paper that is already in.
@@ -48,8 +51,9 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
   const isApproval = Boolean(awaits);
   const schema = { ...form, properties: { ...form.properties, ...(!isApproval && PLACE) } };
 
-  // If the upload fails, the same idempotency key makes the next attempt return the same paper.
-  async function save(answers: Partial<Api["PaperSubmission"]>, header: Guards): Promise<Saved> {
+  async function save(answers: Partial<Api["PaperSubmission"]>, guards: Guards): Promise<Saved> {
+    const key = guards["Idempotency-Key"];
+    const header = { "Idempotency-Key": laterKeys.get(key) ?? key };
     if (!isApproval && !file.hasFile && !answers.reference) {
       throw mistake("/reference", "Choose a file, or say where the panel can read the paper.");
     }
@@ -60,12 +64,14 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
     const paper = papers.findLast(({ document }) => document === submission.document);
     if (!file.hasFile || !paper) return { to, message: "The paper is recorded." };
     try {
-      await file.send(paper);
+      return { to, message: "The paper and its file are saved.", warnings: await file.send(paper) };
     } catch (failure) {
-      const causes = failure instanceof Refusal && (failure.problem.errors?.[0]?.message ?? failure.message);
-      throw new Error(`The paper is recorded, but its file is not. ${causes}`, { cause: failure });
+      const cause = failure instanceof Refusal ? (failure.problem.errors?.[0]?.message ?? failure.message) : "";
+      const isGone = before.every(({ id }) => id !== paper.id) && (await withdraw(paper));
+      if (isGone) laterKeys.set(key, crypto.randomUUID());
+      const state = isGone ? "The paper is not sent." : "The paper is recorded, but its file is not.";
+      throw new Error(`${state} ${cause}`, { cause: failure });
     }
-    return { to, message: "The paper and its file are saved." };
   }
 
   return (
@@ -79,5 +85,14 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
         {file.field}
       </Form>
     </>
+  );
+}
+
+/** Takes back a paper that did not get its file. Without a connection it stays, and the next attempt gives it the file. */
+function withdraw({ id: paperId, etag }: Api["PaperView"]): Promise<boolean> {
+  const params = { path: { paperId }, header: { "If-Match": etag } };
+  return api.POST("/papers/{paperId}/withdrawal", { params, body: { reason: "Its file did not arrive." } }).then(
+    () => true,
+    () => false,
   );
 }

@@ -2,19 +2,30 @@ import { type ReactElement, useState } from "react";
 import { upload } from "../../api/files";
 import type { Api } from "../../api/types";
 
+const NOT_IN_PACK =
+  "This is not a PDF file, so the members will not find it in the pack. Save it as a PDF file, and send that.";
+
 interface Upload {
   hasFile: boolean;
   /** The control for choosing the file, with the progress of its upload. */
   field: ReactElement;
-  send(paper: Api["PaperView"]): Promise<void>;
+  /** Returns a warning if the pack will not have the file. */
+  send(paper: Api["PaperView"]): Promise<{ message: string }[]>;
 }
 
 export function useUpload(): Upload {
   const [file, setFile] = useState<File>();
   const [progress, setProgress] = useState<number>();
+  const isOtherType = file !== undefined && file.type !== "application/pdf";
+
+  async function send(paper: Api["PaperView"]): Promise<{ message: string }[]> {
+    if (file) await upload(paper, file, setProgress).finally(() => setProgress(undefined));
+    return isOtherType ? [{ message: NOT_IN_PACK }] : [];
+  }
+
   return {
     hasFile: file !== undefined,
-    send: async (paper) => file && upload(paper, file, setProgress).finally(() => setProgress(undefined)),
+    send,
     field: (
       <div className="govuk-form-group">
         <label className="govuk-label" htmlFor="file">
@@ -30,6 +41,7 @@ export function useUpload(): Upload {
           aria-describedby="file-hint"
           onChange={(event) => setFile(event.target.files?.[0])}
         />
+        <output className="late">{isOtherType && NOT_IN_PACK}</output>
         {progress !== undefined && <progress aria-label="Upload" value={progress} />}
       </div>
     ),

@@ -2,12 +2,13 @@ import type { ReactElement } from "react";
 import { all, api, body } from "../../api/client";
 import { choices, council, panelName } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
+import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { day, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { type Choices, type Fields, fieldsOf, formFor, without } from "../../forms/schema";
+import { type Choices, type Fields, fieldsOf, without } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 const ALONE = "alone";
@@ -35,12 +36,20 @@ export function Book(): ReactElement {
   );
 }
 
+function useBookingForm(query: { requestType: string; sittingId?: string }): Api["BookingForm"] {
+  const caseId = useId();
+  return useRead(JSON.stringify(query), () =>
+    body(api.GET("/cases/{caseId}/booking-form", { params: { path: { caseId }, query } })),
+  );
+}
+
 /** Siblings share one place, so a child can join a sibling on a sitting that is full. */
 function Siblings({ requestType }: { requestType: string }): ReactElement {
   const caseId = useId();
+  const { bookedSiblings } = useBookingForm({ requestType });
   const others = useRead("bookings", () =>
     all((page) => api.GET("/bookings", { params: { query: { ...page, status: ["listed"] } } })),
-  ).filter((booking) => booking.caseId !== caseId);
+  ).filter((booking) => bookedSiblings?.includes(booking.caseId) ?? booking.caseId !== caseId);
   const alone = <Sittings requestType={requestType} />;
   if (others.length === 0) return alone;
   const siblings: Choices = others.map(({ id, child, heldOn }) => [id, `With ${nameOf(child)} on ${day(heldOn)}`]);
@@ -88,16 +97,16 @@ function Sittings({ requestType }: { requestType: string }): ReactElement {
 
 function Details(request: Pick<Api["BookingCreate"], "requestType" | "sittingId" | "withBookingId">): ReactElement {
   const caseId = useId();
-  const { sitting, forms, notOffered } = useSitting(request.sittingId);
-  const form = without<Api["BookingCreate"]>(
-    formFor(forms, "createBooking") ?? {},
-    "caseId",
-    "sittingId",
-    "requestType",
-  );
-  const schema = request.withBookingId ? { ...form, properties: { ...SIBLINGS, ...fieldsOf(form) } } : form;
+  const { requestType, sittingId, withBookingId } = request;
+  const { sitting, notOffered } = useSitting(sittingId);
+  const whole = useBookingForm({ requestType, sittingId }).schema ?? {};
+  const form = without<Api["BookingCreate"]>(whole, "caseId", "sittingId", "requestType");
+  const joint = { ...SIBLINGS, ...fieldsOf(without<Api["BookingCreate"]>(form, "session")) };
+  const schema = withBookingId ? { ...form, properties: joint } : form;
 
   async function save(answers: Api["BookingCreate"], header: Guards): Promise<Saved> {
+    // Without it the server would choose.
+    if (fieldsOf(schema).session && !answers.session) throw mistake("/session", "Choose the session.");
     const { id, booking } = await body(
       api.POST("/bookings", { params: { header }, body: { ...answers, ...request, caseId } }),
     );

@@ -1,40 +1,13 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
-import { can, choices } from "../../api/council";
-import { useId } from "../../api/read";
+import { choices } from "../../api/council";
+import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { date, longText, object, oneOf, text } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
-const isForAnother = !can("panel.decide");
-const SCHEMA = object<Api["UrgentDecisionRecord"]>(
-  {
-    outcome: oneOf("What was decided?", choices("outcomes")),
-    rationale: longText("Reasons for the decision"),
-    reason: longText("Why could it not wait for the panel?"),
-    decidedOn: date("Date of the decision, if not today"),
-    decidedBy: oneOf("Post of the person who decided", choices("roles")),
-    onBehalfOf: isForAnother && text("Name of the person who decided"),
-  },
-  isForAnother ? ["outcome", "rationale", "decidedBy", "onBehalfOf"] : ["outcome", "rationale"],
-);
-
 export function DecideUrgently(): ReactElement {
-  const caseId = useId();
-  const to = `/children/${caseId}`;
-
-  function form(requestType: string): ReactElement {
-    async function save(answers: Api["UrgentDecisionRecord"], header: Guards): Promise<Saved> {
-      const { findings } = await body(
-        api.POST("/urgent-decisions", { params: { header }, body: { ...answers, caseId, requestType } }),
-      );
-      return { to, message: "The decision is recorded.", warnings: findings };
-    }
-    return <Form schema={SCHEMA} button="Record the decision" cancel={to} save={save} />;
-  }
-
   return (
     <ChildPage title="Record a decision outside panel" operation="recordUrgentDecision">
       <Choice
@@ -42,8 +15,39 @@ export function DecideUrgently(): ReactElement {
         choices={choices("request_types")}
         empty="The council's policy has no requests."
       >
-        {form}
+        {(requestType) => <Outcomes requestType={requestType} />}
       </Choice>
     </ChildPage>
+  );
+}
+
+function Outcomes({ requestType }: { requestType: string }): ReactElement {
+  const caseId = useId();
+  const to = `/children/${caseId}`;
+  const { outcomes } = useRead(requestType, () =>
+    body(api.GET("/cases/{caseId}/urgent-decision-form", { params: { path: { caseId }, query: { requestType } } })),
+  );
+
+  async function save(answers: Api["UrgentDecisionRecord"], header: Guards): Promise<Saved> {
+    const { findings } = await body(api.POST("/urgent-decisions", { params: { header }, body: answers }));
+    return { to, message: "The decision is recorded.", warnings: findings };
+  }
+
+  return (
+    <Choice
+      name="outcome"
+      title="What was decided?"
+      choices={outcomes.map(({ code, label }) => [code, label])}
+      empty="The council's policy does not let anyone decide this request outside panel."
+    >
+      {(outcome) => (
+        <Form
+          schema={outcomes.find(({ code }) => code === outcome)?.schema ?? {}}
+          button="Record the decision"
+          cancel={to}
+          save={save}
+        />
+      )}
+    </Choice>
   );
 }

@@ -13,6 +13,7 @@ import { WayLink } from "../../components/WayLink";
 import { day, joined, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
+import { viewsOf } from "../bookings/Recorded";
 import { Gaps } from "./Gaps";
 import { SittingPage } from "./SittingPage";
 
@@ -53,7 +54,11 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
             ["Approved", day(approvedOn)],
             ["Sent to", roles(sentTo)],
             ["Still to be sent to", roles(view.missingRecipients.map(({ role }) => role))],
-            ["Present", view.present.map(({ name, role }) => joined([name, label("roles", role)])).join("\n")],
+            [
+              "Present",
+              view.presentForSitting.map(({ person, note }) => named(person) + (note ? ` (${note})` : "")).join("\n"),
+            ],
+            ["Apologies", view.apologies.map(named).join("\n")],
             ["Opening", view.opening],
             ["Closing", view.closing],
           ]}
@@ -106,14 +111,17 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
             {entry.childName}: {label("request_types", entry.requestType)}
           </h2>
           <Entry entry={entry} />
-          {operations.includes("updateMinutes") && (
-            <p>
+          <p className="inline">
+            {operations.includes("updateMinutes") && (
               <WayLink
-                way={{ to: `${text}/${entry.bookingId}`, name: "Write what was said" }}
+                way={{ to: entry.number ? `/bookings/${entry.bookingId}/decision` : text, name: "Write what was said" }}
                 about={entry.childName}
               />
-            </p>
-          )}
+            )}
+            <Download path={`/minutes/${id}/page?caseId=${entry.caseId}`} name="minute-for-one-child">
+              Download this child's minute (PDF) <span className="govuk-visually-hidden">{entry.childName}</span>
+            </Download>
+          </p>
         </section>
       ))}
     </>
@@ -135,35 +143,41 @@ function SendToChair({ sittingId }: { sittingId: string }): ReactNode {
   );
 }
 
+function named({ name, role }: Api["MinutesPersonView"]): string {
+  return joined([name, label("roles", role)]);
+}
+
 function Entry({ entry }: { entry: Api["MinutesItemView"] }): ReactElement {
-  const result = entry.decision ?? entry.recommendation;
+  const results = [entry.recommendation, entry.decision].filter((result) => result !== null);
+  const isAwaited = entry.decision?.kind === "recommendation";
   return (
     <Summary
       rows={[
+        ["Also present", entry.alsoPresent.map(named).join("\n")],
         ["Interests", entry.interests.join("\n")],
         ["Discussion", entry.discussion ?? "Nothing is written."],
         ["Legally privileged", entry.privileged],
-        [
-          result === entry.decision ? "Decision" : "Recommendation",
-          result ? label("outcomes", result.outcome) : (entry.postponed ?? "None"),
-        ],
-        ["Reasons", result?.rationale],
-        ["Conditions", result?.conditions.join("\n")],
-        ["Timescale", result?.timescale && prose(result.timescale)],
-        ["Review on", day(result?.reviewOn)],
-        [
-          "Members' views",
-          result?.memberViews
-            .map(({ role, view, dissents }) => joined([label("roles", role), dissents && "dissents", view], ": "))
-            .join("\n"),
-        ],
-        [
-          "Actions",
-          !!result?.actions.length && <ul className="govuk-list govuk-list--bullet">{result.actions.map(action)}</ul>,
-        ],
+        ...results.flatMap(rowsOf),
+        ["Postponed", label("server", entry.postponed)],
+        ["Decision", !entry.postponed && (isAwaited ? "Not made yet" : !entry.decision && "None")],
       ]}
     />
   );
+}
+
+function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
+  return [
+    [result.kind === "recommendation" ? "Recommendation" : "Decision", label("outcomes", result.outcome)],
+    ["Reasons", result.rationale],
+    ["Conditions", result.conditions.join("\n")],
+    ["Timescale", result.timescale && prose(result.timescale)],
+    ["Review on", day(result.reviewOn)],
+    ["Members' views", viewsOf(result.memberViews)],
+    [
+      "Actions",
+      result.actions.length > 0 && <ul className="govuk-list govuk-list--bullet">{result.actions.map(action)}</ul>,
+    ],
+  ];
 }
 
 function action(

@@ -6,18 +6,16 @@ import { SittingPage } from "./SittingPage";
 
 interface Props {
   title: string;
-  /** The child whose part the form changes. */
-  about?: string;
   operation: Api["Operation"];
   /** The form, for the minutes and the address of their screen. */
   children(view: Api["MinutesView"], address: string): ReactNode;
 }
 
 /** The frame of a form about the minutes of the sitting in the address. */
-export function MinutesPage({ title, about, operation, children }: Props): ReactElement {
+export function MinutesPage({ title, operation, children }: Props): ReactElement {
   const view = useMinutes();
   return (
-    <SittingPage title={title} about={about} isInMinutes>
+    <SittingPage title={title} isInMinutes>
       {view ? (
         <Offered by={{ ...view.minutes, notOffered: view.notOffered }} operation={operation}>
           {children(view, `/sittings/${view.minutes.sittingId}/minutes`)}

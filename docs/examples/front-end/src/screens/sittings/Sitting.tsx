@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, Suspense } from "react";
 import { Link } from "react-router";
-import { api, body } from "../../api/client";
+import { all, api, body } from "../../api/client";
 import { label, panelName } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
 import type { Api } from "../../api/types";
@@ -13,8 +13,9 @@ import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
+import { WayLink } from "../../components/WayLink";
 import { count, day, joined, nameOf } from "../../format";
-import { paperName } from "../bookings/Papers";
+import { NotInPack, notInPack, paperName } from "../bookings/Papers";
 
 const QUORUM: Record<string, string> = {
   quorate: "The panel may decide.",
@@ -26,10 +27,23 @@ export function useAgenda(sittingId: string): Api["Agenda"] {
   return useRead("agenda", () => body(api.GET("/sittings/{sittingId}/agenda", { params: { path: { sittingId } } })));
 }
 
+/** The recommended outcomes by their bookings. */
+function useRecommendations(sittingId: string): Map<string | null, string> {
+  const recommendations = useRead("recommendations", () =>
+    all((page) => api.GET("/decisions", { params: { query: { ...page, sittingId, kind: ["recommendation"] } } })),
+  );
+  return new Map(recommendations.map(({ bookingId, outcome }) => [bookingId, outcome]));
+}
+
 export function Sitting(): ReactElement {
   const id = useId();
   const detail = useSitting(id);
   const { sitting, attendance } = detail;
+  const { entries } = useAgenda(id);
+  const recommendations = useRecommendations(id);
+  const isOpen = ({ bookingId, operations }: Api["AgendaEntry"]): boolean =>
+    operations.includes("adjournBooking") && !recommendations.has(bookingId);
+  const first = entries.find(isOpen);
   return (
     <Page
       title="Sitting"
@@ -62,10 +76,17 @@ export function Sitting(): ReactElement {
           ]}
         />
         <ul className="govuk-list side">
+          {first && (
+            <li>
+              <Button to={`/bookings/${first.bookingId}/decision`} isMain>
+                {first === entries[0] ? "Start with the first item" : "Go to the next open item"}
+              </Button>
+            </li>
+          )}
           {sitting.operations.includes("recordAttendance") && (
             <li>
               {attendance.length === 0 ? (
-                <Button to="attendance" isMain>
+                <Button to="attendance" isMain={!first}>
                   Record attendance
                 </Button>
               ) : (
@@ -80,6 +101,17 @@ export function Sitting(): ReactElement {
               <Link to="minutes">Minutes</Link>
             )}
           </li>
+          {sitting.operations.includes("createBooking") && (
+            <li>
+              <Link to="book">Book several children</Link>
+            </li>
+          )}
+          {sitting.operations.includes("createBooking") &&
+            entries.some(({ operations }) => operations.includes("moveBooking")) && (
+              <li>
+                <Link to="times">Set the order and the times</Link>
+              </li>
+            )}
           {sitting.operations.includes("updateSitting") && (
             <li>
               <Link to="change">Move or cancel the sitting</Link>
@@ -97,6 +129,7 @@ export function Sitting(): ReactElement {
 
 function Agenda({ sittingId }: { sittingId: string }): ReactElement {
   const { entries, removed, complete } = useAgenda(sittingId);
+  const recommendations = useRecommendations(sittingId);
   return (
     <section>
       <h2>Agenda</h2>
@@ -121,7 +154,7 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
                 </Suspense>
               </Failure>
             ),
-          Decision: decision,
+          Decision: (entry) => decision(entry, recommendations.get(entry.bookingId)),
         }}
       />
       {removed.map(({ id, child, status }) => (
@@ -134,46 +167,56 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
 }
 
 function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
-  const { checklist } = useRead(bookingId, () =>
+  const { checklist, papers } = useRead(bookingId, () =>
     body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })),
   );
   const missing = checklist
     .filter(({ required, counts }) => required && !counts)
     .map(({ document }) => paperName(document));
-  return missing.length === 0 ? (
-    "Complete"
-  ) : (
+  if (missing.length + notInPack(papers).length === 0) return "Complete";
+  return (
     <>
-      <span className="late">Missing</span> <span className="quiet">{missing.join(", ")}</span>
+      {missing.length > 0 && (
+        <>
+          <span className="late">Missing</span> <span className="quiet">{missing.join(", ")}</span>
+        </>
+      )}
+      <NotInPack bookingId={bookingId} papers={papers} />
     </>
   );
 }
 
-function decision({ bookingId, outcome, operations }: Api["AgendaEntry"]): ReactNode {
-  if (outcome) return label("outcomes", outcome);
+function decision(entry: Api["AgendaEntry"], recommended: string | undefined): ReactNode {
+  const { bookingId, outcome, operations } = entry;
+  const isHeard = outcome || recommended || operations.includes("adjournBooking");
+  const to = `/bookings/${bookingId}/decision`;
   return (
-    <span className="inline">
-      {operations.includes("recordRecommendation") && (
-        <Link to={`/bookings/${bookingId}/recommendation`}>Record the recommendation</Link>
-      )}
-      {operations.includes("recordDecision") ? (
-        <Link to={`/bookings/${bookingId}/decision`}>Record the decision</Link>
-      ) : (
-        "None yet"
-      )}
-    </span>
+    <>
+      {recommended && <div>Recommended: {label("outcomes", recommended)}</div>}
+      {outcome && <div>{label("outcomes", outcome)}</div>}
+      {isHeard ? <WayLink way={{ to, name: "Notes and decision" }} about={nameOf(entry)} /> : "None yet"}
+    </>
   );
 }
 
 function Attendance({
-  detail: { attendance, apologies, quorum, bookingQuorum },
+  detail: { id, attendance, apologies, quorum, bookingQuorum },
 }: {
   detail: Api["SittingDetail"];
 }): ReactElement {
   const present = attendance.filter(({ absent }) => !absent);
-  const people = present.map(({ name, role, capacity }) =>
-    joined([name, label("roles", role), capacity !== "member" && label("server", capacity)]),
-  );
+  const { entries } = useAgenda(id);
+  const lineOf = ({ name, role, capacity }: Api["AttendanceView"]): string =>
+    joined([name, label("roles", role), capacity !== "member" && label("server", capacity)]);
+  // A person who missed an item is on the list once for each booking that they attended.
+  const people = present.flatMap((one, index) => {
+    if (!one.bookingId) return [lineOf(one)];
+    const own = present.filter((other) => other.bookingId && lineOf(other) === lineOf(one));
+    const items = entries.filter(({ bookingId }) => own.some((other) => other.bookingId === bookingId));
+    const numbers = [...new Set(items.map(({ number }) => number))];
+    const when = numbers.length > 0 ? ` (${numbers.length > 1 ? "items" : "item"} ${numbers.join(", ")})` : "";
+    return own[0] === present[index] ? [lineOf(one) + when] : [];
+  });
   const lost = bookingQuorum.filter((one) => one.lost).length;
   return (
     <section>
@@ -187,9 +230,12 @@ function Attendance({
               <Tag status={state} /> {QUORUM[state]}
             </span>,
           ]),
-          ["Without a quorum", lost > 0 && `${count(lost, "child", "children")}, because a member stands down`],
+          [
+            "Without a quorum",
+            lost > 0 && `${count(lost, "child", "children")}, because a member is away or stands down`,
+          ],
           ["Present", people.join("\n")],
-          ["Apologies", apologies.map(({ role }) => label("roles", role)).join("\n")],
+          ["Apologies", apologies.map(({ name, role }) => joined([name, label("roles", role)])).join("\n")],
         ]}
       />
       <Findings findings={quorum.flatMap(({ findings }) => findings)} />

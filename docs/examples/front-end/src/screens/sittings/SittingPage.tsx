@@ -2,17 +2,15 @@ import type { ReactElement, ReactNode } from "react";
 import { panelName } from "../../api/council";
 import { useId, useSitting } from "../../api/read";
 import { Page } from "../../components/Page";
-import { day, joined } from "../../format";
+import { day } from "../../format";
 
 /** The frame of a screen about the sitting in the address. */
 export function SittingPage({
   title,
-  about,
   isInMinutes,
   children,
 }: {
   title: string;
-  about?: string;
   isInMinutes?: boolean;
   children: ReactNode;
 }): ReactElement {
@@ -20,7 +18,6 @@ export function SittingPage({
   return (
     <Page
       title={title}
-      heading={joined([title, about], ": ")}
       caption={`${panelName(panel)} · ${day(heldOn)}`}
       back={isInMinutes ? [`/sittings/${id}/minutes`, "Minutes"] : [`/sittings/${id}`, "Sitting"]}
     >

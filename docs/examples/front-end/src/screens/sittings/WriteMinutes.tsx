@@ -1,62 +1,40 @@
 import type { ReactElement } from "react";
-import { useParams } from "react-router";
 import { api } from "../../api/client";
-import { can } from "../../api/council";
-import { useMinutes } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { answersOf, fieldsOf, longText, object, type Values } from "../../forms/schema";
+import { answersOf, longText, object } from "../../forms/schema";
 import { MinutesPage } from "./MinutesPage";
 
-const GENERAL = object<Api["MinutesUpdate"]>({ opening: longText("Opening"), closing: longText("Closing") });
-const ABOUT_CHILD = object<Api["MinutesItemUpdate"]>({
-  discussion: longText("What was said"),
-  privileged:
-    can("minutes.privileged.read") && longText("Legally privileged text", "It is printed only in the restricted part."),
-});
+type Texts = Record<string, string | undefined>;
 
-/** One part on each screen: a child's, if the address names a booking, or else the opening and closing. */
 export function WriteMinutes(): ReactElement {
-  const { part } = useParams();
-  const entry = useMinutes()?.entries.find(({ bookingId }) => bookingId === part);
   return (
-    <MinutesPage title="Write the minutes" about={entry?.childName} operation="updateMinutes">
-      {(view, to) =>
-        part && !entry ? <p>These minutes do not have this child.</p> : <Part view={view} entry={entry} to={to} />
-      }
+    <MinutesPage title="Write the minutes" operation="updateMinutes">
+      {(view, to) => <General view={view} to={to} />}
     </MinutesPage>
   );
 }
 
-function Part({
-  view,
-  entry,
-  to,
-}: {
-  view: Api["MinutesView"];
-  entry?: Api["MinutesItemView"];
-  to: string;
-}): ReactElement {
-  const schema = entry ? ABOUT_CHILD : GENERAL;
+/** The opening and the closing. A child who has moved to another sitting has no item here any more, so their notes are here too. */
+function General({ view, to }: { view: Api["MinutesView"]; to: string }): ReactElement {
+  const moved = view.entries.filter(({ number }) => !number);
+  const schema = object<Texts>({
+    opening: longText("Opening"),
+    closing: longText("Closing"),
+    ...Object.fromEntries(
+      moved.map(({ bookingId, childName }) => [bookingId, longText(`What was said about ${childName}`)]),
+    ),
+  });
+  const notes = Object.fromEntries(moved.map(({ bookingId, discussion }) => [bookingId, discussion]));
 
-  async function save(answers: Values, header: Guards): Promise<Saved> {
+  async function save(answers: Texts, header: Guards): Promise<Saved> {
     // Null removes a text that the user has emptied.
-    const texts = Object.fromEntries(Object.keys(fieldsOf(schema)).map((name) => [name, answers[name] ?? null]));
-    const body: Api["MinutesUpdate"] = entry ? { entries: [{ bookingId: entry.bookingId, ...texts }] } : texts;
+    const entries = moved.map(({ bookingId }) => ({ bookingId, discussion: answers[bookingId] ?? null }));
+    const body = { opening: answers.opening ?? null, closing: answers.closing ?? null, entries };
     await api.PATCH("/minutes/{minutesId}", { params: { path: { minutesId: view.id }, header }, body });
     return { to, message: "The minutes are saved." };
   }
 
-  const stored = answersOf(schema, { ...(entry ?? view) });
-  return (
-    <Form
-      schema={schema}
-      uiSchema={{ discussion: { "ui:options": { rows: 12 } } }}
-      stored={stored}
-      etag={view.etag}
-      button="Save the minutes"
-      cancel={to}
-      save={save}
-    />
-  );
+  const stored = answersOf(schema, { ...view, ...notes });
+  return <Form schema={schema} stored={stored} etag={view.etag} button="Save the minutes" cancel={to} save={save} />;
 }

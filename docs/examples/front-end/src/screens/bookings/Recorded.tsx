@@ -1,0 +1,76 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { label } from "../../api/council";
+import type { Api } from "../../api/types";
+import { Findings } from "../../components/Findings";
+import { Summary } from "../../components/Summary";
+import { day, joined, prose } from "../../format";
+import { useDecision } from "../item/reads";
+
+/** The panel's recommendation on a booking, and beside it the decision. */
+export function Recorded({
+  view: { id, booking },
+  recommendationId,
+}: {
+  view: Api["BookingView"];
+  recommendationId: string | null;
+}): ReactElement {
+  // A policy can take what was sent as the decision for a recommendation.
+  const decisionId = booking.decisionId === recommendationId ? null : booking.decisionId;
+  return (
+    <>
+      {recommendationId && <One what="recommendation" decisionId={recommendationId} bookingId={id} />}
+      {decisionId && <One what="decision" decisionId={decisionId} bookingId={id} />}
+    </>
+  );
+}
+
+interface Props {
+  what: "recommendation" | "decision";
+  decisionId: string;
+  bookingId: string;
+}
+
+function One({ what, decisionId, bookingId }: Props): ReactElement {
+  const decision = useDecision(decisionId);
+  const isDecision = what === "decision";
+  const actions = decision.followUps.filter(({ details, status }) => details.setByPanel && status !== "cancelled");
+  return (
+    <section>
+      <h2>{isDecision ? "Decision" : "The panel's recommendation"}</h2>
+      <Summary
+        rows={[
+          [isDecision ? "Outcome" : "Recommended outcome", label("outcomes", decision.outcome)],
+          [
+            isDecision ? "Decided" : "Recommended",
+            joined([day(decision.decidedOn), label("roles", decision.decidedBy), decision.onBehalfOf]),
+          ],
+          ["Reasons", decision.rationale],
+          ["Conditions", decision.conditions.join("\n")],
+          ["Timescale", decision.timescale && prose(decision.timescale)],
+          ["Review on", day(decision.reviewOn)],
+          ["Members' views", viewsOf(decision.memberViews)],
+          [
+            "Actions",
+            actions.map(({ code, details }) => String(details.description ?? label("actions", code))).join("\n"),
+          ],
+        ]}
+      />
+      <Findings findings={decision.findings} />
+      <p className="inline">
+        {decision.operations.includes("correctDecision") && (
+          <Link to={`/bookings/${bookingId}/correction`}>Correct the {what}</Link>
+        )}
+        {decision.operations.includes("withdrawDecision") && (
+          <Link to={`/decisions/${decisionId}/withdraw`}>Withdraw the {what}</Link>
+        )}
+      </p>
+    </section>
+  );
+}
+
+export function viewsOf(views: Api["MemberViewRecord"][]): string {
+  return views
+    .map(({ role, view, dissents }) => joined([label("roles", role), dissents && "dissents", view], ": "))
+    .join("\n");
+}

@@ -1,0 +1,132 @@
+import { type ReactElement, type ReactNode, Suspense } from "react";
+import { Link } from "react-router";
+import { api, body } from "../../api/client";
+import { can, label } from "../../api/council";
+import { useRead } from "../../api/read";
+import { nullOn } from "../../api/refusal";
+import { Failure } from "../../components/Failure";
+import { Page } from "../../components/Page";
+import { Summary } from "../../components/Summary";
+import { Tag } from "../../components/Tag";
+import { day, joined, nameOf, prose } from "../../format";
+import { LegalAdvice } from "../bookings/LegalAdvice";
+import { PapersInBrief } from "../bookings/Papers";
+import { Recorded } from "../bookings/Recorded";
+import { ItemForm } from "./ItemForm";
+import { attendanceForm, takesNotes } from "./questions";
+import { type Item as Records, useItem } from "./reads";
+
+/** All that the panel needs for one child, and all that is recorded for them. */
+export function Item(): ReactElement {
+  const item = useItem();
+  const { view, hearing, sitting, agenda, siblings, minutes } = item;
+  const { booking } = view;
+  const entry = agenda.find(({ bookingId }) => bookingId === view.id);
+  const discussion = minutes?.entries.find(({ bookingId }) => bookingId === view.id)?.discussion;
+  return (
+    <Page
+      title="Agenda item"
+      heading={joined([entry && `${entry.number}.`, nameOf(booking.child)], " ")}
+      caption={joined([label("request_types", booking.requestType), day(view.heldOn), booking.slotStartTime], " · ")}
+      back={[`/sittings/${sitting.id}`, "Sitting"]}
+    >
+      <div className="with-side">
+        <div>
+          <Failure>
+            <Suspense fallback={<p aria-busy>Loading…</p>}>
+              <InBrief item={item} />
+            </Suspense>
+          </Failure>
+          <Warnings item={item} />
+        </div>
+        <div className="side">
+          <h2 className="govuk-heading-s">Papers</h2>
+          <PapersInBrief view={view} />
+          <LegalAdvice bookingId={view.id} />
+          <ul className="govuk-list">
+            {siblings.map((sibling) => (
+              <li key={sibling.bookingId}>
+                Heard with <Link to={`/bookings/${sibling.bookingId}/decision`}>{nameOf(sibling)}</Link>
+              </li>
+            ))}
+            <li>
+              <Link to={`/bookings/${view.id}`}>Open the booking</Link>
+            </li>
+          </ul>
+        </div>
+      </div>
+      {discussion && !takesNotes(item) && <Summary rows={[["What was said", discussion]]} />}
+      <Recorded view={view} recommendationId={hearing.recommendationId} />
+      <ItemForm item={item} />
+    </Page>
+  );
+}
+
+function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactElement {
+  const { caseId, child, about, status } = view.booking;
+  const overview = useRead("overview", () =>
+    body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } }))
+      .catch(nullOn(403))
+      .catch(nullOn(404)),
+  );
+  const stage = overview?.stage && label("stages", overview.stage);
+  return (
+    <Summary
+      rows={[
+        [
+          "Child",
+          overview ? (
+            <Link key="child" to={`/children/${caseId}`}>
+              {child?.reference}
+            </Link>
+          ) : (
+            child?.reference
+          ),
+        ],
+        ["Date of birth", day(overview?.case.dateOfBirth)],
+        ["Stage", stage && joined([stage, overview.stageSince && `since ${day(overview.stageSince)}`])],
+        ["Social worker", agenda.find(({ bookingId }) => bookingId === view.id)?.socialWorkerName],
+        ["About", label("options", about)],
+        ["Status", status !== "listed" && <Tag key="status" status={status} />],
+        ["Chair", hearing.chairName],
+        ["Quorum", hearing.quorum && <Tag key="quorum" status={hearing.quorum.state} />],
+      ]}
+    />
+  );
+}
+
+/** What the panel should know before it decides. */
+function Warnings({ item }: { item: Records }): ReactNode {
+  const { view, hearing, siblings } = item;
+  const { booking, findings, notOffered } = view;
+  if (booking.decisionId && !booking.operations.includes("recordDecision")) return null;
+  const { quorum } = hearing;
+  const refused = notOffered.find(({ operation }) => operation === "recordDecision")?.reason;
+  const hasForm = booking.operations.includes("recordRecommendation") && !hearing.recommendationId;
+  const messages = [
+    ...hearing.stoodDownBefore.map(
+      ({ name }) =>
+        `${name ?? "A member"} stood down for this child at another sitting. If they are here, add that under Interests, or they count for the quorum.`,
+    ),
+    quorum?.state === "not_quorate" && "Without a quorum the panel can only put the decision off.",
+    quorum?.state !== "quorate" &&
+      quorum?.state !== "no_quorum_rule" &&
+      attendanceForm(item) &&
+      'Tick who is in the room. If an outcome is missing, choose "Save and stay" to check the quorum.',
+    ...[...(quorum?.findings ?? []), ...findings].map(({ message }) => message),
+    ...hearing.obstacles.map(({ outcome, message }) => `"${label("outcomes", outcome)}" will be refused: ${message}`),
+    can("panel.record") && !hasForm && refused,
+    siblings.length > 0 &&
+      !hearing.canShare &&
+      "One of these children is restricted, so each has their own notes and decision.",
+  ].filter((message) => typeof message === "string");
+  return (
+    messages.length > 0 && (
+      <div className="govuk-inset-text">
+        {[...new Set(messages)].map((message) => (
+          <p key={message}>{prose(message)}</p>
+        ))}
+      </div>
+    )
+  );
+}

@@ -1,0 +1,79 @@
+// The outcomes that the screen of an item offers, and their forms.
+import type { Api } from "../../api/types";
+import {
+  answersOf,
+  choiceOf,
+  fieldsOf,
+  formFor,
+  mapFields,
+  object,
+  type Schema,
+  text,
+  type Values,
+} from "../../forms/schema";
+
+export interface Outcome {
+  /** Tells a recommendation from the decision with the same code. */
+  key: string;
+  label: string;
+  code: string;
+  operation: "recordDecision" | "recordRecommendation" | "adjournBooking";
+  schema: Schema;
+}
+
+/** For a policy that has no outcome with which to put a child off. */
+const ADJOURNED: Outcome = {
+  key: "adjourn",
+  label: "Deferred to a later sitting",
+  code: "",
+  operation: "adjournBooking",
+  schema: object<Api["BookingAdjournment"]>({ reason: { ...text("Reasons"), maxLength: 2000 } }, ["reason"]),
+};
+
+/** A recommendation is offered only if the policy needs one for some outcome. */
+export function outcomesOf({ booking, outcomes, offeredOutcomes, forms }: Api["BookingView"]): Outcome[] {
+  const all = outcomes ?? [];
+  const decides = booking.operations.includes("recordDecision");
+  const decided = all.filter(({ code }) => decides && offeredOutcomes?.includes(code));
+  const form = all.some(({ recommendationFirst }) => recommendationFirst) && formFor(forms, "recordRecommendation");
+  const recommended = all.filter((outcome) => !(outcome.postpones && decided.includes(outcome)));
+  return [
+    ...(form
+      ? recommended.map(({ code, label }) => ({
+          key: `recommend ${code}`,
+          label: `Recommend: ${label}`,
+          code,
+          operation: "recordRecommendation" as const,
+          schema: form,
+        }))
+      : []),
+    ...decided.map(({ code, label, schema }) => ({
+      key: code,
+      label: form ? `Decide now: ${label}` : label,
+      code,
+      operation: "recordDecision" as const,
+      schema: inWordsOnly(schema),
+    })),
+    ...(booking.operations.includes("adjournBooking") && !all.some(({ postpones }) => postpones) ? [ADJOURNED] : []),
+  ];
+}
+
+/** The fields that few decisions need. */
+export const FOLDED = ["consensus", "memberViews", "decidedOn", "decidedBy", "onBehalfOf", "chairDecision", "reviewOn"];
+
+/** Staff describe a further action in words. An action that already has a code keeps it. */
+export function inWordsOnly(schema: Schema): Schema {
+  return mapFields(schema, (field, name) =>
+    name === "action" && field.pattern ? { type: "string", readOnly: true } : field,
+  );
+}
+
+/** The answers for one outcome. What the user chose for another one may not be among its choices. */
+export function decisionOf(schema: Schema, outcome: string, values: Values): Api["DecisionRecord"] {
+  const fields = fieldsOf(schema);
+  const answers = Object.entries(answersOf(schema, values)).filter(
+    ([name, value]) => !fields[name]?.oneOf || choiceOf(fields[name], value) !== undefined,
+  );
+  // The server checks the answers against the type.
+  return { ...Object.fromEntries(answers), outcome } as Api["DecisionRecord"];
+}

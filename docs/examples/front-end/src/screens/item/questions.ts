@@ -1,0 +1,116 @@
+// The form of an item: who is in the room, what was said, and the outcome.
+import type { UiSchema } from "@rjsf/utils";
+import { can } from "../../api/council";
+import type { Api } from "../../api/types";
+import { nameOf } from "../../format";
+import {
+  defaultsOf,
+  formFor,
+  longText,
+  object,
+  oneOf,
+  type Schema,
+  tick,
+  type Values,
+  without,
+} from "../../forms/schema";
+import { FOLDED, type Outcome } from "./outcomes";
+import type { Item } from "./reads";
+
+export const UNDECIDED = "undecided";
+
+export interface Notes {
+  discussion?: string;
+  privileged?: string;
+  forSiblings?: boolean;
+}
+
+export interface ItemValues extends Values {
+  attendance?: Values;
+  /** The user's answer after the server has said that a decision would lose its quorum. */
+  losesQuorum?: boolean;
+  notes?: Notes;
+  outcome?: string;
+  decision?: Values;
+  decidesForSiblings?: boolean;
+}
+
+export const UI: UiSchema = {
+  attendance: { interests: { items: { "ui:order": ["attendeeId", "*"] } } },
+  notes: { discussion: { "ui:options": { rows: 10 } }, "ui:options": { folded: ["privileged"] } },
+  decision: { "ui:options": { folded: FOLDED } },
+};
+
+/** Whether the user has come to decide on the panel's recommendation after the sitting. They then need only the outcome. */
+export function decidesLater({ view, hearing }: Item): boolean {
+  const isTheirs = can("panel.decide") && view.booking.operations.includes("recordDecision");
+  return isTheirs && hearing.recommendationId !== null && view.asOf > view.heldOn;
+}
+
+export function attendanceForm(item: Item): Schema | undefined {
+  return decidesLater(item) ? undefined : formFor(item.hearing.forms, "recordAttendanceAtItem");
+}
+
+export function takesNotes(item: Item): boolean {
+  const { view, sitting, minutes } = item;
+  if (decidesLater(item)) return false;
+  return minutes
+    ? minutes.minutes.operations.includes("updateMinutes") && minutes.entries.some((it) => it.bookingId === view.id)
+    : sitting.operations.includes("draftMinutes");
+}
+
+/** The siblings who can get the same decision. */
+export function undecided({ hearing, siblings }: Item): Api["AgendaEntry"][] {
+  return siblings.filter(({ outcome }) => hearing.canShare && !outcome);
+}
+
+export function notesOf(minutes: Api["MinutesView"] | null, { view, hearing }: Item): Notes {
+  const entry = minutes?.entries.find(({ bookingId }) => bookingId === view.id);
+  return {
+    discussion: entry?.discussion ?? undefined,
+    privileged: entry?.privileged ?? undefined,
+    forSiblings: entry?.discussion ? entry.sharesDiscussion : hearing.sharesByDefault,
+  };
+}
+
+/** The values with which the form begins. */
+export function recordedOf(item: Item): ItemValues {
+  const { chairName, recommendationId, sharesByDefault } = item.hearing;
+  const isForChair = !can("panel.decide") && !recommendationId;
+  return {
+    attendance: defaultsOf(attendanceForm(item) ?? {}),
+    notes: notesOf(item.minutes, item),
+    outcome: UNDECIDED,
+    decision: { onBehalfOf: (isForChair && chairName) || undefined },
+    decidesForSiblings: sharesByDefault,
+  };
+}
+
+export function questions(item: Item, outcomes: Outcome[], values: ItemValues): Schema {
+  const attendance = attendanceForm(item);
+  const chosen = outcomes.find(({ key }) => key === values.outcome);
+  const names = (some: Api["AgendaEntry"][]): string => some.map(nameOf).join(" and ");
+  const notes = object<Notes>({
+    discussion: longText("What was said"),
+    forSiblings: item.hearing.canShare && tick(`These notes are also for ${names(item.siblings)}`),
+    privileged:
+      can("minutes.privileged.read") &&
+      longText("Legally privileged text", "It is printed only in the restricted part."),
+  });
+  const choices = outcomes.map(({ key, label }): [string, string] => [key, label]);
+  return object<ItemValues>(
+    {
+      attendance: attendance ? { ...attendance, title: "Who is present" } : false,
+      losesQuorum:
+        values.losesQuorum !== undefined && tick("The list was wrong: save it, although a decision loses its quorum"),
+      notes: takesNotes(item) && { ...notes, title: "Notes for the minutes" },
+      outcome: choices.length > 0 && oneOf("What was decided?", [...choices, [UNDECIDED, "No decision yet"]]),
+      decision: chosen ? { ...without<Api["DecisionRecord"]>(chosen.schema, "outcome"), title: undefined } : false,
+      decidesForSiblings:
+        chosen !== undefined &&
+        undecided(item).length > 0 &&
+        tick(`The same outcome, reasons and actions for ${names(undecided(item))}`),
+    },
+    ["outcome"],
+  );
+}

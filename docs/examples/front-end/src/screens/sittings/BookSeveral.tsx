@@ -1,0 +1,128 @@
+import { useQueryClient } from "@tanstack/react-query";
+import type { ReactElement } from "react";
+import { all, api } from "../../api/client";
+import { can, choices, label, panelOf } from "../../api/council";
+import { useId, useRead, useSitting } from "../../api/read";
+import { mistake, Refusal } from "../../api/refusal";
+import type { Api } from "../../api/types";
+import { Offered } from "../../components/Offered";
+import { count, type Named, nameOf } from "../../format";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { anyOf, type Choices, object, oneOf } from "../../forms/schema";
+import { useAgenda } from "./Sitting";
+import { SittingPage } from "./SittingPage";
+
+type Child = Named & { caseId: string };
+
+interface Answers {
+  children: string[];
+  session?: string;
+}
+
+export function BookSeveral(): ReactElement {
+  const { sitting, notOffered } = useSitting(useId());
+  // A panel without a list of its own hears every type of request.
+  const heard = panelOf(sitting.panel)?.requestTypes;
+  return (
+    <SittingPage title="Book several children">
+      <Offered by={{ ...sitting, notOffered }} operation="createBooking">
+        <p className="narrow">
+          Each child gets an item of their own. To book siblings together, open one child's page.
+        </p>
+        <Choice
+          title="What is the panel asked to consider?"
+          choices={choices("request_types", heard?.length ? heard : undefined)}
+          empty="The panel hears no requests."
+        >
+          {(requestType) => <Lists requestType={requestType} />}
+        </Choice>
+      </Offered>
+    </SittingPage>
+  );
+}
+
+function Lists({ requestType }: { requestType: string }): ReactElement {
+  const rows = useRead("weekly", async () => {
+    const lists = can("exceptions.read") ? (["overdue", "due_soon"] as const) : [];
+    const read = lists.map((list) =>
+      all((page) => api.GET("/overdue-children", { params: { query: { ...page, list } } })),
+    );
+    return (await Promise.all(read)).flat();
+  });
+  const due = rows.filter(({ reason, furtherReasons }) =>
+    [reason, ...furtherReasons].some(({ step }) => step?.kind === "book" && step.requestTypes.includes(requestType)),
+  );
+  const lists: Choices = [
+    ["due", "Children whom the weekly list says to book"],
+    ["all", "All open cases"],
+  ];
+  return (
+    <Choice name="list" title="From which list?" choices={lists} suggested={due.length > 0 ? "due" : "all"} empty="">
+      {(list) =>
+        list === "due" ? <Ticks requestType={requestType} listed={due} /> : <All requestType={requestType} />
+      }
+    </Choice>
+  );
+}
+
+function All({ requestType }: { requestType: string }): ReactElement {
+  const cases = useRead("cases", () =>
+    all((page) => api.GET("/cases", { params: { query: { ...page, status: ["open"] } } })),
+  );
+  return <Ticks requestType={requestType} listed={cases.map((child) => ({ ...child, caseId: child.id }))} />;
+}
+
+function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }): ReactElement {
+  const sittingId = useId();
+  const { entries, sitting } = useAgenda(sittingId);
+  const reads = useQueryClient();
+  const isBooked = (caseId: string): boolean =>
+    entries.some((it) => it.caseId === caseId && it.requestType === requestType);
+  const names = new Map(
+    listed
+      .filter(({ caseId }) => !isBooked(caseId))
+      .map((child) => [child.caseId, `${nameOf(child)} (${child.reference})`]),
+  );
+  const sessions = sitting.sessions.filter(({ requestTypes }) => requestTypes.includes(requestType));
+  const schema = object<Answers>(
+    {
+      session:
+        sessions.length > 1 &&
+        oneOf(
+          "Session",
+          sessions.map(({ session }) => [session, label("sessions", session)]),
+        ),
+      children: anyOf(
+        "Children to book",
+        [...names].toSorted(([, one], [, other]) => one.localeCompare(other)),
+      ),
+    },
+    ["session", "children"],
+  );
+
+  async function save({ children, session }: Answers, guards: Guards): Promise<Saved> {
+    const ticked = children.filter((caseId) => names.has(caseId));
+    if (sessions.length > 1 && !session) throw mistake("/session", "Choose the session.");
+    if (ticked.length === 0) throw mistake("/children", "Tick at least one child.");
+    const refusals: string[] = [];
+    for (const caseId of ticked) {
+      const header = { "Idempotency-Key": `${guards["Idempotency-Key"]}-${caseId}` };
+      const body: Api["BookingCreate"] = { caseId, sittingId, requestType, session };
+      await api.POST("/bookings", { params: { header }, body }).catch((failure: unknown) => {
+        if (!(failure instanceof Refusal)) throw failure;
+        refusals.push(`${names.get(caseId)} is not booked. ${failure.problem.errors?.[0]?.message ?? failure.message}`);
+      });
+    }
+    const booked = `Booked: ${count(ticked.length - refusals.length, "child", "children")}.`;
+    if (refusals.length === 0) return { to: `/sittings/${sittingId}`, message: booked };
+    await reads.invalidateQueries({ queryKey: ["agenda"] });
+    const messages = [booked, ...refusals, "If a booking needs more answers, book it from the child's page."];
+    throw new Refusal(422, {
+      errors: messages.map((message) => ({ in: "body", pointer: "", code: "invalid", message })),
+    });
+  }
+
+  if (names.size === 0) return <p>This list has no child who is not booked yet.</p>;
+  return <Form name={requestType} schema={schema} button="Book them" cancel={`/sittings/${sittingId}`} save={save} />;
+}
