@@ -202,18 +202,16 @@ const STEPS = {
     await openSitting(chair);
     const pack = textOf(await chair.download(used("Pack (PDF)")));
     assert(pack.includes(CHILD) && pack.includes(PAPER), pack);
-    await chair.follow(used("Record the decision"));
+    await chair.follow(used("Start with the first item"));
+    await chair.main.getByLabel(used("What was said")).fill(DISCUSSION);
     await chair.choose("What was decided?", "Approved");
     await chair.fillIn(sittingDay);
-    assert.equal(await chair.save("Record the decision"), "The decision is recorded.");
+    assert.match(await chair.save(used("Save and next")), /the notes and the decision/);
   },
 
   async minutes(user) {
+    await openSitting(user);
     await user.follow(used("Minutes"));
-    await user.save(used("Start the minutes"));
-    await user.follow(user.main.getByRole("link", { name: used("Write what was said") }));
-    await user.main.getByLabel("What was said").fill(DISCUSSION);
-    await user.save(used("Save the minutes"));
     await user.follow(user.main.getByText(used("Send the draft to the chair")));
     await user.save("Send the draft to the chair");
 

@@ -44,7 +44,8 @@ for (const policy of policies) {
   test(`${policy}: a sitting with siblings, a deferral and a member who leaves`, async (context) => {
     const stage = await startStage(policy, "--children", "0");
     context.after(() => stage.stop());
-    const [requestType] = (await stage.call(ADMINISTRATOR, "GET", "")).panels[0].requestTypes;
+    const [panel] = (await stage.call(ADMINISTRATOR, "GET", "")).panels;
+    const [requestType] = panel.requestTypes;
     const { path, heldOn, children, members } = await prepareSitting(stage, requestType, ITEMS);
     const leaver = members.at(-1)?.name ?? "";
     await stage.moveClock(heldOn);
@@ -56,6 +57,10 @@ for (const policy of policies) {
     for (const group of ["Members who are present", "Workers who present their children"]) {
       for (const box of await user.main.getByRole("group", { name: group }).getByRole("checkbox").all())
         await box.check();
+    }
+    if (panel.chair.length === 0) {
+      const post = (await user.main.getByText(`${members[0].name}, `).first().innerText()).split(", ")[1];
+      await user.choose("Chair, if not the planned one", post);
     }
     await user.save("Save the attendance");
     await user.follow("Start with the first item");
@@ -87,6 +92,7 @@ for (const policy of policies) {
     if (folder) writeFileSync(join(folder, `minutes-${policy}.pdf`), file.content);
     const minutes = textOf(file);
     assert.match(minutes, new RegExp(`${leaver}, [^•]*\\(left before item 5\\)`));
+    assert.match(minutes, /Chair: \w+ \w+, /);
     assert.doesNotMatch(minutes, /without a quorum|No decision is recorded/);
     assert.equal(minutes.split("The panel heard about item 2.").length, 2, "the siblings' notes are not there once");
     assert.equal(minutes.split("The reasons for item 2.").length, 3, "each sibling has no decision of their own");

@@ -113,6 +113,12 @@ function Warnings({ item }: { item: Records }): ReactNode {
       quorum?.state !== "no_quorum_rule" &&
       attendanceForm(item) &&
       'Tick who is in the room. If an outcome is missing, choose "Save and stay" to check the quorum.',
+    quorum &&
+      !hearing.chairName &&
+      !hearing.recommendationId &&
+      !can("panel.decide") &&
+      attendanceForm(item) &&
+      "The list does not show who chairs this item. Choose the chair's post in the sitting's attendance, or type their name with the decision.",
     ...[...(quorum?.findings ?? []), ...findings].map(({ message }) => message),
     ...hearing.obstacles.map(({ outcome, message }) => `"${label("outcomes", outcome)}" will be refused: ${message}`),
     can("panel.record") && !hasForm && refused,
