@@ -138,12 +138,12 @@ const GROUPS: &[Group] = &[
         name: "Sittings",
         about: "The days of a panel, their agendas, and who attended.",
         operations: "createSitting listSittings getSitting updateSitting reinstateSitting listSittingChanges
-            getAgenda getAgendaPage getSittingPack recordAttendance",
+            getAgenda setAgendaTimes getAgendaPage getSittingPack recordAttendance getHearing recordAttendanceAtItem",
     },
     Group {
         name: "Bookings",
         about: "A child's place at a sitting, with the papers and the legal advice for it.",
-        operations: "getNextFreeSitting createBooking putExternalBooking listBookings getBooking
+        operations: "getNextFreeSitting getBookingForm createBooking putExternalBooking listBookings getBooking
             getExternalBooking submitPaperwork putExternalPaper getExternalPaper
             uploadPaperFile downloadPaperFile withdrawPaper
             recordLegalAdvice listLegalAdvice overridePaperworkRemoval moveBooking deferBooking
@@ -158,7 +158,7 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Decisions and minutes",
         about: "What was recommended and decided, and the minutes of a sitting.",
-        operations: "recordRecommendation recordDecision recordUrgentDecision ratifyUrgentDecision
+        operations: "recordRecommendation recordDecision getUrgentDecisionForm recordUrgentDecision ratifyUrgentDecision
             listDecisions getDecision correctDecision withdrawDecision draftMinutes listMinutes getMinutes
             getMinutesPage updateMinutes approveSittingMinutes distributeMinutes",
     },

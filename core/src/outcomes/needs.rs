@@ -1,27 +1,29 @@
-//! The refusals and missing values that the rules on decisions report for an outcome and a deciding role.
+//! The refusals and missing values that the rules report for a booking, or for an outcome and a deciding role.
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
-use super::rules;
 use crate::code::{ClauseId, Code, FactName};
-use crate::condition::{Condition, Literal, Test};
+use crate::condition::{Condition, Test};
 use crate::contract::code::RECOMMENDATION_MISSING;
 use crate::contract::fact;
 use crate::contract::record::RecordKind;
-use crate::evaluation::Effect;
-use crate::lists::distinct;
+use crate::evaluation::{Capability, Effect, Question};
+use crate::facts::{FactType, FactValue, Facts};
 use crate::mechanism::{Checklist, ClosedList, Context, Mechanism};
 use crate::rulebook::{Policy, Recorded, Rule};
 
-/// A fact that a decision lacks.
+/// The capabilities whose rules can refuse a request.
+pub(super) type Asked = &'static [Capability];
+
+/// A fact that a request lacks.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Need {
     pub(super) fact: FactName,
     /// The values that the rule accepts; empty if it accepts any.
     pub(super) values: Vec<Value>,
-    /// Whether the decision is refused without it.
+    /// Whether the request is refused without it.
     pub(super) is_required: bool,
 }
 
@@ -34,20 +36,64 @@ pub(super) struct Verdict {
     pub(super) lacks_recommendation: bool,
     pub(super) needs: Vec<Need>,
     pub(super) clauses: Vec<ClauseId>,
+    /// Whether there is no sitting and no booking, so that the request itself has to name any papers and people.
+    is_outside_panel: bool,
 }
 
 impl Verdict {
-    pub(super) fn of(context: &Context<'_>) -> Self {
+    pub(super) fn of(policy: &Policy, asked: Asked, question: &Question) -> Self {
+        let question = policy.with_derived(rules(policy, asked), question);
+        Self::within(&Context::new(policy, question.as_of, &question.facts), asked)
+    }
+
+    /// Adds the facts that a rule requires only after some answer to the form, as optional ones.
+    pub(super) fn follow_answers(&mut self, policy: &Policy, asked: Asked, question: &Question) {
+        let mut triggers: BTreeSet<FactName> = BTreeSet::new();
+        for rule in rules(policy, asked).filter(|_| !self.needs.is_empty()) {
+            let mut read: BTreeSet<FactName> = BTreeSet::new();
+            rule.concerns.iter().chain(&rule.when).for_each(|it| it.facts(&mut read));
+            if let Mechanism::ClosedList(list) = &rule.rule {
+                list.needed_when.iter().for_each(|it| it.facts(&mut read));
+            }
+            triggers.extend(read);
+        }
+        // Each need is followed once, with the answers that led to it.
+        let mut open: Vec<(Need, Question)> =
+            self.needs.iter().map(|it| (it.clone(), question.clone())).collect();
+        while let Some((need, question)) = open.pop() {
+            for answer in
+                answers(policy, &need, &question).filter(|_| triggers.contains(&need.fact))
+            {
+                let mut further = Self::of(policy, asked, &answer).needs;
+                further.retain(|it| it.is_required && !self.asks_for(&it.fact));
+                open.extend(further.iter().map(|it| (it.clone(), answer.clone())));
+                self.offer(further);
+            }
+        }
+    }
+
+    /// Adds what another way of answering needs, as optional facts.
+    pub(super) fn offer(&mut self, mut needs: Vec<Need>) {
+        needs.retain(|it| !self.asks_for(&it.fact));
+        self.needs.extend(needs.into_iter().map(|it| Need { is_required: false, ..it }));
+    }
+
+    fn asks_for(&self, fact: &FactName) -> bool {
+        self.needs.iter().any(|it| it.fact == *fact)
+    }
+
+    fn within(context: &Context<'_>, asked: Asked) -> Self {
         let mut verdict = Self {
             is_listed: None,
             may_decide: true,
             lacks_recommendation: false,
             needs: Vec::new(),
             clauses: Vec::new(),
+            is_outside_panel: asked.contains(&Capability::UrgentDecision),
         };
         let applies =
             |rule: &&Rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(context));
-        for rule in rules(context.policy()).filter(applies) {
+        for rule in rules(context.policy(), asked).filter(applies) {
             match &rule.rule {
                 Mechanism::ClosedList(list) => verdict.closed_list(context, rule, list),
                 Mechanism::Checklist(list) => verdict.checklist(context, rule, list),
@@ -78,7 +124,9 @@ impl Verdict {
         if list.fact == fact::OUTCOME {
             self.is_listed = Some(is_met && self.is_listed != Some(false));
             self.clauses.extend(rule.clauses.iter().cloned());
-        } else if list.fact == fact::DECIDED_BY {
+        } else if list.fact == fact::DECIDED_BY
+            || (self.is_outside_panel && list.fact == fact::REQUEST_TYPE)
+        {
             self.may_decide &= is_met || !blocks;
         } else if !is_met {
             let values = allowed.iter().map(|code| json!(code)).collect();
@@ -88,10 +136,15 @@ impl Verdict {
 
     fn checklist(&mut self, context: &Context<'_>, rule: &Rule, list: &Checklist) {
         // Papers and people are records of their own.
-        if list.given.iter().any(is_of_other_record) {
+        let is_required = list.effect == Effect::Block && list.flag.is_some();
+        if let Some(fact) = list.given.iter().find(|it| is_of_other_record(it)) {
+            let missing = list.missing(context).into_iter();
+            let values: Vec<Value> = missing.map(|it| json!(it.split('|').next())).collect();
+            if !values.is_empty() {
+                self.add(context, rule, Need { fact: fact.clone(), values, is_required });
+            }
             return;
         }
-        let is_required = list.effect == Effect::Block && list.flag.is_some();
         for entry in list.missing(context) {
             // Of several alternatives the first is asked for.
             if let Ok(fact) = FactName::new(entry.split('|').next().unwrap_or_default()) {
@@ -114,7 +167,9 @@ impl Verdict {
         let blocks = effect == Effect::Block;
         let mut read: BTreeSet<FactName> = BTreeSet::new();
         requires.facts(&mut read);
-        if read.contains(fact::DECIDED_BY) {
+        let is_about_request =
+            self.is_outside_panel && read.iter().all(|it| *it == fact::REQUEST_TYPE);
+        if read.contains(fact::DECIDED_BY) || is_about_request {
             self.may_decide &= !blocks;
         } else if code.is_some_and(|code| *code == RECOMMENDATION_MISSING)
             && gives_recommendations(context.policy())
@@ -125,12 +180,18 @@ impl Verdict {
             for need in wanted(requires, context).unwrap_or_default() {
                 self.add(context, rule, Need { is_required: blocks, ..need });
             }
+            for fact in behind(requires, context).into_iter().filter(|_| blocks) {
+                self.add(context, rule, Need { fact, values: Vec::new(), is_required: false });
+            }
         }
     }
 
     fn add(&mut self, context: &Context<'_>, rule: &Rule, need: Need) {
         let policy = context.policy();
-        if is_of_other_record(&need.fact)
+        let is_list =
+            [fact::DOCUMENTS, fact::PRESENT, fact::ATTENDED].contains(&need.fact.as_str());
+        let is_stated = self.is_outside_panel && is_list && need.is_required;
+        if (is_of_other_record(&need.fact) && !is_stated)
             || policy.dictionary().get(need.fact.as_str()).is_none()
             || policy.rulebook.derived.contains_key(&need.fact)
         {
@@ -143,12 +204,73 @@ impl Verdict {
             self.lacks_recommendation |= need.is_required;
         } else if let Some(known) = self.needs.iter_mut().find(|it| it.fact == need.fact) {
             known.is_required |= need.is_required;
-            if known.values.is_empty() {
-                known.values = need.values;
+            if known.values.is_empty() || is_stated {
+                let new: Vec<Value> =
+                    need.values.into_iter().filter(|it| !known.values.contains(it)).collect();
+                known.values.extend(new);
             }
         } else {
             self.needs.push(need);
         }
+    }
+}
+
+/// The rules that are put the question.
+pub(super) fn rules(policy: &Policy, asked: Asked) -> impl Iterator<Item = &Rule> {
+    asked.iter().flat_map(|capability| policy.rules(*capability))
+}
+
+/// The question with each answer that a user might give for a fact.
+fn answers<'a>(
+    policy: &'a Policy,
+    need: &'a Need,
+    question: &'a Question,
+) -> impl Iterator<Item = Question> + 'a {
+    let usual = || vec![json!(true), json!(false), json!(question.as_of)];
+    let values = if need.values.is_empty() { usual() } else { need.values.clone() };
+    values.into_iter().filter_map(|value| {
+        let sent = Map::from_iter([(need.fact.camel(), value)]);
+        let value = Facts::read(&sent, policy.dictionary()).ok()?.get(need.fact.as_str())?.clone();
+        let mut answered = question.clone();
+        answered.facts.insert(need.fact.clone(), value);
+        Some(answered)
+    })
+}
+
+/// The unknown facts on which a failing condition depends without testing them: the sources of a derived fact, and what a fact is
+/// compared with.
+fn behind(condition: &Condition, context: &Context<'_>) -> Vec<FactName> {
+    let policy = context.policy();
+    match condition {
+        _ if condition.holds(context) => Vec::new(),
+        Condition::All(all) => all.iter().flat_map(|it| behind(it, context)).collect(),
+        Condition::Any(any) => any.iter().take(1).flat_map(|it| behind(it, context)).collect(),
+        Condition::Member(..) => Vec::new(),
+        Condition::Fact(..) | Condition::Not(_) => {
+            let Some(tested) = wanted(condition, context) else { return Vec::new() };
+            let mut read: BTreeSet<FactName> = BTreeSet::new();
+            condition.facts(&mut read);
+            read.retain(|name| {
+                policy.rulebook.derived.contains_key(name)
+                    || tested.iter().all(|it| it.fact != *name)
+            });
+            let is_simple = |it: &FactName| {
+                let kind = policy.dictionary().get(it.as_str()).map(|it| &it.kind);
+                !matches!(kind, Some(FactType::List(_) | FactType::Entries { .. }))
+            };
+            let sources = read.iter().flat_map(|it| sources_of(it, context));
+            let is_unknown =
+                |it: &FactName| matches!(context.value(it), None | Some(FactValue::None));
+            sources.filter(|it| is_unknown(it) && is_simple(it)).collect()
+        }
+    }
+}
+
+/// The fact itself, or those from which it is derived.
+fn sources_of(name: &FactName, context: &Context<'_>) -> Vec<FactName> {
+    match context.policy().rulebook.derived.get(name) {
+        Some(derived) => derived.named_facts().flat_map(|it| sources_of(it, context)).collect(),
+        None => vec![name.clone()],
     }
 }
 
@@ -205,60 +327,6 @@ fn wanted(condition: &Condition, context: &Context<'_>) -> Option<Vec<Need>> {
                 _ => Vec::new(),
             };
             Some(vec![Need { fact: name.clone(), values, is_required: false }])
-        }
-    }
-}
-
-/// The codes that the rules on decisions name as values of a fact.
-#[derive(Debug, Default)]
-pub(super) struct Named {
-    /// Those of closed lists.
-    listed: Vec<Code>,
-    /// Those that conditions test for.
-    pub(super) tested: Vec<Code>,
-}
-
-impl Named {
-    pub(super) fn all(self) -> Vec<Code> {
-        distinct(self.listed.into_iter().chain(self.tested))
-    }
-}
-
-pub(super) fn named_codes(policy: &Policy, panel: Option<&Code>, fact: &str) -> Named {
-    let mut named = Named::default();
-    for rule in rules(policy).filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it))) {
-        let mut conditions: Vec<&Condition> = rule.when.iter().chain(&rule.concerns).collect();
-        match &rule.rule {
-            Mechanism::ClosedList(list) if list.fact == fact => {
-                let by = list.allowed_by.iter().flat_map(|by| by.lists.values().flatten());
-                named.listed.extend(list.allowed.iter().chain(by).cloned());
-            }
-            Mechanism::MustBeRecorded(it) => conditions.push(&it.requires),
-            Mechanism::Requirements(it) => {
-                conditions.extend(it.all.iter().map(|one| &one.requires));
-            }
-            _ => {}
-        }
-        for condition in conditions {
-            tested(condition, fact, &mut named.tested);
-        }
-    }
-    named
-}
-
-fn tested(condition: &Condition, fact: &str, into: &mut Vec<Code>) {
-    let values: &[Literal] = match condition {
-        Condition::All(all) | Condition::Any(all) => {
-            return all.iter().for_each(|it| tested(it, fact, into));
-        }
-        Condition::Not(not) => return tested(not, fact, into),
-        Condition::Fact(name, Test::Is(value)) if *name == fact => std::slice::from_ref(value),
-        Condition::Fact(name, Test::OneOf(values)) if *name == fact => values,
-        Condition::Fact(..) | Condition::Member(..) => &[],
-    };
-    for value in values {
-        if let Literal::Code(code) = value {
-            into.push(code.clone());
         }
     }
 }
