@@ -139,7 +139,13 @@ fn screens(
         ("a team manager's work", MANAGER, work.clone()),
         ("a reviewing officer's work", OFFICER, work.clone()),
         ("a head of service's work", HEAD, work),
-        ("one child", HEAD, format!("cases/{case}/overview {tasks}&caseId={case}&limit=25")),
+        (
+            "one child",
+            HEAD,
+            format!(
+                "cases/{case}/overview {tasks}&caseId={case}&limit=25 overdue-children?list=in_care&siblingOf={case}"
+            ),
+        ),
         (
             "agreeing an action",
             MANAGER,

@@ -34,6 +34,8 @@ pub struct Step {
     pub owner: String,
     /// The post that the owner asks to take it, because a restriction keeps the row from that post.
     colleague: Option<String>,
+    /// On a restricted case, the post whose step it would otherwise be. It is still that of a holder who can see the child.
+    pub(crate) usual_owner: Option<String>,
     /// The code of the finding. A stage takes it over with the step.
     pub code: Code,
     /// Whether a manager can accept the delay.
@@ -187,6 +189,7 @@ impl Step {
             action,
             text,
             owner: owner.role,
+            usual_owner: owner.with.clone().filter(|_| owner.may_be_hidden),
             colleague: owner.with.filter(|_| owner.only_asks),
             code: reason.code.clone(),
             can_be_accepted: is_late && reason.accepted_until.is_none(),

@@ -59,10 +59,9 @@ impl Weekly {
         wanted: &Wanted<'_>,
     ) -> Option<bool> {
         let reader = wanted.reader?;
-        Some(
-            self.step(child, reason)
-                .is_some_and(|it| reader.holds(&it.owner, child, wanted.policy)),
-        )
+        let step = self.step(child, reason);
+        let mut posts = step.into_iter().flat_map(|it| it.usual_owner.iter().chain([&it.owner]));
+        Some(posts.any(|post| reader.holds(post, child, wanted.policy)))
     }
 
     fn combined<'a>(&self, child: &'a Entry, wanted: &Wanted<'_>) -> Vec<&'a Reason> {

@@ -9,6 +9,7 @@ use permanence_http::{Listing, Page, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
 use permanence_store::ids::CaseId;
 use serde::Serialize;
+use uuid::Uuid;
 
 use super::agreed::Agreed;
 use super::families::Families;
@@ -91,6 +92,8 @@ pub struct ListOverdueChildren {
     #[rule(len(1, 80))]
     #[schema(example = "statutory_review")]
     pub matter: Option<String>,
+    /// Only the siblings of the child with this case id, the gravest first. It does not change `summary`.
+    pub sibling_of: Option<Uuid>,
     /// The order of the children. Default: the list's own order.
     pub sort: Option<ListOrder>,
 }
@@ -140,7 +143,7 @@ async fn list_overdue_children(
     let usual = if query.fact.is_some() { ListKind::MissingData } else { ListKind::Overdue };
     let list = query.list.unwrap_or(usual);
     query.check()?;
-    let is_by_gravity = list.is_combined() || query.sort.is_some() || query.matter.is_some();
+    let is_by_gravity = list.is_combined() || query.picks_rows();
     let (after, after_key): (Option<(Rank, String)>, Option<RowKey>) = match is_by_gravity {
         true => (None, listing.after(&query.0)?),
         false => (listing.after(&query.0)?, None),
@@ -195,6 +198,9 @@ async fn list_overdue_children(
         lists.families = Box::pin(Families::load(&context, &lists)).await?;
         let mut rows = lists.gravest_first(&wanted);
         rows.retain(|(key, _)| Some(key) > after_key.as_ref());
+        if let Some(id) = query.sibling_of.map(CaseId::from) {
+            rows.retain(|(_, row)| lists.siblings(row.child).any(|it| it.case.id == id));
+        }
         let page = Box::pin(page_of(&who, (&lists, &wanted), rows, (&listing, limit))).await?;
         return Ok(WeeklyAnswer::page(page, &lists, gravity::RULE));
     }
@@ -210,9 +216,12 @@ async fn list_overdue_children(
 }
 
 impl ListOverdueChildren {
+    fn picks_rows(&self) -> bool {
+        self.matter.is_some() || self.sibling_of.is_some() || self.sort.is_some()
+    }
+
     /// Rejects parameters that contradict each other.
     fn check(&self) -> Reply<()> {
-        let picks_rows = self.matter.is_some() || self.sort.is_some();
         let (pointer, message) = match () {
             () if self.fill_in && self.list.is_some_and(|list| list != ListKind::MissingData) => {
                 ("/fillIn", "Only the list `missing_data` can be filled in.")
@@ -226,9 +235,9 @@ impl ListOverdueChildren {
             () if self.names.is_some() && !self.page_one => {
                 ("/names", "Only the weekly page has this choice: add `pageOne=true`.")
             }
-            () if picks_rows && (self.page_one || self.fill_in) => (
+            () if self.picks_rows() && (self.page_one || self.fill_in) => (
                 if self.page_one { "/pageOne" } else { "/fillIn" },
-                "This file has its own rows and order: leave out `matter` and `sort`.",
+                "This file has its own rows and order: leave out `matter`, `siblingOf` and `sort`.",
             ),
             () => return Ok(()),
         };

@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Practice, Reason};
+use permanence_core::weekly::{Basis, Practice, Reason};
 
 use super::gravity::BY_GRAVITY;
 use super::lists::{Entry, ListKind};
@@ -33,8 +33,12 @@ impl ChildStep {
             slow.is_some() && it.matter == Practice::WHOLE_WAIT && it.accepted_until.is_none()
         };
         let listed = child.listed_reasons();
-        let listed = listed
-            .sorted_by_key(|(_, it)| (child.urgency(it, as_of, &BY_GRAVITY), is_explained(it)));
+        let listed = listed.sorted_by_key(|(list, it)| {
+            // An accepted breach is still unlawful.
+            let is_breach =
+                it.basis == Basis::Law && matches!(list, ListKind::Overdue | ListKind::Accepted);
+            (!is_breach, child.urgency(it, as_of, &BY_GRAVITY), is_explained(it))
+        });
         let listed = listed.map(|(list, it)| (it, list != ListKind::Accepted));
         let unchecked = child.now.unknown.iter().filter(|it| child.unchecked.has_reason(it));
         let mut steps: Vec<Self> = Vec::new();

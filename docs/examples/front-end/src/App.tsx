@@ -63,6 +63,7 @@ import { CancelTask } from "./screens/work/CancelTask";
 import { ChangeTask } from "./screens/work/ChangeTask";
 import { Cover } from "./screens/work/Cover";
 import { MyWork } from "./screens/work/MyWork";
+import { ReopenTask } from "./screens/work/ReopenTask";
 import { Task } from "./screens/work/Task";
 import { WriteLetter } from "./screens/work/WriteLetter";
 
@@ -87,6 +88,7 @@ export default function App(): ReactElement {
           <Route path="follow-ups/:id/letter" element={<WriteLetter />} />
           <Route path="follow-ups/:id/change" element={<ChangeTask />} />
           <Route path="follow-ups/:id/cancel" element={<CancelTask />} />
+          <Route path="follow-ups/:id/reopen" element={<ReopenTask />} />
           <Route path="children" element={<FindChild />} />
           <Route path="children/:id" element={<Child />} />
           <Route path="children/:id/history" element={<History />} />

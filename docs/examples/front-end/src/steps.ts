@@ -94,8 +94,8 @@ export function canBeAccepted({ step, list }: Reason): boolean {
   );
 }
 
-export function wayToAgree(caseId: string): Way {
-  return { to: `/children/${caseId}/task`, name: "Agree an action" };
+export function wayToAgree({ responsibleRole }: Reason, caseId: string): Way {
+  return { to: `/children/${caseId}/task`, name: "Agree an action", choice: responsibleRole };
 }
 
 /** The form that accepts a delay, with these reasons ticked. */

@@ -176,7 +176,7 @@ async function visitPanel({ call, signIn, moveClock }) {
     0,
     "a letter without an addressee can be downloaded or sent",
   );
-  await saveAll(user, letter, { "/letter": /saved/, "/change": /changed/, "": /sent/ });
+  await saveAll(user, letter, { "/letter": /saved/, "/change": /changed/, "": /sent/, "/reopen": /open again/ });
   await saveAll(user, `/follow-ups/${(await first("/tasks?code=visit_child")).id}`, { "/cancel": /dropped/ });
   await user.open(`${held}/minutes`);
   await user.follow("Send the draft to the chair");

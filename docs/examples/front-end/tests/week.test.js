@@ -155,6 +155,33 @@ test("one form accepts a child's overdue step and their long wait", async () => 
   await user.leave();
 });
 
+test("a slow step that is left unticked stays on the list", async () => {
+  const rows = await rowsOf(HEAD, "list=waiting_longest&team=north&limit=200");
+  /** @type {(row: any) => any[]} */
+  const slow = (row) =>
+    [row.reason, ...row.furtherReasons].filter(({ matter }) => !["permanent_home", "repeated_moves"].includes(matter));
+  const row = rows.find((one) => slow(one).length > 1 && one.furtherReasons.length >= slow(one).length);
+  const user = await stage.signIn(HEAD, "/weekly-list?list=waiting_longest&team=north");
+  await user.follow(rowOf(user, row.caseId).getByRole("link", { name: "Accept the delay" }));
+  await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
+  await user.fillIn("2026-06-01");
+  await user.save("Accept the delay");
+  const left = (await rowsOf(HEAD, "list=waiting_longest&team=north&limit=200")).find(
+    ({ caseId }) => caseId === row.caseId,
+  );
+  assert.equal(slow(left).length, slow(row).length - 1);
+  await user.leave();
+});
+
+test("a child's page names their sibling", async () => {
+  const all = await rowsOf(HEAD, "list=in_care&limit=200");
+  const { caseId, siblings } = all.find((row) => row.siblings.length > 0);
+  const user = await stage.signIn(HEAD, `/children/${caseId}`);
+  await user.follow(`${siblings[0].child.givenName} ${siblings[0].child.familyName}`);
+  assert(user.page.url().endsWith(siblings[0].caseId));
+  await user.leave();
+});
+
 test("a reviewing officer's work has their own reviews, and no other officer's", async () => {
   /** @type {(query: string) => Promise<string[]>} */
   const reviews = async (query) =>

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "react-router";
+import type { LinkState } from "./place";
 
 interface Props {
   to: string;
@@ -7,14 +8,20 @@ interface Props {
   when?: boolean;
   /** Whether it is the step that the user most likely wants. */
   isMain?: boolean;
+  /** The list to which its form leads back. */
+  from?: string;
   children: string;
 }
 
 /** A link to a form, which looks like a button. */
-export function Button({ to, when = true, isMain, children }: Props): ReactNode {
+export function Button({ to, when = true, isMain, from, children }: Props): ReactNode {
   return (
     when && (
-      <Link className={isMain ? "govuk-button" : "govuk-button govuk-button--secondary"} to={to}>
+      <Link
+        className={isMain ? "govuk-button" : "govuk-button govuk-button--secondary"}
+        to={to}
+        state={{ from } satisfies LinkState}
+      >
         {children}
       </Link>
     )

@@ -267,6 +267,31 @@ on_both_databases!(
         assert_eq!(checked_figures(&head).await["breaches"], before["breaches"]);
     }
 
+    async fn a_restricted_childs_step_stays_with_the_manager_who_has_access(
+        database: &TestDatabase,
+    ) {
+        let day = first_week(database).await;
+        let (head, child) = (user(&day, "head", Role::HeadOfService), case(&day, "M2").await);
+        let manager = day.app.user(day.council, "mo", Role::TeamManager, &["south"]);
+        let has_step = async || {
+            let rows = manager.all("/overdue-children?list=to_do").await;
+            rows.iter().any(|it| {
+                it["isMyStep"] == true && it["reason"]["title"] == "Unlawful accommodation"
+            })
+        };
+        assert!(has_step().await);
+        let restriction = json!({ "restricted": true, "reason": "Known to staff." });
+        head.put(&format!("/cases/{child}/restriction"), restriction).ok().await;
+        assert!(!has_step().await);
+        head.post(
+            &format!("/cases/{child}/access"),
+            json!({ "person": "mo", "reason": "Manages it." }),
+        )
+        .created()
+        .await;
+        assert!(has_step().await);
+    }
+
     async fn a_row_names_the_siblings_whom_its_reader_may_see(database: &TestDatabase) {
         let day = first_week(database).await;
         for reference in ["M1", "M2", "M3"] {
@@ -284,6 +309,11 @@ on_both_databases!(
         };
         assert_eq!(siblings(Role::HeadOfService).await, ["M2", "M3"]);
         assert_eq!(siblings(Role::TeamManager).await, ["M3"]);
+        let of = async |reference: &str| {
+            format!("list=in_care&siblingOf={}", case(&day, reference).await)
+        };
+        assert_eq!(listed(&day.by(Role::HeadOfService), &of("M1").await).await, ["M2", "M3"]);
+        assert_eq!(listed(&day.by(Role::TeamManager), &of("M2").await).await, [""; 0]);
     }
 
     async fn each_post_has_its_own_children_and_steps(database: &TestDatabase) {

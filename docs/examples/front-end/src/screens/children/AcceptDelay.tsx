@@ -20,6 +20,7 @@ type Answers = Pick<Api["ExceptionReportCreate"], "reasons" | "plan" | "accepted
 /** The reasons behind one tick box. */
 type Delay = [Reason, ...Reason[]];
 
+const WHOLE_WAIT = "permanent_home";
 const BASES: Record<string, string> = { law: "Law:", policy: "Council's policy:", practice: "Waiting too long:" };
 
 /** A manager accepts a delay with an exception report that has a date, and ends that with one that has none. */
@@ -76,7 +77,11 @@ export function AcceptDelay(): ReactElement {
       return send(rest, false);
     }
 
-    await send(chosen.flat(), true);
+    // A report on the whole wait would also accept the child's other slow steps.
+    const reasons = chosen.flatMap((delay) =>
+      delay.filter(({ matter }) => ends || delay.length === 1 || matter !== WHOLE_WAIT),
+    );
+    await send(reasons, true);
     const accepted = chosen.length > 1 ? "The delays are accepted." : "The delay is accepted.";
     return { to, message: ends ? "The acceptance has ended." : accepted };
   }
@@ -108,7 +113,8 @@ function delaysOf({ reason, furtherReasons }: Api["ChildStep"]): Delay[] {
 }
 
 function described(delay: Delay): string {
-  const [{ basis, acceptedUntil }] = delay;
+  const [{ basis, matter, acceptedUntil }] = delay;
   const until = acceptedUntil && `Already accepted until ${day(acceptedUntil)}.`;
-  return joined([BASES[basis], ...delay.map(({ message }) => prose(message)), until], " ");
+  const all = delay.length === 1 && matter === WHOLE_WAIT && "This also accepts any slow step of the wait.";
+  return joined([BASES[basis], ...delay.map(({ message }) => prose(message)), until || all], " ");
 }

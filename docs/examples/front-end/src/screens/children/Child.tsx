@@ -121,14 +121,13 @@ function Steps({ overview, steps }: { overview: Api["CaseOverview"]; steps: Api[
     <Reason key={index} caseId={overview.id} reason={reason} sharing={furtherReasons} canAgree={canAgree} />
   );
   const urgent = steps.filter(({ needsAction }) => needsAction);
-  const accepted = steps.filter(({ reason }) => reason.list === "accepted");
-  const unchecked = steps.filter((step) => !urgent.includes(step) && !accepted.includes(step));
+  const unchecked = steps.filter(({ needsAction, reason }) => !needsAction && reason.list !== "accepted");
   const notes = (overview.exceptions ?? []).filter(({ step }) => !step).map(({ finding }) => finding);
   return (
     <section>
       <h2>What needs action</h2>
       {urgent.length === 0 && <p>Nothing needs action now.</p>}
-      {[...urgent, ...accepted].map(shown)}
+      {steps.filter((step) => !unchecked.includes(step)).map(shown)}
       {unchecked.length + notes.length > 0 && (
         <Folded title="What the rules could not check, and other notes" className="further">
           {unchecked.map(shown)}

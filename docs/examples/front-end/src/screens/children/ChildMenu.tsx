@@ -6,6 +6,7 @@ import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Folded } from "../../components/Folded";
+import { Siblings } from "./Siblings";
 
 const RARE = [
   ["createCareEvent", "event", "Record a review, plan or meeting"],
@@ -46,6 +47,7 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
           </li>
         ))}
       </ul>
+      <Siblings />
       <ul className="govuk-list">
         <li>
           <Link to="history">See the history</Link>

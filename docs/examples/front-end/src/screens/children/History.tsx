@@ -43,7 +43,10 @@ export function History(): ReactElement {
 
   return (
     <ChildPage title="History">
-      {RECORDED_KINDS.length > 0 && <p>To correct a record, such as the date of a review, open it.</p>}
+      {can("cases.write") && <p>To correct a record, such as the date of a review, open it.</p>}
+      {!can("cases.write") && RECORDED_KINDS.length > 0 && (
+        <p>To correct a review, ask the child's social worker or manager.</p>
+      )}
       <Table
         rows={entries.toReversed()}
         empty="Nothing is recorded yet."
@@ -51,13 +54,14 @@ export function History(): ReactElement {
           Date: ({ kind, dayOn, untilOn }) =>
             joined([day(dayOn), untilOn !== dayOn && kind !== "follow_up" && day(untilOn)], " to "),
           What: (entry) =>
-            entry.kind === "care_event" && RECORDED_KINDS.includes(entry.code) ? (
+            entry.kind === "care_event" && can("cases.write") && RECORDED_KINDS.includes(entry.code) ? (
               <Link to={`/children/${path.caseId}/event/${entry.subjectId}`}>{describe(entry)}</Link>
             ) : tasks.some(({ id }) => id === entry.subjectId) ? (
               <Link to={`/follow-ups/${entry.subjectId}`}>{describe(entry)}</Link>
             ) : (
               describe(entry)
             ),
+          Note: ({ subjectId }) => events.find(({ id }) => id === subjectId)?.details.note,
           Status: ({ kind, status }) =>
             kind === "follow_up" && status === "cancelled" ? "No longer needed" : status && <Tag status={status} />,
         }}

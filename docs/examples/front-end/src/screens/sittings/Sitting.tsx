@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, Suspense } from "react";
 import { Link } from "react-router";
 import { all, api, body } from "../../api/client";
-import { label, panelName } from "../../api/council";
+import { label, panelName, me } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
@@ -127,16 +127,22 @@ export function Sitting(): ReactElement {
   );
 }
 
+const seesAll = me.permissions.some(({ permission, cases }) => permission === "panel.read" && cases.includes("all"));
+
 function Agenda({ sittingId }: { sittingId: string }): ReactElement {
   const { entries, removed, complete } = useAgenda(sittingId);
   const recommendations = useRecommendations(sittingId);
   return (
     <section>
       <h2>Agenda</h2>
-      {!complete && <p>You see only the children that you have access to.</p>}
+      {!(seesAll && complete) && entries.length > 0 && <p>You see only the children that you have access to.</p>}
       <Table
         rows={entries}
-        empty="No child is booked. To book one, open the child's page."
+        empty={
+          seesAll && complete
+            ? "No child is booked. To book one, open the child's page."
+            : "No child that you can see is on this agenda."
+        }
         columns={{
           Child: (entry) => (
             <Link to={`/bookings/${entry.bookingId}`}>

@@ -20,7 +20,11 @@ export function WeeklyFiles({ filters, list: [list, name], matter }: Props): Rea
       <Download path={path({ pageOne: true, names: "full" })} name="weekly-page" mediaType="text/html">
         Download the weekly page, to print
       </Download>
-      <Download path={path({ list, matter, sort: "gravity", limit: 200 })} name="weekly-list" mediaType={TABLE}>
+      <Download
+        path={path({ list, matter, sort: "gravity", limit: 200 })}
+        name={`list-${list.replaceAll("_", "-")}`}
+        mediaType={TABLE}
+      >
         Download {name} (CSV)
       </Download>
       <Download path={path({ fillIn: true })} name="missing" mediaType="text/csv">

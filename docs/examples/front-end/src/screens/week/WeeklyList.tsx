@@ -36,11 +36,11 @@ export function WeeklyList(): ReactElement {
   const rows = usePages("rows", (cursor) => api.GET("/overdue-children", { params: { query: { ...query, cursor } } }));
   const { summary, complete } = rows.first;
   const notes: Partial<Record<typeof list, string>> = {
-    new: `These children have an overdue matter that they did not have on ${day(figures.since)}.`,
+    new: `These children have an overdue matter that they did not have on ${day(figures.since)}. Some had another one then.`,
     resolved: `These matters were overdue on ${day(figures.since)}, and have ended.`,
     due_soon: `These steps are due by ${day(summary.dueSoonTo)}.`,
     missing_data:
-      "The table of missing facts has children's names. Fill in its column “value”, give the file to the person who runs imports, and then delete it.",
+      "The table of missing facts has those facts that staff can fill in, with the children's names. Fill in its column “value”, give the file to the person who runs imports, and then delete it.",
   };
   return (
     <Page title="Weekly list" caption={day(summary.asOf)}>

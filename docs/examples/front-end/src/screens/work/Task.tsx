@@ -8,6 +8,7 @@ import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
+import { useOrigin } from "../../components/place";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
@@ -20,7 +21,7 @@ import { ReportRows, useReports } from "../week/Reports";
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
 
 export function Task(): ReactElement {
-  const task = useTask();
+  const [task, origin] = [useTask(), useOrigin()];
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
   const { description } = facts.details as { description?: string };
   const isOpen = ["open", "overdue"].includes(facts.status);
@@ -56,11 +57,14 @@ export function Task(): ReactElement {
         <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
         </Button>
-        <Button to="change" when={operations.includes("updateFollowUp")}>
+        <Button to="change" from={origin} when={operations.includes("updateFollowUp")}>
           Hand over or change the task
         </Button>
-        <Button to="cancel" when={operations.includes("cancelFollowUp")}>
+        <Button to="cancel" from={origin} when={operations.includes("cancelFollowUp")}>
           Drop this task
+        </Button>
+        <Button to="reopen" from={origin} when={operations.includes("reopenFollowUp")}>
+          Reopen this task
         </Button>
       </div>
       {isOpen && !caseId && !sittingId && facts.clauses.length > 0 && can("reports.read") && <Figures task={task} />}
