@@ -7,6 +7,7 @@ use permanence_http::outcome::admits;
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_service::access::chairs::means_the_chair;
 use permanence_store::ids::DecisionId;
 
 use super::record::Decision;
@@ -15,6 +16,7 @@ use super::service::get;
 use super::views::DecisionView;
 use super::withdrawal;
 use crate::offers::decisions::Origin;
+use permanence_service::access::chairs::not_in_the_chair;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(withdraw_decision).add(correct_decision);
@@ -72,7 +74,8 @@ async fn withdraw_decision(
 ///
 /// Withdraws a panel's decision and records another one on the same booking, with its own tasks. The council's policy checks it
 /// like any other decision; if it forbids the correction, nothing changes. `getHearing` has its form, with what was recorded.
-/// A recommendation is corrected in the same way, until it is decided.
+/// A recommendation is corrected in the same way, until it is decided. So is a decision outside panel, until the panel has
+/// ratified or refused it. It keeps its request and its reason, and the date, post and facts that you do not send.
 ///
 /// The panel's actions are replaced by `actions`. Send one again with `continuesId` to keep what has been done on it.
 ///
@@ -99,7 +102,16 @@ async fn correct_decision(
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
     let continued = decision.actions.iter().map(|it| it.continues_id.map(Into::into)).collect();
     let new = decision.read()?;
-    let origin = Origin::Sitting(permitted(&who, id).await?.sitting_id);
+    let old = permitted(&who, id).await?;
+    let takes_chair = new
+        .decided_by
+        .as_ref()
+        .is_some_and(|it| means_the_chair(it.as_str()) && *it != *old.decided_by);
+    if takes_chair && old.sitting_id.is_none() && who.chairing().is_some_and(|it| !it.is_appointed)
+    {
+        return Err(not_in_the_chair("/decision/decidedBy").into());
+    }
+    let origin = Origin::Sitting(old.sitting_id);
     let readable = who.scope_of(Right::CasesRead);
     let record = |once| {
         withdrawal::correct_as(

@@ -99,6 +99,33 @@ pub(super) async fn in_own_post(
     Ok(accepted.into_iter().exactly_one().unwrap_or(new))
 }
 
+/// The decision that replaces an earlier one. It keeps that one's request and reason, and the date, post and facts that it lacks.
+pub(super) async fn corrected(
+    context: &CouncilContext,
+    old: &Decision,
+    mut new: NewDecision,
+) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
+    let (details, corrupt) = (old.details(), || StoreError::Corrupt("an urgent decision"));
+    let decided_by =
+        new.decided_by.clone().or(Code::new(&old.decided_by).ok()).ok_or_else(corrupt)?;
+    (new.decided_by, new.decided_on) =
+        (Some(decided_by.clone()), new.decided_on.or(Some(old.decided_on)));
+    for (name, value) in details.facts.unwrap_or_default() {
+        new.facts.entry(name).or_insert(value);
+    }
+    let new = NewUrgentDecision {
+        case_id: old.case_id,
+        request_type: details.request_type.ok_or_else(corrupt)?,
+        panel: details.panel,
+        decided_by,
+        reason: details.reason.flatten(),
+        decision: new,
+    };
+    let mut planned = plan(context, new).await?;
+    planned.0.note(|details| details.corrects = Some(old.id));
+    Ok(planned)
+}
+
 async fn plan(
     context: &CouncilContext,
     new: NewUrgentDecision,

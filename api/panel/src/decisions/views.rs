@@ -20,7 +20,7 @@ use super::requests::RequestTypes;
 use super::service::Decided;
 use super::views_note::CaseNoteView;
 use super::views_status::{RatificationStatus, RatificationView, WithdrawalView};
-use super::withdrawal::{correctable, is_own_slip, withdrawable};
+use super::withdrawal::{is_own_slip, withdrawable};
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW};
@@ -299,7 +299,7 @@ fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operati
     let in_force = withdrawable(decision);
     let mut all = Operations::checked([
         (WITHDRAW, to_change, in_force.clone()),
-        (CORRECT, to_change, in_force.and(correctable(decision).map(drop))),
+        (CORRECT, to_change, in_force),
         (RATIFY, Right::PanelRecord, ratifiable(decision)),
     ])
     .of_case(decision.case_id);

@@ -23,8 +23,11 @@ use super::ratification::await_again_in_txn;
 use super::recommendation::{self, forget};
 use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, Ratification, on_behalf_of};
 use super::recorder::recorder;
-use super::service::{Decided, NewDecision, create_in_txn, get, write_in_txn};
+use super::service::{
+    Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, get, write_in_txn,
+};
 use super::store::decision_get;
+use super::urgent;
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
@@ -35,7 +38,7 @@ use crate::follow_ups::engine;
 use crate::follow_ups::judgement::is_approved;
 use crate::follow_ups::marks::Marks;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
-use crate::follow_ups::service::Origin;
+use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::minutes::record::MinutesItem;
 use crate::minutes::store::minutes_list_of_sitting;
@@ -82,13 +85,14 @@ enum Replacement {
     Judged(Box<Planned>),
     Past(Box<Decision>),
     Recommended(Box<(Item, Decision)>),
+    Urgent(Box<(Decision, Case, Vec<Draft>)>),
 }
 
 /// Replaces a panel's decision by another one on the same booking, which follows the same rules as any other. A decision that
-/// is history is replaced by another such one.
+/// is history, or was made outside panel, is replaced by another such one.
 ///
 /// # Errors
-/// Any error of [`withdraw`] and of recording a decision; [`ServiceError::Conflict`] for a decision outside panel.
+/// Any error of [`withdraw`] and of recording a decision.
 pub async fn correct(
     context: &CouncilContext,
     id: DecisionId,
@@ -114,15 +118,25 @@ pub(super) async fn correct_as(
     // decision is already withdrawn.
     let planned = async {
         let (decision, case) = withdrawn(context, readable, id, &admits).await?;
-        let Some(booking_id) = correctable(&decision)? else {
+        if is_history(&decision) {
             let mut past =
                 corrected(context, &decision, new).map_err(|error| error.below("/decision"))?;
             note_change(context, &mut past, (&case, true)).await?;
             let by = recorder(context).await?;
             past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
             return Ok((decision, Replacement::Past(Box::new(past))));
-        };
+        }
         refuse_for_siblings(&new).map_err(|error| error.below("/decision"))?;
+        let mut new = new;
+        if !context.caller.rights.has(Right::PanelDecide) {
+            let sent = new.on_behalf_of.filter(|it| !it.trim().is_empty());
+            new.on_behalf_of = sent.or_else(|| on_behalf_of(&decision));
+        }
+        let Some(booking_id) = decision.booking_id else {
+            let planned = Box::pin(urgent::corrected(context, &decision, new)).await;
+            let planned = planned.map_err(|error| error.below("/decision"))?;
+            return Ok((decision, Replacement::Urgent(Box::new(planned))));
+        };
         let mut item = load(context, booking_id).await?;
         // The withdrawal, which comes first, changes the booking once.
         item.booking.version += 1;
@@ -134,13 +148,7 @@ pub(super) async fn correct_as(
         item.booking.status = item.booking.after(BookingMove::Reopen)?;
         // A correction does not make the decision maker late.
         let same_day = decides_later(context, &item, &new)?.then_some(decision.decided_on);
-        let mut new = NewDecision { decided_on: new.decided_on.or(same_day), ..new.clone() };
-        if !context.caller.rights.has(Right::PanelDecide) {
-            new.on_behalf_of = new
-                .on_behalf_of
-                .filter(|it| !it.trim().is_empty())
-                .or_else(|| on_behalf_of(&decision));
-        }
+        new.decided_on = new.decided_on.or(same_day);
         let mut planned =
             judge_item(context, item, &new).await.map_err(|error| error.below("/decision"))?;
         planned.1.note(|details| details.corrects = Some(id));
@@ -153,6 +161,7 @@ pub(super) async fn correct_as(
         let corrected_by = Some(match &replacement {
             Replacement::Judged(planned) => planned.1.id,
             Replacement::Past(past) => past.id,
+            Replacement::Urgent(planned) => planned.0.id,
             Replacement::Recommended(planned) => planned.1.id,
         });
         let mut kept = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
@@ -161,39 +170,49 @@ pub(super) async fn correct_as(
         kept.retain(|old| continued.iter().all(|it| it.old.id != old.id));
         // With the same outcome, what has been done need not be done again.
         kept.retain(|old| {
-            let Replacement::Judged(planned) = &replacement else { return false };
+            let (outcome, drafts) = match &replacement {
+                Replacement::Judged(planned) => (&planned.1.outcome, &planned.2),
+                Replacement::Urgent(planned) => (&planned.0.outcome, &planned.2),
+                Replacement::Past(_) | Replacement::Recommended(_) => return false,
+            };
             let mut new =
-                planned.2.iter().map(|it| it.clone().into_follow_up(Origin::default(), unit.now));
-            planned.1.outcome == decision.outcome && new.any(|new| is_closed_as(old, &new))
+                drafts.iter().map(|it| it.clone().into_follow_up(Origin::default(), unit.now));
+            *outcome == decision.outcome && new.any(|new| is_closed_as(old, &new))
         });
         let closed =
             continued.iter().map(|it| &it.old).filter(|it| it.status != FollowUpState::Open);
         let done: Vec<FollowUp> = kept.iter().chain(closed).cloned().collect();
         withdraw_in_txn(unit, decision, Withdrawal { reason, corrected_by }, &done).await?;
-        match replacement {
+        let mut decided = match replacement {
             Replacement::Judged(mut planned) => {
                 for draft in planned.2.iter_mut().filter(|it| was_minuted && it.code == *MINUTES) {
                     draft.due_on = draft.due_on.map(|on| on.max(due_after(local_day(unit.now))));
                 }
-                let mut decided = write_in_txn(unit, *planned).await?;
-                for new in &mut decided.follow_ups {
-                    if let Some(place) = continued.iter().position(|it| it.is_followed_by(new)) {
-                        *new = hand_over_in_txn(unit, continued.remove(place).old, new.clone())
-                            .await?;
-                    } else if let Some(old) = kept.iter().find(|old| is_closed_as(old, new)) {
-                        *new = close_as_in_txn(unit, old, new.clone()).await?;
-                    }
-                }
-                Ok(decided)
+                write_in_txn(unit, *planned).await?
             }
-            Replacement::Recommended(planned) => recommendation::write_in_txn(unit, *planned).await,
+            Replacement::Urgent(planned) => {
+                let (decision, case, drafts) = *planned;
+                let decision = create_in_txn(unit, decision, None).await?;
+                add_follow_ups_in_txn(unit, decision, case, drafts).await?
+            }
+            Replacement::Recommended(planned) => {
+                return recommendation::write_in_txn(unit, *planned).await;
+            }
             Replacement::Past(past) => {
                 let case = case_get(unit.tx, unit.council, unit.scope, past.case_id).await?;
                 let case = case.ok_or(ServiceError::NotFound)?;
                 let decision = create_in_txn(unit, *past, None).await?;
-                Ok(Decided { decision, follow_ups: Vec::new(), case })
+                return Ok(Decided { decision, follow_ups: Vec::new(), case });
+            }
+        };
+        for new in &mut decided.follow_ups {
+            if let Some(place) = continued.iter().position(|it| it.is_followed_by(new)) {
+                *new = hand_over_in_txn(unit, continued.remove(place).old, new.clone()).await?;
+            } else if let Some(old) = kept.iter().find(|old| is_closed_as(old, new)) {
+                *new = close_as_in_txn(unit, old, new.clone()).await?;
             }
         }
+        Ok(decided)
     })
     .await
 }
@@ -306,11 +325,7 @@ pub(crate) fn withdrawable(decision: &Decision) -> Result<(), ServiceError> {
     Ok(())
 }
 
-/// The booking on which a decision is corrected; `None` for history.
-pub(crate) fn correctable(decision: &Decision) -> Result<Option<BookingId>, ServiceError> {
-    if is_history(decision) {
-        return Ok(None);
-    }
-    let reason = "Withdraw this decision, and record another one as you recorded it.";
-    decision.booking_id.map(Some).ok_or_else(|| ServiceError::Conflict(reason.into()))
+/// The booking on which a decision is corrected; `None` for history, and for a decision outside panel.
+pub(crate) fn corrected_on(decision: &Decision) -> Option<BookingId> {
+    decision.booking_id.filter(|_| !is_history(decision))
 }

@@ -17,7 +17,7 @@ use crate::decisions::ratification::{is_on_same_request, ratifiable};
 use crate::decisions::recommendation::forgettable;
 use crate::decisions::record::{Decision, DecisionKind};
 use crate::decisions::service::Decided;
-use crate::decisions::withdrawal::{correctable, withdrawable};
+use crate::decisions::withdrawal::{corrected_on, withdrawable};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::service::Posts;
 
@@ -147,7 +147,7 @@ impl DecisionOffers {
     /// The bookings on which the caller would correct or ratify a decision. What was decided once can be decided again, so
     /// only a post can keep them from a correction.
     fn bookings_for(&self, decision: &Decision) -> Vec<(BookingId, SittingId)> {
-        let own = correctable(decision).ok().flatten().zip(decision.sitting_id);
+        let own = corrected_on(decision).zip(decision.sitting_id);
         let own = own.filter(|_| {
             Posts::are_required(&self.context)
                 && !self.context.caller.rights.has_role(Role::HeadOfService)

@@ -28,6 +28,7 @@ import { Child } from "./screens/children/Child";
 import { CloseOrReopen } from "./screens/children/CloseOrReopen";
 import { ConfirmRecords } from "./screens/children/ConfirmRecords";
 import { CorrectEvent } from "./screens/children/CorrectEvent";
+import { CorrectUrgentDecision } from "./screens/children/CorrectUrgentDecision";
 import { DecideUrgently } from "./screens/children/DecideUrgently";
 import { EnterFact } from "./screens/children/EnterFact";
 import { FillInForm } from "./screens/children/FillInForm";
@@ -116,6 +117,7 @@ export default function App(): ReactElement {
           <Route path="bookings/:id/move" element={<MoveBooking />} />
           <Route path="bookings/:id/take-off" element={<TakeOff />} />
           <Route path="bookings/:id/put-back" element={<PutBack />} />
+          <Route path="decisions/:id/correction" element={<CorrectUrgentDecision />} />
           <Route path="decisions/:id/withdraw" element={<WithdrawDecision />} />
           <Route path="sittings" element={<Sittings />} />
           <Route path="sittings/new" element={<ScheduleSittings />} />

@@ -352,6 +352,8 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
     await user.choose("What was the request?", "Permanence plan tracking");
     await user.choose("What was decided?", "Agreed");
     await save(user, /decision is recorded/);
+    await user.follow("Correct or withdraw");
+    await saveAll(user, new URL(user.page.url()).pathname.replace(/^\/[^/]+/, ""), { "": /decision is corrected/ });
     await saveAll(user, `/children/${child.id}`, { "/status": /closed/ });
     await saveAll(user, `/children/${child.id}`, { "/status": /open again/ });
     await user.leave();

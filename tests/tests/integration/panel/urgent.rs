@@ -94,6 +94,50 @@ pub(super) async fn waiting(day: &Day) -> (String, String) {
 }
 
 on_both_databases!(
+    async fn a_slip_is_corrected_until_the_panel_has_ratified_it(database: &TestDatabase) {
+        let day = anytown(database, TODAY).await;
+        let (made, child) = (sittings(&day).await, case(&day, "CH-1").await);
+        let sent = day.post(
+            Role::HeadOfService,
+            "/urgent-decisions",
+            urgent(&child, "placement_move", "ratified"),
+        );
+        let wrong = sent.created().await;
+
+        let day = anytown(database, "2026-03-04T09:30:00Z").await;
+        let correct = async |day: &Day, decision: &Value| {
+            let path = format!("/decisions/{}", id(decision));
+            let body = json!({ "reason": "A slip.", "decision": { "outcome": "ratified", "rationale": "The aunt agrees." } });
+            day.change(Role::HeadOfService, &path, &format!("{path}/correction"), &body).await
+        };
+        let right = correct(&day, &wrong).await.expect(201).json();
+        for field in ["kind", "decidedOn", "decidedBy", "reason"] {
+            assert_eq!(right[field], wrong[field], "{field}");
+        }
+        assert_eq!(
+            (&right["rationale"], &right["corrects"]),
+            (&json!("The aunt agrees."), &wrong["id"])
+        );
+        assert_eq!(read(&day, &id(&wrong)).await.0["status"], "withdrawn");
+        let tasks =
+            day.get(Role::HeadOfService, "/tasks?code=ratify_urgent_decision").items().await;
+        assert_eq!(
+            tasks.iter().map(|it| &it["followUp"]["decisionId"]).collect::<Vec<_>>(),
+            [&right["id"]]
+        );
+
+        let item = id(&book(&day, &booking(&child, &made[1], "placement_move")).await);
+        let day = anytown(database, "2026-03-12T12:00:00Z").await;
+        attend(
+            &day,
+            &made[1],
+            &json!({ "present": [{ "role": "head_of_service", "capacity": "member" }] }),
+        )
+        .await;
+        ratify(&day, &id(&right), &item, "ratified").await.expect(201);
+        correct(&day, &right).await.problem(409, "conflict");
+    }
+
     async fn the_policy_defines_who_decides_what_and_for_which_reason(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let case = case(&day, "CH-1").await;

@@ -19,7 +19,7 @@ on_both_databases!(
         panel.room(0, &[0, 1, 2], json!({})).await.expect(200);
         let action =
             |what: &str| json!({ "description": what, "responsibleRole": "social_worker" });
-        let actions = ["Ring teh school.", "Visit the aunt.", "Not for this child."].map(action);
+        let actions = ["Ring the scouts.", "Visit the aunt.", "Not for this child."].map(action);
         let made = panel.decide(0, json!({ "actions": actions, "reviewOn": "2026-06-01" })).await;
         let done = format!("/follow-ups/{}/completion", id(typed(&made)[0]));
         panel

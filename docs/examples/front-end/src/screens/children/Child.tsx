@@ -76,6 +76,11 @@ export function Child(): ReactElement {
               Decided: ({ decidedOn, decidedBy }) => joined([day(decidedOn), label("roles", decidedBy)]),
               Decision: ({ outcome, status }) =>
                 joined([label("outcomes", outcome), status === "withdrawn" && "withdrawn"]),
+              Actions: ({ id, kind, operations }) =>
+                kind === "urgent" &&
+                operations.includes("correctDecision") && (
+                  <Link to={`/decisions/${id}/correction`}>Correct or withdraw</Link>
+                ),
             }}
           />
         </section>
