@@ -55,7 +55,7 @@ pub(crate) fn recommendation(
     let fields = [
         ("outcome", "Recommended outcome", policy.dictionary().choice(&codes)),
         ("rationale", "Reasons", text(20000)),
-        ("onBehalfOf", "Who chaired, if you record it for them", text(200)),
+        ("onBehalfOf", "Name of the chair", text(200)),
     ];
     let mut form = object(fields, &required);
     if let Some(Value::Object(own)) = form.get_mut("properties") {

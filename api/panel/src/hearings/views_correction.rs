@@ -92,8 +92,10 @@ fn add_facts(form: &mut Value, policy: &Policy, sent: &Map<String, Value>) {
 
 /// The body with which the decision would be recorded again. The policy's own tasks are not in it.
 pub(super) fn recorded(item: &Item, Decided { decision, follow_ups, .. }: &Decided) -> Value {
+    // A rule can also mark its action as the panel's. Only one from the form has a description, which may be null.
     let is_typed = |it: &&FollowUp| {
         it.details().set_by_panel == Some(true)
+            && it.details.get("description").is_some()
             && it.code != *REVIEW
             && it.status != FollowUpState::Cancelled
     };

@@ -258,8 +258,9 @@ fn interests(policy: &Policy, attended: &Attended, booking: &Booking) -> Vec<Str
         let who = attended.names.get(&entry.id).cloned();
         let who = who.unwrap_or_else(|| label(policy, entry.role.as_str()));
         for one in entry.interests().into_iter().filter(|one| one.booking_id == booking.id) {
-            let stood_down = if one.stands_down { " Stood down for this case." } else { "" };
-            lines.push(format!("{who}: {}{stood_down}", one.interest));
+            let stop = if one.interest.ends_with(['.', '!', '?']) { "" } else { "." };
+            let stood_down = one.stands_down.then(|| format!("{stop} Stood down for this case."));
+            lines.push(format!("{who}: {}{}", one.interest, stood_down.unwrap_or_default()));
         }
     }
     lines

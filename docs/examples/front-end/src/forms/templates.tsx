@@ -5,7 +5,8 @@ import type {
   FieldTemplateProps,
   ObjectFieldTemplateProps,
 } from "@rjsf/utils";
-import { type ReactElement, type ReactNode, use } from "react";
+import { type MouseEvent, type ReactElement, type ReactNode, use } from "react";
+import { flushSync } from "react-dom";
 import { FormErrors } from "./errors";
 import { Field } from "./Field";
 import { titleOf } from "./schema";
@@ -56,11 +57,17 @@ export function ArrayFieldTemplate({
   canAdd,
   onAddClick,
 }: ArrayFieldTemplateProps): ReactElement {
+  function add(event: MouseEvent<HTMLButtonElement>): void {
+    const button = event.currentTarget;
+    flushSync(() => onAddClick(event));
+    button.previousElementSibling?.querySelector<HTMLElement>("input, select, textarea")?.focus();
+  }
+
   return (
     <Field id={fieldPathId.$id} schema={schema} label={title} required={required} as="group">
       {items}
       {canAdd && (
-        <button type="button" id={`${fieldPathId.$id}-add`} className="link" onClick={onAddClick}>
+        <button type="button" id={`${fieldPathId.$id}-add`} className="link" onClick={add}>
           {items.length > 0 ? "Add another" : "Add"} <span className="govuk-visually-hidden">to {titleOf(schema)}</span>
         </button>
       )}

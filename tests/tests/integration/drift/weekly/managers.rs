@@ -21,8 +21,10 @@ M7 | 2012-05-01 |  | 2025-05-01 S C2 U6
 ";
 const ADMITTED: &str = "M6 | 2020-05-01 | Return home | 2026-03-03 S C2 U6, 2026-03-05";
 
+type Named = Option<&'static str>;
+
 /// Reference, team, social worker and reviewing officer.
-const STAFF: [(&str, Option<&str>, Option<&str>, Option<&str>); 6] = [
+const STAFF: [(&str, Named, Named, Named); 6] = [
     ("M1", Some("north"), Some("ash"), Some("olive")),
     ("M2", Some("south"), Some("cedar"), Some("olive")),
     ("M3", Some("north"), Some("birch"), Some("rowan")),

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::{Office, Role, act, only, own, why};
 use crate::on_both_databases;
-use crate::support::id;
+use crate::support::{id, text};
 
 const OVERDUE: &str = "postponed_request_overdue";
 
@@ -147,6 +147,33 @@ on_both_databases!(
             .await;
         only(&office.worker(), "book_next_available_panel").await;
         assert_eq!(office.findings(OVERDUE).await, ["2026-04-29"]);
+    }
+
+    async fn a_correction_does_not_repeat_the_task_that_the_policy_makes_of_the_timescale(
+        database: &TestDatabase,
+    ) {
+        let office = Office::open(database, "bradford").await;
+        let it = office.booked("CH-1", json!({})).await;
+        office.on("03-25");
+        office.quorate(0).await;
+        let actions = json!([{ "action": "update_care_plan", "responsibleRole": "social_worker" }]);
+        let sent = json!({ "timescale": "2026-04-20", "actions": actions });
+        office.decide(&it.booking, "actions_set", sent).await;
+
+        let hearing = office.chair().get(&format!("/bookings/{}/hearing", it.booking)).ok().await;
+        let mut decision = hearing["correction"]["recorded"].clone();
+        let actions = decision["actions"].as_array().expect("actions");
+        assert_eq!(
+            actions.iter().map(|it| &it["action"]).collect::<Vec<_>>(),
+            ["update_care_plan"]
+        );
+        decision["timescale"] = json!("2026-04-27");
+        let path = format!("/decisions/{}/correction", text(&hearing["correction"]["decisionId"]));
+        let body = json!({ "reason": "The wrong day.", "decision": decision });
+        office.chair().post(&path, body).if_match("*").created().await;
+
+        let task = only(&office.user("manager", Role::TeamManager), "carry_out_decision").await;
+        assert_eq!(task["dueOn"], "2026-04-27");
     }
 
     async fn a_later_decision_does_not_hide_the_timescale_of_an_earlier_one(

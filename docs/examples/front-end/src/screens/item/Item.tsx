@@ -109,10 +109,6 @@ function Warnings({ item }: { item: Records }): ReactNode {
         `${name ?? "A member"} stood down for this child at another sitting. If they are here, add that under Interests, or they count for the quorum.`,
     ),
     quorum?.state === "not_quorate" && "Without a quorum the panel can only put the decision off.",
-    quorum?.state !== "quorate" &&
-      quorum?.state !== "no_quorum_rule" &&
-      attendanceForm(item) &&
-      'Tick who is in the room. If an outcome is missing, choose "Save and stay" to check the quorum.',
     quorum &&
       !hearing.chairName &&
       !hearing.recommendationId &&

@@ -64,7 +64,8 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
       drafts.delete(address);
       const { saved, warnings } = saving;
       const message = saved.length > 0 ? `Saved for ${child}: ${LIST.format(saved)}.` : `Nothing changed for ${child}.`;
-      announce({ message, warnings });
+      // The next screen is another child's.
+      announce({ message, warnings: warnings.map((one) => ({ ...one, message: `${child}: ${one.message}` })) });
       const isShared = chosen !== undefined && draft.values.decidesForSiblings === true && item.hearing.canShare;
       await navigate(stays.current ? pathname : next(item, isShared), { replace: stays.current });
     } catch (failure) {

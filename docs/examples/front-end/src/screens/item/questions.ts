@@ -98,13 +98,18 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
       longText("Legally privileged text", "It is printed only in the restricted part."),
   });
   const choices = outcomes.map(({ key, label }): [string, string] => [key, label]);
+  const state = item.hearing.quorum?.state;
+  const hint =
+    attendance && state !== "quorate" && state !== "no_quorum_rule"
+      ? 'If an outcome is missing, tick who is present and choose "Save and stay" to check the quorum.'
+      : undefined;
   return object<ItemValues>(
     {
       attendance: attendance ? { ...attendance, title: "Who is present" } : false,
       losesQuorum:
         values.losesQuorum !== undefined && tick("The list was wrong: save it, although a decision loses its quorum"),
       notes: takesNotes(item) && { ...notes, title: "Notes for the minutes" },
-      outcome: choices.length > 0 && oneOf("What was decided?", [...choices, [UNDECIDED, "No decision yet"]]),
+      outcome: choices.length > 0 && oneOf("What was decided?", [...choices, [UNDECIDED, "No decision yet"]], hint),
       decision: chosen ? { ...without<Api["DecisionRecord"]>(chosen.schema, "outcome"), title: undefined } : false,
       decidesForSiblings:
         chosen !== undefined &&

@@ -57,7 +57,10 @@ export class Saving {
       if (cause?.pointer === "/keepQuorum") {
         this.part = "";
         this.change({ losesQuorum: false });
-        throw mistake("/losesQuorum", `${cause.message} If the person left later, take them off at a later item.`);
+        throw mistake(
+          "/losesQuorum",
+          `${cause.message} If the list was wrong, tick this box and save again. If the person left later, take them off at a later item.`,
+        );
       }
       if (!(failure instanceof Refusal) || failure.status !== 412) throw failure;
       // The ids of the people have changed with the list.
@@ -85,6 +88,9 @@ export class Saving {
     const [typed, filled] = [values.decision?.onBehalfOf, recorded.decision?.onBehalfOf];
     if (can("panel.decide") || recommendationId || typed !== filled) return;
     const onBehalfOf = chairName ?? undefined;
+    if (onBehalfOf && onBehalfOf !== typed) {
+      this.warnings.push({ message: `${onBehalfOf} chairs this item, so its outcome is in their name.` });
+    }
     this.change({ decision: { ...values.decision, onBehalfOf } }, { decision: { onBehalfOf } });
   }
 

@@ -16,7 +16,16 @@ import { SittingPage } from "./SittingPage";
 
 const HINT = "Without a child, this is in the minute of every child.";
 const UI = {
-  "ui:order": ["membersPresent", "workersPresent", "present", "chair", "membersApologising", "apologies", "*"],
+  "ui:order": [
+    "losesQuorum",
+    "membersPresent",
+    "workersPresent",
+    "present",
+    "chair",
+    "membersApologising",
+    "apologies",
+    "*",
+  ],
   "ui:options": { folded: ["sessionChairs", "reason"] },
   present: {
     items: {
@@ -96,7 +105,10 @@ export function Attendance(): ReactElement {
       const cause = failure instanceof Refusal ? failure.problem.errors?.[0] : undefined;
       if (cause?.pointer !== "/keepQuorum") throw failure;
       setAsked(true);
-      throw mistake("/losesQuorum", `${cause.message} If someone left early, cancel, and take them off at that item.`);
+      throw mistake(
+        "/losesQuorum",
+        `${cause.message} If the list was wrong, tick the first box and save again. If someone left early, cancel, and take them off at that item.`,
+      );
     });
     const isShort = quorum.some(({ state }) => state === "not_quorate");
     return {

@@ -104,7 +104,8 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
         </ul>
       </div>
       {status === "draft" && <Gaps view={view} />}
-      {!view.complete && <p>You see only the children that you have access to.</p>}
+      {!view.complete && status !== "draft" && <p>You see only the children that you have access to.</p>}
+      {hasRestrictedPart && <p>Restricted children and privileged text are printed only in the restricted part.</p>}
       {view.entries.map((entry) => (
         <section key={entry.bookingId}>
           <h2>
