@@ -66,8 +66,8 @@ pub(super) async fn notify(
     Ok(made + remind(context, (about, only), as_of).await?)
 }
 
-/// Papers have their own reminders, and the action for the next period reminds of a duty. A notice about access would be hidden
-/// with its case. The work for one child does not know whether the sitting has a task for the minutes.
+/// Papers have their own reminders, and the action for the next period reminds of a duty. Mail reminds of a task about access
+/// directly. The work for one child does not know whether the sitting has a task for the minutes.
 fn is_chased(task: &Task, about: &FollowUpFilter) -> bool {
     let is_left_out = task.code == *SUBMIT_PAPERS
         || matches!(task.cause(), Cause::Period(_))

@@ -3,6 +3,7 @@
 //! Each poll computes the due messages from the current records and earlier deliveries. So no outdated message is
 //! sent, and no text is stored.
 
+mod access;
 mod addresses;
 mod invitations;
 mod news;

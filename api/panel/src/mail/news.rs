@@ -16,7 +16,7 @@ use permanence_store::of_cases::distinct;
 use super::invitations::Offer;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
-use super::undated;
+use super::{access, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
@@ -40,7 +40,7 @@ const ATTENDEES: &str = "panel_attendees";
 const A_WEEK: Days = Days::new(7);
 
 /// For this time after a change of minutes, or after the day of a notice about no upcoming sitting, they are news.
-const FRESH: Days = Days::new(14);
+pub(super) const FRESH: Days = Days::new(14);
 
 /// What a person learns. The first one of a message gives its subject.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -108,6 +108,7 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
         all.extend(of_follow_up(state, one).unwrap_or_default());
     }
     all.extend(state.undated.iter().flat_map(|task| of_undated(state, task)));
+    all.extend(state.about_access.iter().flat_map(|task| access::news(state, task)));
     for day in &state.days {
         match &day.minutes {
             Some((minutes, progress)) => all.extend(of_minutes(state, day, minutes, progress)),

@@ -13,7 +13,7 @@ use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::news::INVITE_TO_PANEL;
 use super::recipients::Recipient;
-use super::undated;
+use super::{access, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
 use crate::follow_ups::minutes_steps::Progress;
@@ -76,6 +76,8 @@ pub(super) struct State<'a> {
     pub(super) chased: Vec<Task>,
     /// The tasks without a date that are to be mentioned.
     pub(super) undated: Vec<FollowUp>,
+    /// The overdue tasks to give access to a case.
+    pub(super) about_access: Vec<FollowUp>,
     /// Without those who have left.
     pub(super) people: Vec<Recipient>,
 }
@@ -93,14 +95,27 @@ impl<'a> State<'a> {
             let tasks = undated.iter().chain(chased.iter().map(|it| &**it));
             let of_tasks: Vec<SittingId> = tasks.filter_map(|it| it.sitting_id).collect();
             let (file, days) = days(conn, &caller.council, london::local(now), &of_tasks).await?;
+            let about_access = access::load(conn, &caller.council, today).await?;
+            cases.extend(about_access.iter().filter_map(|it| it.case_id));
             cases.extend(to_send.iter().filter_map(|it| it.case_id));
             let about = (days.as_slice(), cases);
             let file = with_cases(conn, &caller.council, file, about, (now, as_of)).await?;
-            Ok::<_, StoreError>((file, days, to_send, chased, undated))
+            Ok::<_, StoreError>((file, days, to_send, chased, undated, about_access))
         });
-        let (file, days, to_send, chased, undated) = read.await?;
+        let (file, days, to_send, chased, undated, about_access) = read.await?;
         let people = Recipient::all(&file, &days, today);
-        Ok(Self { context, policy, today, file, days, to_send, chased, undated, people })
+        Ok(Self {
+            context,
+            policy,
+            today,
+            file,
+            days,
+            to_send,
+            chased,
+            undated,
+            about_access,
+            people,
+        })
     }
 
     pub(super) fn chased(&self, id: FollowUpId) -> Option<&Task> {

@@ -1,5 +1,6 @@
 //! Which messages arrive, on which day and for whom, from stored records and through a real mail server.
 
+mod access;
 mod cover;
 mod month;
 mod people;

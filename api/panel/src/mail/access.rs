@@ -1,0 +1,49 @@
+//! A task to give access gets no notice when it is overdue, because the notice would be hidden with its case. So the head of service
+//! is reminded directly. Like their list of tasks, the message says nothing of the child.
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::CouncilCode;
+use permanence_core::contract::code::task::GIVE_ACCESS;
+use permanence_service::rights::Role;
+use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
+
+use super::news::{FRESH, News, Topic};
+use super::recipients::{Place, Recipient};
+use super::state::State;
+use crate::follow_ups::instruction::instruction;
+use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, OVERSEE_CHILD};
+use crate::follow_ups::store::follow_up_list;
+
+/// The tasks that have lately become overdue.
+pub(super) async fn load(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    today: NaiveDate,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let code = [GIVE_ACCESS, OVERSEE_CHILD].into_iter().filter_map(|it| Code::new(it).ok());
+    let late = FollowUpFilter {
+        code: code.collect(),
+        overdue_on: Some(today),
+        ..FollowUpFilter::default()
+    };
+    let (all, kind) = (CaseScope::all(), FollowUpKind::Action);
+    let mut found = follow_up_list(conn, council, &all, kind, &late, (None, ALL_ROWS)).await?;
+    found.retain(|it| it.due_key.checked_add_days(FRESH) >= Some(today));
+    Ok(found)
+}
+
+pub(super) fn news<'a>(state: &'a State<'_>, task: &FollowUp) -> Vec<News<'a>> {
+    let guard = task.case_id.and_then(|id| state.file.guards.get(&id));
+    let is_excluded = |person: &Recipient| {
+        guard.is_some_and(|it| it.current().any(|it| it.excluded && it.person == person.key))
+    };
+    let place = Place { case: None, day: None, booking: None };
+    let heads = state.in_role(Role::HeadOfService.as_str(), place).into_iter();
+    let topic = Topic::Overdue((task.due_on, instruction(state.policy, task)));
+    let about = format!("access:{}", task.id);
+    heads
+        .filter(|it| !is_excluded(it))
+        .map(|to| News::new(to, &about, topic.clone(), None))
+        .collect()
+}
