@@ -104,7 +104,7 @@ fn unknown_staff(post: &str, unmatched: &HashSet<Unmatched>) -> Option<Line> {
         _ => "reviewing officer is not among the staff, and is therefore not named in the case",
     };
     let message = format!(
-        "Children whose {who}: {children}. In the table of staff, give each person their invo_professional_id as their registration number, and then import the staff and the children again. The numbers, with their children: {}.",
+        "Children whose {who}: {children}. If the person has left, have the case system name their successor. Otherwise, in the table of staff, give each person their invo_professional_id as their registration number, and then import the staff and the children again. The numbers, with their children: {}.",
         named.join(", ")
     );
     let line = of_table(Table::SsdInvolvements, Severity::Warning, Action::ValueNotUsed);

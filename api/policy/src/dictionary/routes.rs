@@ -14,7 +14,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use serde_json::Value;
 
-use super::server_codes;
+use super::{assessments, server_codes};
 use crate::clauses::routes::policy_of;
 
 pub fn configure(routes: &mut Routes) {
@@ -120,7 +120,8 @@ pub struct FactDescription {
 /// Returns the label of every code that responses of this council contain. Beside lists such as `roles`, `outcomes`,
 /// `documents` and `actions`, `findings` has the codes of all findings, `facts` the names in `missing`, `results` the names in
 /// `results` and `dates`, and `other` the remaining codes of the rules. The server's own codes follow, in `stages`, `problems`,
-/// `import_issues` and `server`, which has statuses and kinds. The lists `ssda903_*` have the codes of an episode, such as
+/// `import_issues` and `server`, which has statuses and kinds. `assessments` has the kinds of assessment that rules wait for.
+/// The lists `ssda903_*` have the codes of an episode, such as
 /// `U6`. A code that is only stored as it was sent, such as a category of need, has no label. New codes can be added at any time.
 ///
 /// In a menu, offer only the codes marked `used`. In the API description, a field's `x-code-list` names its list. If that list
@@ -136,6 +137,7 @@ async fn list_codes(
     let mut lists = labels::lists(policy, statute::on(who.services().today()));
     let of_policy: BTreeSet<String> = lists.keys().cloned().collect();
     server_codes::add_to(&mut lists, policy);
+    assessments::add_to(&mut lists, policy);
     // The policy's lists come first, so that a client which reads only one page has them.
     let key =
         |name: &String| if of_policy.contains(name) { name.clone() } else { format!("~{name}") };

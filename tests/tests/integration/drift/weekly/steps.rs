@@ -354,3 +354,29 @@ on_both_databases!(
         assert_eq!(row(&day, SocialWorker, "missing_data", "time_in_care").await, Value::Null);
     }
 );
+
+#[tokio::test]
+async fn an_assessment_that_a_rule_waits_for_is_among_the_kinds_to_choose_from() {
+    let kinds = async |day: &Day| {
+        let lists = day.by(SocialWorker).all("/codes").await;
+        let list = lists.into_iter().find(|it| it["name"] == "assessments").unwrap();
+        list["codes"].as_array().unwrap().iter().map(|it| text(&it["code"])).collect::<Vec<_>>()
+    };
+    for (council, some) in
+        [("bradford", ["parenting", "risk"]), ("derby", ["viability", "fostering"])]
+    {
+        let all = kinds(&on(&TestDatabase::sqlite(), council, "2026-03-02").await).await;
+        for kind in some {
+            assert_eq!(all.iter().filter(|it| it.starts_with(kind)).count(), 1, "{kind}: {all:?}");
+        }
+    }
+    let day = on(&TestDatabase::sqlite(), "east-riding", "2026-03-02").await;
+    let case = child(&day).await;
+    add_episode(&day, &case, "2025-11-03", "U6").await;
+    let code = "single_assessment_overdue";
+    assert_eq!(step(&day, SocialWorker, &case, code).await["eventKinds"], json!(["assessment"]));
+    let kind = kinds(&day).await.into_iter().find(|it| it.starts_with("single")).unwrap();
+    let event = json!({ "kind": "assessment", "startedOn": "2026-03-02", "details": { "assessment": kind } });
+    day.post(SocialWorker, &format!("/cases/{case}/care-events"), event).created().await;
+    assert_eq!(row(&day, SocialWorker, "overdue", code).await, Value::Null);
+}

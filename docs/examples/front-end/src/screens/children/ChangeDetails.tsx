@@ -14,7 +14,10 @@ export function ChangeDetails(): ReactElement {
   const to = `/children/${child.id}`;
   // The case may name staff who have no record.
   const named = child.people.flatMap(({ person }): Choices => (person ? [[person, person]] : []));
-  const staff = [...new Map([...named, ...useStaff()])];
+  const former: Choices = child.socialWorker
+    ? [[child.socialWorker, "A worker who is not among the current staff"]]
+    : [];
+  const staff = [...new Map([...named, ...former, ...useStaff()])];
   const person = object<Api["CasePersonEntry"]>(
     {
       role: oneOf("Role", [
@@ -59,7 +62,10 @@ export function ChangeDetails(): ReactElement {
 
   return (
     <ChildPage title="Change details or carers" operation="updateCase">
-      <p>If a detail comes from your case system, correct it there too.</p>
+      <p className="narrow">
+        If your case system sends a detail, such as the social worker, change it there: it arrives here with the next
+        update, and any task about it ends. What you change here is not overwritten by later updates.
+      </p>
       <Form schema={schema} stored={stored} etag={child.etag} button="Save the details" cancel={to} save={save} />
     </ChildPage>
   );

@@ -1,6 +1,8 @@
 import type { ReactElement } from "react";
+import { Link, useLocation } from "react-router";
 import { all, api, body } from "../../api/client";
-import { useId, usePolicy, useRead } from "../../api/read";
+import { useId, useOverview, usePolicy, useRead } from "../../api/read";
+import { day } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import type { Values } from "../../forms/schema";
@@ -27,6 +29,9 @@ function Questions({ form }: { form: string }): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
   const { schema } = useRead(form, () => body(api.GET("/forms/{form}", { params: { path: { form } } })));
+  const earlier = useOverview().formSubmissions?.filter((one) => one.form === form) ?? [];
+  // It says from which list the user came.
+  const { state } = useLocation();
 
   async function save(content: Values, header: Guards): Promise<Saved> {
     const { check } = await body(
@@ -35,5 +40,21 @@ function Questions({ form }: { form: string }): ReactElement {
     return { to, message: "The form is saved.", warnings: check.findings };
   }
 
-  return <Form name={form} schema={schema} within="/content" button="Save the form" cancel={to} save={save} />;
+  return (
+    <>
+      {earlier.length > 0 && (
+        <div className="govuk-inset-text narrow">
+          <p>This child has such a form already. To add what is missing, open it instead of filling in a new one:</p>
+          {earlier.map(({ id, createdAt }, index) => (
+            <p key={id}>
+              <Link to={`/form-submissions/${id}/change`} state={state}>
+                Form {index + 1}, filled in on {day(createdAt)}
+              </Link>
+            </p>
+          ))}
+        </div>
+      )}
+      <Form name={form} schema={schema} within="/content" button="Save the form" cancel={to} save={save} />
+    </>
+  );
 }

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
 import { useId, useRead } from "../../api/read";
+import { Button } from "../../components/Button";
 import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
 import { day, joined, nameOf } from "../../format";
@@ -25,6 +26,11 @@ export function SubmittedForm(): ReactElement {
       caption={joined([nameOf(child), `Filled in on ${day(submission.createdAt)}`], " · ")}
       back={caseId ? [`/children/${caseId}`, nameOf(child)] : undefined}
     >
+      <div className="govuk-button-group">
+        <Button to="change" when={submission.operations.includes("updateFormSubmission")}>
+          Complete or correct this form
+        </Button>
+      </div>
       <Findings findings={check.findings} />
       <Answers schema={schema} value={submission.content} />
     </Page>

@@ -34,7 +34,7 @@ export const EVENTS: Record<string, Schema> = {
   }),
   assessment: event(
     "Date of the assessment",
-    { assessment: oneOf("Assessment", choices("documents")), outcome: text("Outcome") },
+    { assessment: oneOf("Assessment", choices("assessments")), outcome: text("Outcome") },
     ["assessment"],
   ),
   connected_person: event(

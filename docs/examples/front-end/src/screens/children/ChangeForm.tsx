@@ -1,0 +1,60 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { useId, usePolicy, useRead } from "../../api/read";
+import { Findings } from "../../components/Findings";
+import { Offered } from "../../components/Offered";
+import { Page } from "../../components/Page";
+import { day } from "../../format";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import type { Values } from "../../forms/schema";
+
+const isRecord = (value: unknown): value is Values => typeof value === "object" && !!value && !Array.isArray(value);
+
+/** The merge patch that turns the stored answers into these: a cleared answer is sent as null. */
+function patchOf(stored: Values, answers: Values): Values {
+  const changes = Object.entries(stored).map(([name, old]) => {
+    const now = answers[name];
+    return [name, isRecord(old) && isRecord(now) ? patchOf(old, now) : (now ?? null)];
+  });
+  return { ...answers, ...Object.fromEntries(changes) };
+}
+
+export function ChangeForm(): ReactElement {
+  const path = { submissionId: useId() };
+  const { submission, check } = useRead("submission", () =>
+    body(api.GET("/form-submissions/{submissionId}", { params: { path } })),
+  );
+  const { form, etag, caseId, createdAt } = submission;
+  const { title, schema } = usePolicy(`form ${form}`, () =>
+    body(api.GET("/forms/{form}", { params: { path: { form } } })),
+  );
+  const back = `/form-submissions/${path.submissionId}`;
+  const stored = submission.content as Values;
+
+  async function save(answers: Values, header: Guards): Promise<Saved> {
+    const saved = await body(
+      api.PATCH("/form-submissions/{submissionId}", {
+        params: { path, header },
+        body: { content: patchOf(stored, answers) },
+      }),
+    );
+    return { to: caseId ? `/children/${caseId}` : back, message: "The form is saved.", warnings: saved.check.findings };
+  }
+
+  return (
+    <Page title="Complete or correct a form" caption={`${title} of ${day(createdAt)}`} back={[back, "Form"]}>
+      <Offered by={submission} operation="updateFormSubmission">
+        <Findings findings={check.findings} />
+        <Form
+          schema={schema}
+          stored={stored}
+          etag={etag}
+          within="/content"
+          button="Save the form"
+          cancel={back}
+          save={save}
+        />
+      </Offered>
+    </Page>
+  );
+}
