@@ -44,7 +44,10 @@ pub(super) async fn prepare(
     let mut findings = judged.answer.findings.clone();
     add_new(&mut findings, &quorum.findings);
     // What was still wrong with the booking, such as missing legal advice, stays with the decision.
-    let of_booking = item.judge(context, decided_on).await?.findings;
+    // The facts that come with the decision can put it right, as when the panel confirms the carers' approval.
+    let mut as_heard = item.clone();
+    as_heard.booking.facts.extend(new.facts.clone());
+    let of_booking = as_heard.judge(context, decided_on).await?.findings;
     let is_open = |it: &&Finding| is_problem(it) && it.severity != Severity::Information;
     add_new(&mut findings, of_booking.iter().filter(is_open));
     let findings = serde_json::to_value(findings).map_err(StoreError::from)?;

@@ -2,9 +2,10 @@
 
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
+use permanence_core::Code;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_http::{About, ETag, Reply, Tagged};
-use permanence_service::access::chairs::Chairing;
+use permanence_service::access::chairs::{ChairPosts, Chairing, means_the_chair};
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
@@ -67,6 +68,10 @@ pub struct HearingView {
     /// What a correction of the booking's decision, or else of its recommendation, begins with; null if it has neither, or without
     /// the permission `panel.record`.
     pub correction: Option<CorrectionForm>,
+    /// The outcomes that another post decides than the panel or its chair, so that `chairName` is not their `onBehalfOf`.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub decided_by_others: Vec<String>,
 }
 
 /// Why the policy refuses an outcome.
@@ -145,9 +150,21 @@ impl HearingView {
             obstacles: Box::pin(ObstacleView::all(context, item)).await?,
             forms,
             correction: Box::pin(CorrectionForm::of(context, item)).await?,
+            decided_by_others: decided_by_others(context, item)?,
         };
         Ok(About::cases(cases, Tagged::computed(view, attended.sitting.version)))
     }
+}
+
+fn decided_by_others(context: &CouncilContext, item: &Item) -> Result<Vec<String>, ServiceError> {
+    let chairs = ChairPosts::of(context.policy(item.sitting.held_on)?);
+    let is_chair = |post: &Code| {
+        means_the_chair(post.as_str())
+            || chairs.has(item.sitting.panel.as_str(), post.as_str())
+            || item.chairing().as_ref() == Some(post)
+    };
+    let all = outcomes_of(context, item)?.into_iter();
+    Ok(all.filter(|it| !it.decided_by.iter().any(is_chair)).map(|it| it.code.to_string()).collect())
 }
 
 fn chair_name(

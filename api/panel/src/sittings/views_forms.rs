@@ -187,9 +187,17 @@ fn attendance(
         if rows.is_empty() && ticks.is_some() { "Others who are present" } else { "Present" };
     let rows = rows.into_iter().map(sent).collect_vec();
     let present = json!({ "type": "array", "items": person, "default": rows });
+    // Otherwise the minutes would name no chair.
+    let needs_chair = panel.chair.is_empty()
+        && sitting.chair_role.is_none()
+        && sitting.sessions.iter().all(|it| it.chair_role.is_none());
+    let (of_chair, required) = match needs_chair {
+        true => ("Chair", &["present", "chair"][..]),
+        false => ("Chair, if not the planned one", &["present"][..]),
+    };
     let fields = [
         ("present", title, present),
-        ("chair", "Chair, if not the planned one", with_default(role, json!(chairing))),
+        ("chair", of_chair, with_default(role, json!(chairing))),
         ("apologies", "Apologies", list(apology, view.apologies.iter().map(|it| json!(it)))),
         ("reason", "Reason for a correction", text(2000)),
     ];
@@ -197,7 +205,7 @@ fn attendance(
         (!sessions.is_empty()).then_some(("sessionChairs", "Other chairs of sessions", chairs));
     let ticks = ticks.map(|it| ("membersPresent", "Members who are present", it));
     let workers = workers.map(|it| ("workersPresent", "Workers who present their children", it));
-    object(ticks.into_iter().chain(workers).chain(fields).chain(away).chain(chairs), &["present"])
+    object(ticks.into_iter().chain(workers).chain(fields).chain(away).chain(chairs), required)
 }
 
 /// The members who are not on the list yet, none of them ticked. They are choices and not rows of the default, so that a

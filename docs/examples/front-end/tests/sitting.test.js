@@ -60,7 +60,7 @@ for (const policy of policies) {
     }
     if (panel.chair.length === 0) {
       const post = (await user.main.getByText(`${members[0].name}, `).first().innerText()).split(", ")[1];
-      await user.choose("Chair, if not the planned one", post);
+      await user.choose("Chair", post);
     }
     await user.save("Save the attendance");
     await user.follow("Start with the first item");

@@ -110,7 +110,7 @@ on_both_databases!(
         clerk.person("head", "Hollis Invented").set("roles", [POST]).create().await;
         assert!(is_offered(&head, &case).await);
         let made = head.post("/urgent-decisions", &body).created().await;
-        assert_eq!(made["operations"], json!(["withdrawDecision"]));
+        assert_eq!(made["operations"], json!(["withdrawDecision", "correctDecision"]));
 
         let (path, reason) =
             (format!("/decisions/{}/withdrawal", id(&made)), json!({ "reason": "A slip." }));

@@ -10,14 +10,15 @@ import { BookingPage } from "./BookingPage";
 export function MoveBooking(): ReactElement {
   const { id: bookingId, etag, booking, asOf, target } = useBooking();
   const { panel } = useSitting(booking.sittingId).sitting;
-  const sittings = useRead("sittings", () =>
+  const scheduled = useRead("sittings", () =>
     all((page) =>
       api.GET("/sittings", { params: { query: { ...page, panel, heldFrom: asOf, status: ["scheduled"] } } }),
     ),
   );
+  const sittings = scheduled.filter(({ id }) => id !== booking.sittingId);
   const hint =
     sittings.length === 0
-      ? "No sitting is scheduled. Schedule one first."
+      ? "No other sitting is scheduled. Schedule one first."
       : target
         ? `The policy suggests ${day(target.on)}.`
         : undefined;

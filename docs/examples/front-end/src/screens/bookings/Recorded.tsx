@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Findings } from "../../components/Findings";
+import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { day, joined, prose } from "../../format";
 import { useDecision } from "../item/reads";
@@ -46,6 +47,7 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
             joined([day(decision.decidedOn), label("roles", decision.decidedBy), decision.onBehalfOf]),
           ],
           ["Reasons", decision.rationale],
+          sentFactsRow(decision.facts),
           ["Conditions", decision.conditions.join("\n")],
           ["Timescale", decision.timescale && prose(decision.timescale)],
           ["Review on", day(decision.reviewOn)],

@@ -34,7 +34,7 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
   const isSending = useRef(false);
   const stays = useRef(false);
 
-  const outcomes = outcomesOf(item.view);
+  const outcomes = outcomesOf(item.view, item.hearing);
   const chosen = outcomes.find(({ key }) => key === draft.values.outcome);
   const schema = questions(item, outcomes, draft.values);
   // A colleague may have decided while the user typed, or the quorum may be lost.

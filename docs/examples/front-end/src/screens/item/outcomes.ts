@@ -1,4 +1,5 @@
 // The outcomes that the screen of an item offers, and their forms.
+import { label as labelOf } from "../../api/council";
 import type { Api } from "../../api/types";
 import {
   answersOf,
@@ -19,6 +20,8 @@ export interface Outcome {
   code: string;
   operation: "recordDecision" | "recordRecommendation" | "adjournBooking";
   schema: Schema;
+  /** The post that decides so, unless that is the panel or its chair. */
+  decider?: string;
 }
 
 /** For a policy that has no outcome with which to put a child off. */
@@ -31,7 +34,10 @@ const ADJOURNED: Outcome = {
 };
 
 /** A recommendation is offered only if the policy needs one for some outcome. */
-export function outcomesOf({ booking, outcomes, offeredOutcomes, forms }: Api["BookingView"]): Outcome[] {
+export function outcomesOf(
+  { booking, outcomes, offeredOutcomes, forms }: Api["BookingView"],
+  { decidedByOthers }: Api["HearingView"],
+): Outcome[] {
   const all = outcomes ?? [];
   const decides = booking.operations.includes("recordDecision");
   const decided = all.filter(({ code }) => decides && offeredOutcomes?.includes(code));
@@ -47,19 +53,26 @@ export function outcomesOf({ booking, outcomes, offeredOutcomes, forms }: Api["B
           schema: form,
         }))
       : []),
-    ...decided.map(({ code, label, schema }) => ({
-      key: code,
-      label: form ? `Decide now: ${label}` : label,
-      code,
-      operation: "recordDecision" as const,
-      schema: inWordsOnly(schema),
-    })),
+    ...decided.map(({ code, label, schema, decidedBy }) => {
+      const decider = decidedByOthers.includes(code)
+        ? decidedBy.map((post) => labelOf("roles", post)).join(" or ")
+        : undefined;
+      const name = form ? `Decide now: ${label}` : label;
+      return {
+        key: code,
+        label: decider ? `${name} (decided by: ${decider})` : name,
+        code,
+        operation: "recordDecision" as const,
+        schema: inWordsOnly(schema),
+        decider,
+      };
+    }),
     ...(booking.operations.includes("adjournBooking") && !all.some(({ postpones }) => postpones) ? [ADJOURNED] : []),
   ];
 }
 
 /** The fields that few decisions need. */
-export const FOLDED = ["consensus", "memberViews", "decidedOn", "decidedBy", "onBehalfOf", "chairDecision", "reviewOn"];
+export const FOLDED = ["consensus", "memberViews", "decidedOn", "decidedBy", "onBehalfOf", "chairDecision"];
 
 /** Staff describe a further action in words. An action that already has a code keeps it. */
 export function inWordsOnly(schema: Schema): Schema {

@@ -10,6 +10,7 @@ import {
   object,
   oneOf,
   type Schema,
+  text,
   tick,
   type Values,
   without,
@@ -32,6 +33,8 @@ export interface ItemValues extends Values {
   notes?: Notes;
   outcome?: string;
   decision?: Values;
+  /** Who decided, if that is not the chair. */
+  deciderName?: string;
   decidesForSiblings?: boolean;
 }
 
@@ -98,6 +101,8 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
       longText("Legally privileged text", "It is printed only in the restricted part."),
   });
   const choices = outcomes.map(({ key, label }): [string, string] => [key, label]);
+  const asksDecider = !!chosen?.decider && !can("panel.decide");
+  const filledIn = chosen?.decider ? (["outcome", "onBehalfOf"] as const) : (["outcome"] as const);
   const state = item.hearing.quorum?.state;
   const hint =
     attendance && state !== "quorate" && state !== "no_quorum_rule"
@@ -110,12 +115,18 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
         values.losesQuorum !== undefined && tick("The list was wrong: save it, although a decision loses its quorum"),
       notes: takesNotes(item) && { ...notes, title: "Notes for the minutes" },
       outcome: choices.length > 0 && oneOf("What was decided?", [...choices, [UNDECIDED, "No decision yet"]], hint),
-      decision: chosen ? { ...without<Api["DecisionRecord"]>(chosen.schema, "outcome"), title: undefined } : false,
+      deciderName:
+        asksDecider &&
+        text(
+          "Who decided?",
+          `The name of the ${chosen?.decider}. If they have not decided yet, record the panel's recommendation instead.`,
+        ),
+      decision: chosen ? { ...without<Api["DecisionRecord"]>(chosen.schema, ...filledIn), title: undefined } : false,
       decidesForSiblings:
         chosen !== undefined &&
         undecided(item).length > 0 &&
         tick(`The same outcome, reasons and actions for ${names(undecided(item))}`),
     },
-    ["outcome"],
+    asksDecider ? ["outcome", "deciderName"] : ["outcome"],
   );
 }

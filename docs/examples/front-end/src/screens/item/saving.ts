@@ -136,11 +136,15 @@ export class Saving {
     return minutes;
   }
 
-  private async outcome({ code, schema, operation }: Outcome): Promise<void> {
+  private async outcome({ code, schema, operation, decider }: Outcome): Promise<void> {
     this.part = "/decision";
     const { values, idempotencyKey } = this.draft;
     const { id: bookingId, etag } = this.item.view;
-    const answers = decisionOf(schema, code, values.decision ?? {});
+    // The chair's name is filled in, but another post's decision is never in it.
+    const answers = decisionOf(schema, code, {
+      ...values.decision,
+      ...(decider && { onBehalfOf: values.deciderName }),
+    });
     const siblings = values.decidesForSiblings ? undecided(this.item) : [];
     const paramsOf = (booking: { bookingId: string; etag: string }) => ({
       path: { bookingId: booking.bookingId },

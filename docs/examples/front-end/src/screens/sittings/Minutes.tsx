@@ -7,6 +7,7 @@ import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Offered } from "../../components/Offered";
+import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
@@ -170,6 +171,7 @@ function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
   return [
     [result.kind === "recommendation" ? "Recommendation" : "Decision", label("outcomes", result.outcome)],
     ["Reasons", result.rationale],
+    sentFactsRow(result.facts),
     ["Conditions", result.conditions.join("\n")],
     ["Timescale", result.timescale && prose(result.timescale)],
     ["Review on", day(result.reviewOn)],
