@@ -54,7 +54,13 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     for report in &reports {
         assert!(report.is_clean(), "{report}");
     }
-    for step in ["signOffExceptionReport", "createBooking exception_report", "recordDecision"] {
+    for step in [
+        "signOffExceptionReport",
+        "createBooking exception_report",
+        "recordDecision",
+        "cancelFollowUp",
+        "reopenFollowUp",
+    ] {
         assert!(reports[0].used.contains(step), "no one called {step}: {}", reports[0]);
     }
     let spec = Spec::of_this_build();
@@ -62,7 +68,8 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let kinds: BTreeSet<&str> = items(&kinds["x-extensible-enum"]).iter().map(text).collect();
     let taken = reports.iter().flat_map(|it| &it.kinds).map(String::as_str);
     // Staff do their tasks before their rows, so a short pilot may not meet these kinds as a row.
-    let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
+    let by_task =
+        ["complete_task", "record_decision", "record_recommendation", "reopen_task", "sign_report"];
     assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
 }
 

@@ -26,16 +26,19 @@ const APPENDED: &[(&str, &str)] = &[
     ("DecisionSummary", "rationale"),
     ("ExceptionReportView", "writtenByName"),
     ("FollowUpView", "warnings"),
+    ("FollowUpView", "title"),
     ("OverdueChild", "reason.list"),
     ("OverdueChild", "reason.title"),
     ("OverdueChild", "reason.overdueFor"),
     ("OverdueChild", "reason.acceptedIn"),
+    ("OverdueChild", "reason.step.followUpId"),
     ("RedactionView", "preview.discussionLeftTo"),
     ("TaskView", "schema"),
     ("TaskView", "openDays"),
     ("TaskView", "id"),
     ("TaskView", "title"),
     ("TaskView", "followUp.warnings"),
+    ("TaskView", "followUp.title"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

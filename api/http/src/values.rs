@@ -24,10 +24,11 @@ pub fn codes(pointer: &str, texts: &[String]) -> Reply<Vec<Code>> {
         .collect()
 }
 
-/// Parses an optional time of day from the request body.
+/// Parses an optional time of day from the request body. Many clients add the seconds, which must be zero.
 pub fn time(pointer: &str, text: Option<&String>) -> Reply<Option<NaiveTime>> {
     let read = |text: &String| {
-        NaiveTime::parse_from_str(text, "%H:%M").map_err(|_| {
+        let with_seconds = |_| NaiveTime::parse_from_str(text, "%H:%M:00");
+        NaiveTime::parse_from_str(text, "%H:%M").or_else(with_seconds).map_err(|_| {
             let message = "The value must be a time of day in the format HH:MM, for example 13:30.";
             invalid(pointer, "invalid_value", message)
         })

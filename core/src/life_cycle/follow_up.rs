@@ -13,7 +13,7 @@ pub enum FollowUpMove {
     Complete,
     /// What it belongs to no longer applies.
     Cancel,
-    /// It was completed by mistake.
+    /// It was completed or cancelled by mistake.
     Reopen,
 }
 
@@ -26,6 +26,6 @@ impl LifeCycle for FollowUpState {
         (FollowUpMove::Edit, &[Self::Open], Self::Open),
         (FollowUpMove::Complete, &[Self::Open], Self::Completed),
         (FollowUpMove::Cancel, &[Self::Open], Self::Cancelled),
-        (FollowUpMove::Reopen, &[Self::Completed], Self::Open),
+        (FollowUpMove::Reopen, &[Self::Completed, Self::Cancelled], Self::Open),
     ];
 }

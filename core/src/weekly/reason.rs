@@ -6,9 +6,6 @@ use serde::{Deserialize, Serialize};
 use crate::lists::distinct;
 use crate::{Certainty, ClauseId, Code, Finding, statute};
 
-/// The next step if no rule names one.
-const DEFAULT_STEP: &str = "Do what the clause requires, and record it.";
-
 /// Where a reason comes from: a duty in `law`, the council's own `policy`, or a gap in the child's basic `records`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -52,6 +49,10 @@ pub struct Reason {
 }
 
 impl Reason {
+    /// The next step if no rule names one.
+    #[doc(hidden)]
+    pub const DEFAULT_STEP: &'static str = "Do what the clause requires, and record it.";
+
     /// Number of days after the due date; `None` if there is no due date, or it has not passed.
     pub fn days_overdue(&self, as_of: NaiveDate) -> Option<u32> {
         u32::try_from((as_of - self.due_on?).num_days()).ok().filter(|days| *days > 0)
@@ -72,7 +73,7 @@ impl Reason {
             due_on: due_on(main),
             certainty: main.certainty,
             known_to: main.known_to,
-            next_step: next_step.unwrap_or(DEFAULT_STEP).to_owned(),
+            next_step: next_step.unwrap_or(Self::DEFAULT_STEP).to_owned(),
             owner: findings.iter().find_map(|it| it.responsible_role.clone()),
             missing: distinct(findings.iter().flat_map(|it| &it.missing).cloned()),
             accepted_until: None,

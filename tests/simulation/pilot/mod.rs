@@ -6,6 +6,7 @@
 mod answers;
 mod bookings;
 mod case_system;
+mod dropping;
 mod exception_reports;
 mod mishaps;
 mod office;
@@ -25,6 +26,7 @@ use reqwest::Method;
 use serde_json::Value;
 
 use self::case_system::CaseSystem;
+use self::dropping::Dropping;
 use self::office::Office;
 pub use self::report::{Problem, Report};
 use crate::councils::Council;
@@ -45,6 +47,7 @@ struct Pilot {
     have_worked: BTreeSet<Person>,
     /// The cases whose match a panel has agreed, since the child's last move or plan.
     matched: BTreeSet<String>,
+    dropping: Dropping,
 }
 
 /// Why a request was refused.
@@ -103,6 +106,7 @@ impl Pilot {
             taken: BTreeSet::new(),
             have_worked: BTreeSet::new(),
             matched: BTreeSet::new(),
+            dropping: Dropping::default(),
         }
     }
 

@@ -84,6 +84,7 @@ impl Pilot {
                 self.attempt_with(Method::PUT, owner, &row.path("/closure"), body).await?
             }
             "complete_task" => return self.complete_task_of(row).await,
+            "reopen_task" => return self.after_drop(row).await,
             "record_tracker_entry" => self.add_to_tracker(row).await?,
             "update_tracker_entry" => self.update_tracker_entry(row).await?,
             "write_report" => self.write_report(owner, &row.case_id, &step["findingCode"]).await?,
@@ -265,7 +266,7 @@ impl Pilot {
         self.attempt(row.owner, &row.path("/confirmation"), body).await
     }
 
-    async fn accept_delay(&mut self, row: &Row) -> Outcome<Attempt> {
+    pub(super) async fn accept_delay(&mut self, row: &Row) -> Outcome<Attempt> {
         let until = self.today + Days::new(84);
         let body = json!({ "code": row.code(), "reasons": "It takes time.", "plan": "Go on.", "acceptedUntil": until });
         self.attempt(row.owner, &row.path("/exception-reports"), body).await

@@ -19,6 +19,7 @@ const OF_ONE_CHILD: [&str; 3] = ["social_worker", "team_manager", "panel_chair"]
 
 impl Pilot {
     pub(super) async fn do_tasks(&mut self) -> Outcome {
+        self.undo_drops().await?;
         let open = self.server.list(Head, "/tasks").await?;
         self.report.open_tasks.push(open.len());
         self.check_titles(&open);
@@ -67,7 +68,10 @@ impl Pilot {
                     format!("{} is {people:?}", task["responsibleRole"]),
                 );
             }
-            if self.is_put_off() || !self.is_open(*owner, id).await? {
+            if self.is_put_off()
+                || !self.is_open(*owner, id).await?
+                || self.drops(*owner, &row["followUp"]).await?
+            {
                 continue;
             }
             match self.do_task(*owner, row).await? {

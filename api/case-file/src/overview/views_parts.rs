@@ -41,6 +41,7 @@ use permanence_panel::offers::decisions::DecisionOffers;
 use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::service as tasks;
+use permanence_panel::tasks::titles::Titles;
 use permanence_service::access::sealed::Seal;
 use permanence_service::{CouncilContext, ServiceError};
 use tokio::try_join;
@@ -177,7 +178,12 @@ async fn panel_part(
         let people = all.iter().filter_map(|task| task.assignee_id);
         let names = Names::load(context, [], people, []).await?.with_case(case);
         let offers = TaskOffers::of_list(context, &all, |_| Some(case)).await?;
-        Ok(Some(all.iter().map(|one| FollowUpView::listed(one, today, &names, &offers)).collect()))
+        let titles = Box::pin(Titles::load(context, &all)).await?;
+        let view = |one| FollowUpView {
+            title: Some(titles.of(one)),
+            ..FollowUpView::listed(one, today, &names, &offers)
+        };
+        Ok(Some(all.iter().map(view).collect()))
     };
     let (bookings, decisions, tasks) = try_join!(bookings, decisions, tasks)?;
     Ok(PanelPart { bookings, decisions, tasks })

@@ -5,3 +5,4 @@ pub mod listing;
 pub mod routes;
 pub mod service;
 pub mod store;
+mod views_set_aside;

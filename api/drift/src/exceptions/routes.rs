@@ -21,6 +21,7 @@ use uuid::Uuid;
 use super::listing::{self, Found};
 use super::service;
 use super::service::{ExceptionCounts, ExceptionFilter, ExceptionQuestion, ExceptionSort};
+use super::views_set_aside::SetAsideClause;
 use crate::steps::views::{NextStep, sight_of};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::service::{WeeklyQuestion, weekly};
@@ -158,6 +159,9 @@ pub struct ExceptionSummary {
     /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, it is
     /// true for callers who count cases that they do not read, and all numbers are rounded up to a multiple of 5.
     pub rounded: bool,
+    /// The clauses under which staff have accepted a delay or dropped a task, the most often set aside first.
+    #[rule(items(0, 1000))]
+    pub set_aside: Vec<SetAsideClause>,
 }
 
 /// Number of findings for one clause and code.
@@ -184,9 +188,12 @@ pub struct ClauseCount {
 
 impl ExceptionSummary {
     fn round(&mut self, strict: bool) {
-        let by_clause = self.by_clause.iter_mut();
+        let (by_clause, set_aside) = (self.by_clause.iter_mut(), self.set_aside.iter_mut());
         let counts = by_clause
             .flat_map(|one| [&mut one.certain, &mut one.at_least, &mut one.cannot_be_known])
+            .chain(
+                set_aside.flat_map(|one| [&mut one.accepted, &mut one.dropped, &mut one.overdue]),
+            )
             .chain([&mut self.cases, &mut self.cases_with_findings])
             .chain(self.children.counts_mut());
         for count in counts {
@@ -239,6 +246,9 @@ async fn list_exceptions(
 /// `listOverdueChildren`, without identifying a child. Callers with `reports.read` get the numbers of the whole council, others
 /// those of the cases within their scope.
 ///
+/// `setAside` shows which rules may not fit: for each clause, the delays that managers have accepted and the tasks that people
+/// have dropped.
+///
 /// The counts are rounded up for callers who cannot see the children.
 #[op(get "/v1/councils/{council}/exceptions/summary", tag = "Drift", also(422, 503))]
 async fn get_exception_summary(
@@ -251,16 +261,20 @@ async fn get_exception_summary(
         false => who.if_permitted::<scope::ExceptionsRead>().await?,
     };
     let context = reader.as_ref().map_or_else(|| who.context(), Authz::context)?;
-    let CouncilContext { services, caller, council } = &context;
+    let CouncilContext { services, caller, .. } = &context;
     let as_of = query.as_of.unwrap_or_else(|| services.today());
-    let counts = service::count_exceptions(services, council, caller, as_of).await?;
+    let cases = service::select_all(&context, as_of).await?;
+    let counts = service::count_findings(&cases).await?;
+    let set_aside = SetAsideClause::all(&cases, &context, as_of).await?;
+    drop(cases);
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
-    let mut summary = summary(counts, OverdueSummary::from(&lists), as_of);
+    let mut summary = summary(counts, set_aside, OverdueSummary::from(&lists), as_of);
     if reader.is_none()
         && (!caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await?)
     {
         summary.round(services.access.strict);
     }
+    SetAsideClause::sort(&mut summary.set_aside);
     Ok(Json(summary))
 }
 
@@ -345,6 +359,7 @@ pub fn view(
 
 fn summary(
     counts: ExceptionCounts,
+    set_aside: Vec<SetAsideClause>,
     children: OverdueSummary,
     as_of: NaiveDate,
 ) -> ExceptionSummary {
@@ -355,6 +370,7 @@ fn summary(
         as_of,
         children,
         rounded: false,
+        set_aside,
         cases: number(counts.cases),
         cases_with_findings: number(counts.cases_with_findings),
         by_clause: counts

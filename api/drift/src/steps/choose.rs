@@ -10,6 +10,7 @@ use permanence_core::tasks::A_WEEK;
 use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 
 use super::of_rule::Source;
+use super::place::Place;
 use super::remedy::PLAN_DAY_UNKNOWN;
 use super::work::{Booked, REPORT, Work, Written, is_among};
 use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
@@ -51,6 +52,11 @@ pub(super) fn choose(
         }
         Part::Stage => of_search(work).or_else(|| of_server::of_stage(given)),
     };
+    if let Some(Action::Record(Place::Tasks(codes))) = &action
+        && let Some(task) = work.dropped(codes)
+    {
+        return Action::ReopenTask { task, is_late: part == Part::Duty };
+    }
     action.unwrap_or(Action::AsTheRuleSays)
 }
 

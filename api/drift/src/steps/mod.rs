@@ -9,6 +9,7 @@ mod place;
 pub(crate) mod remedy;
 mod sentence;
 pub mod sight;
+pub(crate) mod store_dropped;
 pub mod views;
 mod work;
 
@@ -20,7 +21,8 @@ use permanence_core::{Code, FactName, Finding};
 
 use place::Place;
 use remedy::{Remedies, Supply};
-use work::{Booked, Decided, Seen, Written};
+use store_dropped::Dropped;
+use work::{Booked, Decided, Seen, SetAside, Written};
 
 /// The finding on a placement that may be unlawful. No file can settle it, and it is too grave to count as usual missing data.
 pub(crate) const UNLISTED_PLACEMENT: &str = "unlisted_placement_under_16";
@@ -60,6 +62,11 @@ enum Action {
     Supply(Supply),
     /// Give the plan an option that the council has.
     CorrectOption(Place),
+    /// A person has dropped the task that would end the row.
+    ReopenTask {
+        task: SetAside,
+        is_late: bool,
+    },
     /// Correct unusual records, or confirm that they are right.
     Confirm,
     ReopenCase,
@@ -127,6 +134,7 @@ pub(crate) struct Given<'a> {
     pub progress: Option<&'a Progress>,
     pub wait: Option<&'a Wait>,
     pub remedies: Remedies,
+    pub dropped: &'a [Dropped],
 }
 
 impl Step {

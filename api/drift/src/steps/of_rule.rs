@@ -146,9 +146,12 @@ fn ways_to_meet<'a>(rule: &'a Rule, policy: &'a Policy) -> Vec<Vec<&'a FactName>
         dictionary.derived_from(name.as_str()).unwrap_or(std::slice::from_ref(name))
     };
     let mut starts: Vec<&FactName> = starts.into_iter().flat_map(sources).collect();
-    // Each meeting of a series also starts the time for the next one.
+    // Each meeting or hearing of a series also starts the time for the next one.
     if matches!(&rule.rule, Mechanism::DueDate(due) if due.then_every.is_some()) {
-        starts.retain(|it| ![fact::PLANNING_MEETINGS, fact::REVIEWS].contains(&it.as_str()));
+        starts.retain(|it| {
+            ![fact::PLANNING_MEETINGS, fact::REVIEWS].contains(&it.as_str())
+                && panel_giving(it, policy).is_none()
+        });
     }
     let expand = |way: Vec<&'a FactName>| match way.as_slice() {
         [name] if dictionary.derived_from(name.as_str()).is_some() => {

@@ -28,7 +28,9 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         }
         // The administrator also has the task when a sync stops.
         _ if action.place() == Some(&Place::Feed) => PANEL_ADMINISTRATOR,
-        Action::Confirm | Action::AcceptDelay(Some(_)) => TEAM_MANAGER,
+        Action::Confirm
+        | Action::AcceptDelay(Some(_))
+        | Action::ReopenTask { is_late: true, .. } => TEAM_MANAGER,
         _ => reason.owner.as_ref().map_or(SOCIAL_WORKER, Code::as_str),
     };
     let can = |post: &&str| {
@@ -58,7 +60,7 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         Action::Supply(_) => is_hidden,
         _ => true,
     };
-    let is_task = matches!(action, Action::Record(Place::Tasks(_)));
+    let is_task = matches!(action, Action::Record(Place::Tasks(_)) | Action::ReopenTask { .. });
     Owner {
         only_asks: is_hidden && (is_of_post || is_task || !may_take(Role::SocialWorker, action)),
         role: role.to_owned(),
@@ -81,7 +83,7 @@ fn may_take(role: Role, action: &Action) -> bool {
         (Action::ReopenCase | Action::CloseCase, _)
         | (_, Some(Place::CareEvent(_) | Place::Case | Place::Facts(_))) => Right::CasesWrite,
         (_, Some(Place::Forms(_))) => Right::FormsWrite,
-        (_, Some(Place::Tasks(_))) => Right::ActionsWrite,
+        (Action::ReopenTask { .. }, _) | (_, Some(Place::Tasks(_))) => Right::ActionsWrite,
         (_, Some(Place::Tracker(_) | Place::TrackerEntry(_))) => Right::TrackersWrite,
         (
             Action::RecordDecision(_) | Action::RecordRecommendation(_) | Action::ObtainDecision(_),

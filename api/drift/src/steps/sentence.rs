@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::long_date;
+use permanence_core::weekly::{Reason, long_date};
 use permanence_core::{Code, FactName};
 use permanence_service::codes::{in_sentence, label};
 use permanence_service::rights::Role;
@@ -30,10 +30,15 @@ pub(super) fn of(action: &Action, own: &str, owner: &Owner, policy: &Policy) -> 
 }
 
 fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
-    let at = |sentence: &str, verb: &str, place: &Place| {
-        let place = of_place(verb, place, policy).map(|it| format!(" {it}"));
-        format!("{sentence}{}", place.unwrap_or_default())
-    };
+    let at =
+        |sentence: &str, verb: &str, place: &Place| match (of_place(verb, place, policy), place) {
+            (None, _) => sentence.to_owned(),
+            (Some(_), Place::Tasks(_)) if sentence == Reason::DEFAULT_STEP => {
+                "Do the child's open task for this.".to_owned()
+            }
+            (Some(place), _) if sentence == Reason::DEFAULT_STEP => place,
+            (Some(place), _) => format!("{sentence} {place}"),
+        };
     match action {
         Action::AsTheRuleSays
         | Action::ReopenCase
@@ -47,6 +52,15 @@ fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
             "Correct the option of the plan: it is not one that the council has.",
             "Do this",
             place,
+        ),
+        Action::ReopenTask { task, is_late } => format!(
+            "The task for this was dropped on {}. {}",
+            long_date(task.on),
+            match is_late {
+                true =>
+                    "Accept the delay if the step does not fit this child. Otherwise reopen the task.",
+                false => "Reopen it if the step is still needed.",
+            }
         ),
         Action::Confirm => format!("{own} If the records are right, confirm them."),
         Action::SignReport(report, _) => {

@@ -1,4 +1,4 @@
-//! A step never shows a booking, a decision or a report that its reader may not see. Such a reader gets the step that would apply
+//! A step never shows a booking, a decision, a task or a report that its reader may not see. Such a reader gets the step that would apply
 //! without those records.
 
 use chrono::NaiveDate;
@@ -66,6 +66,7 @@ impl Sight {
             Action::AcceptDelay(Some(decided)) | Action::Book(_, WhyBook::Refused(decided)) => {
                 hides(decided.booking.map(BookingId::untyped), decided.on)
             }
+            Action::ReopenTask { task, .. } => hides(Some(task.id.untyped()), task.on),
             _ => false,
         }
     }

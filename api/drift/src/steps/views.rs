@@ -63,6 +63,8 @@ pub enum StepKind {
     SendData,
     /// Do what the sentence says. No operation ends the row.
     AsTheRuleSays,
+    /// A person has dropped the task `followUpId`, which would end the row. Reopen it, or accept the delay.
+    ReopenTask,
 }
 
 /// What to do next about a finding, who does it, and with which operation.
@@ -125,6 +127,8 @@ pub struct NextStep {
     pub on: Option<NaiveDate>,
     /// Whether a manager can end the row instead, with an exception report that has `acceptedUntil`.
     pub can_accept_delay: bool,
+    /// With `reopen_task`, the id of the dropped task. Its `details` say who dropped it, and why.
+    pub follow_up_id: Option<Uuid>,
 }
 
 /// A fact that a step asks for.
@@ -188,6 +192,7 @@ impl NextStep {
             exception_report_id: None,
             on: None,
             can_accept_delay: step.can_be_accepted,
+            follow_up_id: None,
         };
         view.add_records(&step.action);
         if let Some(place) = step.action.place() {
@@ -205,6 +210,7 @@ impl NextStep {
     fn add_records(&mut self, action: &Action) {
         match action {
             Action::SignReport(report, _) => self.exception_report_id = Some(report.id.into()),
+            Action::ReopenTask { task, .. } => self.follow_up_id = Some(task.id.into()),
             Action::Book(requests, why) => {
                 self.request_types = texts(requests);
                 if let WhyBook::Report(report) = why {
@@ -254,6 +260,7 @@ impl StepKind {
             Action::Supply(supply) => Self::of_place(&supply.place),
             Action::Confirm => Self::ConfirmRecords,
             Action::ReopenCase => Self::ReopenCase,
+            Action::ReopenTask { .. } => Self::ReopenTask,
             Action::CloseCase => Self::CloseCase,
             Action::WriteReport => Self::WriteReport,
             Action::SignReport(..) => Self::SignReport,
@@ -294,6 +301,7 @@ impl StepKind {
             Self::RecordEvent => "createCareEvent",
             Self::UpdateCase => "updateCase",
             Self::ReopenCase => "reopenCase",
+            Self::ReopenTask => "reopenFollowUp",
             Self::CloseCase => "closeCase",
             Self::CompleteTask => "listTasks",
             Self::RecordTrackerEntry => "recordTrackerEntry",

@@ -1,4 +1,4 @@
-//! The work that is under way for a child: exception reports, bookings and decisions.
+//! The work that is under way for a child: exception reports, bookings, decisions and tasks.
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::reports::CurrentReport;
@@ -10,9 +10,10 @@ use permanence_core::outcomes::allowed;
 use permanence_core::vocabulary::CodeEntry;
 use permanence_core::{Code, Question};
 use permanence_service::fact_sheet::FactSheet;
-use permanence_store::ids::{BookingId, ExceptionReportId};
+use permanence_store::ids::{BookingId, ExceptionReportId, FollowUpId};
 
 use super::Given;
+use super::store_dropped::Dropped;
 
 /// The type of request with which an exception report goes to a panel.
 pub(super) const REPORT: &str = "exception_report";
@@ -27,7 +28,7 @@ pub(super) enum Seen {
     Care,
     /// Exception reports.
     Reports,
-    /// Bookings and decisions.
+    /// Bookings, decisions and tasks.
     Panels,
 }
 
@@ -60,6 +61,13 @@ pub(super) struct Written {
     pub on: NaiveDate,
 }
 
+/// A task that a person has dropped.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct SetAside {
+    pub id: FollowUpId,
+    pub on: NaiveDate,
+}
+
 impl Written {
     pub(super) fn of(report: &CurrentReport) -> Option<Self> {
         Some(Self { id: report.id.parse().ok()?, on: report.written_on })
@@ -88,7 +96,9 @@ impl<'a> Given<'a> {
         match seen {
             Seen::Care => true,
             Seen::Reports => has(RecordKind::ExceptionReport),
-            Seen::Panels => has(RecordKind::Booking) || has(RecordKind::Decision),
+            Seen::Panels => {
+                has(RecordKind::Booking) || has(RecordKind::Decision) || !self.dropped.is_empty()
+            }
         }
     }
 
@@ -103,6 +113,12 @@ impl<'a> Work<'a> {
         let Given { child, as_of, .. } = self.given;
         let all = (self.seen >= Seen::Reports).then(|| child.current_reports(*as_of))?;
         all.into_iter().find(|it| *code == *it.code)
+    }
+
+    /// The dropped task with one of these codes, unless the child has an open one.
+    pub(super) fn dropped(self, codes: &[Code]) -> Option<SetAside> {
+        let found = Dropped::instead_of_open(self.given.dropped, codes);
+        found.filter(|_| self.seen == Seen::Panels).map(|it| SetAside { id: it.id, on: it.on })
     }
 
     /// A booking that is still to come counts before one that had no decision.

@@ -86,11 +86,11 @@ pub struct BookingCreate {
     #[schema(example = "permanent_fostering")]
     pub session: Option<String>,
     /// Start of the slot, in local time. Default: the first free slot.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "10:00")]
     pub slot_start_time: Option<String>,
     /// End of the slot, in local time. Default: the start plus the session's slot length.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "10:30")]
     pub slot_end_time: Option<String>,
     /// Type of request to the panel, a code of the list `request_types`.
@@ -157,11 +157,11 @@ pub struct Relocation {
     #[schema(example = "permanent_fostering")]
     pub session: Option<String>,
     /// Start of the slot, in local time. Default: the first free slot.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "10:00")]
     pub slot_start_time: Option<String>,
     /// End of the slot, in local time. Default: the start plus the session's slot length.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "10:30")]
     pub slot_end_time: Option<String>,
     /// Id of the booking of a brother or sister on that sitting with whom the child is to be heard. Without it the child is no

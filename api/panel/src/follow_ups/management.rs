@@ -9,7 +9,8 @@ use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::Escalation;
 use permanence_core::tasks::of_task::notice;
 use permanence_service::codes::known_code;
-use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_service::rights::Role;
+use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
@@ -17,7 +18,7 @@ use super::engine;
 use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
-use super::record::{ESCALATED, FollowUp, FollowUpKind};
+use super::record::{ESCALATED, FollowUp, FollowUpKind, ON_MINUTES};
 use super::store::NO_DAY;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
@@ -35,13 +36,6 @@ pub struct FollowUpChanges {
     pub description: Option<String>,
     /// Responsible role, for an action on its own.
     pub responsible_role: Option<Code>,
-}
-
-/// Whether a caller can cancel a follow-up of this kind. What a policy requires after a decision stays until the decision is
-/// withdrawn.
-#[must_use]
-pub(crate) fn is_cancellable(one: &FollowUp) -> bool {
-    matches!(one.kind, FollowUpKind::Action | FollowUpKind::Notice) && one.code != *RATIFY
 }
 
 /// Whether the policy gave the due date, and not the panel, a user or the server.
@@ -136,11 +130,11 @@ pub async fn update(
     .await
 }
 
-/// Cancels an action or a notice that is no longer needed.
+/// Cancels a follow-up that is no longer needed.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open, or the policy
-/// requires it.
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open, or this caller
+/// cannot drop it.
 pub async fn cancel(
     context: &CouncilContext,
     id: FollowUpId,
@@ -152,6 +146,7 @@ pub async fn cancel(
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
         cancellable(&follow_up)?;
+        may_cancel(unit.caller, &follow_up)?;
         let (why, by) = (Some(reason.clone()), unit.caller.actor.id.clone());
         apply_move(&mut follow_up, FollowUpMove::Cancel)?;
         follow_up.set_details(|details| {
@@ -212,12 +207,31 @@ fn reported_to(follow_up: &FollowUp) -> Option<Code> {
     Code::new(text).ok()
 }
 
+/// A panel's own records are always needed.
 pub(super) fn cancellable(follow_up: &FollowUp) -> Result<(), ServiceError> {
-    if !is_cancellable(follow_up) {
-        let reason = "The decision requires this. Withdraw the decision instead.";
-        return Err(ServiceError::Conflict(reason.into()));
+    let reason = match follow_up.kind {
+        _ if follow_up.code == *RATIFY => {
+            "The decision requires this. Withdraw the decision instead."
+        }
+        FollowUpKind::Record | FollowUpKind::Distribution
+            if ON_MINUTES.contains(&follow_up.code.as_str()) =>
+        {
+            "The minutes cannot be dropped. If the decision is wrong, withdraw it instead."
+        }
+        _ => return Ok(()),
+    };
+    Err(ServiceError::Conflict(reason.into()))
+}
+
+/// What the policy wants sent or filed can be dropped only by the head of service.
+pub(crate) fn may_cancel(caller: &Caller, follow_up: &FollowUp) -> Result<(), ServiceError> {
+    if matches!(follow_up.kind, FollowUpKind::Action | FollowUpKind::Notice)
+        || caller.rights.has_role(Role::HeadOfService)
+    {
+        return Ok(());
     }
-    Ok(())
+    let reason = "The council's policy requires this. Only the head of service can drop it.";
+    Err(ServiceError::Conflict(reason.into()))
 }
 
 pub(super) fn escalatable(follow_up: &FollowUp) -> Result<(), ServiceError> {

@@ -1,4 +1,4 @@
-//! Opening a follow-up again that was completed by mistake. The completion stays in the history, with the reason.
+//! Opening a follow-up again that was completed or dropped by mistake. The mistake stays in the history, with the reason.
 
 use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
@@ -9,33 +9,60 @@ use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::for_post::check_change;
 use super::judgement::load_any;
 use super::minutes_steps::Step;
-use super::record::FollowUp;
+use super::record::{FollowUp, FollowUpState};
+use crate::decisions::store::decision_get;
 
-/// Opens a completed follow-up of any kind again.
+/// Opens a follow-up of any kind again that is completed, or that a person has cancelled.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not completed, or was completed by
-/// a decision of the panel.
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is open, if the server cancelled it,
+/// or if a decision of the panel completed it.
 pub async fn reopen(
     context: &CouncilContext,
     id: FollowUpId,
     admits: Admits,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
-    check_change(context, &load_any(context, id).await?).await?;
+    let found = load_any(context, id).await?;
+    check_change(context, &found).await?;
+    refuse_if_withdrawn(context, &found).await?;
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
         reopenable(&follow_up)?;
         apply_move(&mut follow_up, FollowUpMove::Reopen)?;
         follow_up.forget_completion();
+        if let Some(details) = follow_up.details.as_object_mut() {
+            details.retain(|name, _| !["cancelledBy", "cancelledBecause"].contains(&name.as_str()));
+        }
         follow_up.set_details(|details| details.reopened_on = Some(today));
         store_change_in_txn(unit, follow_up, Some(reason)).await
     })
     .await
 }
 
+/// The withdrawal of a decision cancels only its open tasks, so one that was dropped before would come back.
+pub(crate) async fn refuse_if_withdrawn(
+    context: &CouncilContext,
+    task: &FollowUp,
+) -> Result<(), ServiceError> {
+    let Some(id) = task.decision_id.filter(|_| task.status == FollowUpState::Cancelled) else {
+        return Ok(());
+    };
+    let decision =
+        context.read(async |conn, council| decision_get(conn, council, id).await).await?;
+    if decision.is_some_and(|it| it.withdrawn_on.is_some()) {
+        let reason = "The decision that required this was withdrawn or corrected.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
+}
+
 pub(super) fn reopenable(follow_up: &FollowUp) -> Result<(), ServiceError> {
+    if follow_up.status == FollowUpState::Cancelled && follow_up.details().cancelled_by.is_none() {
+        let reason = "The records show that this is no longer needed, so the server cancelled it.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
     if follow_up.code == *RATIFY {
         let reason = "The panel's decision completed this. Withdraw that decision instead.";
         return Err(ServiceError::Conflict(reason.into()));

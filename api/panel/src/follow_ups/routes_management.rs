@@ -224,8 +224,9 @@ async fn update_follow_up(
 
 /// Cancel a task
 ///
-/// For an action or a notice that is no longer needed. A task that the council's policy requires after a decision, such as its
-/// letter, returns 409: it is cancelled only if the decision is withdrawn.
+/// Drops an action or a notice that does not fit the child. Only the head of service can drop a letter, a record or a distribution;
+/// others get 409. The minutes and a ratification cannot be dropped. Dropping records no fact and ends no breach, but the next task
+/// of a chain no longer waits. `reopenFollowUp` undoes it.
 ///
 /// To give up a postponed or deferred request, cancel its task. If the booking is still on an agenda, call `withdrawBooking`
 /// instead. Cancel the task `withdraw_decided_item` if the panel should still hear a request that was decided outside panel.

@@ -111,7 +111,8 @@ async fn approve_minutes(
 
 /// Reopen a task
 ///
-/// For a task of any kind that was completed by mistake. Its completion stays in the history, with the reason.
+/// For a task of any kind that was completed by mistake, or that a person dropped with `cancelFollowUp`. That stays in the history,
+/// with the reason. A task that the server cancelled returns 409: it comes back by itself if the records need it again.
 ///
 /// A notice is complete once the mail server has accepted it for all recipients. If you reopen it, the server sends it again,
 /// at most once a day.

@@ -115,6 +115,12 @@ pub struct FollowUpView {
     #[rule(items(0, 5))]
     #[value(None)]
     pub warnings: Option<Vec<RecordWarning>>,
+    /// What is to be done, as in `listTasks`. Only in `getCaseOverview`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(len(0, 4000))]
+    #[schema(example = "Write the minutes of 25 February")]
+    #[value(None)]
+    pub title: Option<String>,
 }
 
 impl FollowUpView {

@@ -14,10 +14,12 @@ use super::{Check, Checks};
 use crate::follow_ups::approval::approvable;
 use crate::follow_ups::for_post::{may_change, may_close, signing_post};
 use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
+use crate::follow_ups::management::may_cancel;
 use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::of_council::is_of_council;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::reopening::refuse_if_withdrawn;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::approver::Approving;
 use crate::posts::service::Posts;
@@ -112,7 +114,7 @@ impl TaskOffers {
         let mut offers =
             Self::with_owner(context, from_ref(task), |_| case, owner.as_ref()).await?;
         let allowed = match (task.kind, Step::of(task).zip(task.sitting_id)) {
-            _ if !is_open => Ok(()),
+            _ if !is_open => refuse_if_withdrawn(context, task).await,
             (_, Some((Step::Distribute, id))) => super::minutes::may_go_out(context, id).await,
             (FollowUpKind::Action | FollowUpKind::Record, _) => {
                 refuse_forbidden(context, task, context.services.today()).await
@@ -160,8 +162,8 @@ impl TaskOffers {
             (COMPLETE, completes),
             ("approveMinutes", if takes_approval(task) { chairs() } else { Ok(()) }),
             ("updateFollowUp", changes.clone()),
-            ("cancelFollowUp", closes),
-            ("reopenFollowUp", changes),
+            ("cancelFollowUp", may_cancel(&context.caller, task).and(closes)),
+            ("reopenFollowUp", changes.and(self.allowed(task))),
             ("escalateFollowUp", Ok(())),
         ];
         if task.case_id.is_none() && !context.caller.scope.all {

@@ -91,11 +91,11 @@ pub struct SittingCreate {
     /// counted from this date.
     pub anchor_on: Option<NaiveDate>,
     /// Start time, in local time.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "13:30")]
     pub start_time: Option<String>,
     /// End time, in local time. No slot ends later.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "16:30")]
     pub end_time: Option<String>,
     /// Maximum number of cases. Default: no limit.

@@ -26,11 +26,11 @@ pub struct SittingUpdate {
     #[schema(example = "2026-03-26")]
     pub held_on: Option<NaiveDate>,
     /// Start time, in local time. Booked slots move with it.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "13:30")]
     pub start_time: Patch<String>,
     /// End time, in local time. No slot ends later.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "16:30")]
     pub end_time: Patch<String>,
     /// Maximum number of cases; null removes the limit.

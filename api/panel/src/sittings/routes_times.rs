@@ -30,11 +30,11 @@ pub struct AgendaTime {
     /// Id of the booking.
     pub booking_id: Uuid,
     /// Start of the slot, in local time.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "10:00")]
     pub slot_start_time: String,
     /// End of the slot, in local time. Default: the slot keeps its length.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "10:30")]
     pub slot_end_time: Option<String>,
 }

@@ -54,11 +54,11 @@ pub struct SessionInput {
     #[schema(example = "permanent_fostering")]
     pub session: String,
     /// Start time, in local time. Default: as in the policy, or the start of the sitting.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "13:30")]
     pub start_time: Option<String>,
     /// End time, in local time. No slot ends later. Default: the end of the sitting.
-    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[rule(len(5, 8), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9](:00)?$")]
     #[schema(example = "15:00")]
     pub end_time: Option<String>,
     /// Maximum number of cases. Default: no limit.

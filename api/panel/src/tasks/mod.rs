@@ -3,6 +3,6 @@
 pub mod routes;
 pub mod routes_completion;
 pub mod service;
-mod titles;
+pub mod titles;
 mod views;
 mod views_schema;

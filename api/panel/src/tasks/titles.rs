@@ -28,7 +28,7 @@ use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_list_by_ids;
 
 /// The records that the titles of some tasks name.
-pub(super) struct Titles<'a> {
+pub struct Titles<'a> {
     policy: &'a Policy,
     today: NaiveDate,
     records: Records,
@@ -48,7 +48,7 @@ struct Records {
 }
 
 impl<'a> Titles<'a> {
-    pub(super) async fn load(
+    pub async fn load(
         context: &'a CouncilContext,
         tasks: &[FollowUp],
     ) -> Result<Self, ServiceError> {
@@ -67,7 +67,7 @@ impl<'a> Titles<'a> {
         Ok(Self { policy: context.policy(today)?, today, records, people })
     }
 
-    pub(super) fn of(&self, task: &FollowUp) -> String {
+    pub fn of(&self, task: &FollowUp) -> String {
         let details = task.details();
         let Some(id) = details.follow_up_id.filter(|_| task.kind == FollowUpKind::Notice) else {
             return self.of_work(task);

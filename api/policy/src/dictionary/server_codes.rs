@@ -127,8 +127,8 @@ const LISTS: &[List] = &[
         name: SERVER.0,
         title: SERVER.1,
         codes: "accept_delay as_the_rule_says ask_colleague book close_case complete_task confirm_records correct_case_system look_again
-            record_decision record_event record_fact record_recommendation record_tracker_entry record_urgent_decision reopen_case send_data
-            sign_report submit_form update_case update_tracker_entry wait_for_panel write_report",
+            record_decision record_event record_fact record_recommendation record_tracker_entry record_urgent_decision reopen_case
+            reopen_task send_data sign_report submit_form update_case update_tracker_entry wait_for_panel write_report",
     },
     List {
         name: SERVER.0,

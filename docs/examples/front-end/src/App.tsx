@@ -24,6 +24,7 @@ import { AcceptDelay } from "./screens/children/AcceptDelay";
 import { AgreeAction } from "./screens/children/AgreeAction";
 import { Book } from "./screens/children/Book";
 import { ChangeDetails } from "./screens/children/ChangeDetails";
+import { ChangeForm } from "./screens/children/ChangeForm";
 import { Child } from "./screens/children/Child";
 import { CloseOrReopen } from "./screens/children/CloseOrReopen";
 import { ConfirmRecords } from "./screens/children/ConfirmRecords";
@@ -58,6 +59,7 @@ import { WriteMinutes } from "./screens/sittings/WriteMinutes";
 import { Changes } from "./screens/week/Changes";
 import { Overview } from "./screens/week/Overview";
 import { Reports } from "./screens/week/Reports";
+import { SetAside } from "./screens/week/SetAside";
 import { WeeklyList } from "./screens/week/WeeklyList";
 import { AllTasks } from "./screens/work/AllTasks";
 import { CancelTask } from "./screens/work/CancelTask";
@@ -84,6 +86,7 @@ export default function App(): ReactElement {
           <Route path="all-tasks" element={<AllTasks />} />
           <Route path="weekly-list" element={<WeeklyList />} />
           <Route path="reports" element={<Reports />} />
+          <Route path="set-aside" element={<SetAside />} />
           <Route path="cover" element={<Cover />} />
           <Route path="follow-ups/:id" element={<Task />} />
           <Route path="follow-ups/:id/letter" element={<WriteLetter />} />
@@ -108,6 +111,7 @@ export default function App(): ReactElement {
           <Route path="children/:id/decision" element={<DecideUrgently />} />
           <Route path="exception-reports/:id" element={<Report />} />
           <Route path="form-submissions/:id" element={<SubmittedForm />} />
+          <Route path="form-submissions/:id/change" element={<ChangeForm />} />
           <Route path="bookings/:id" element={<Booking />} />
           <Route path="bookings/:id/paper" element={<SendPaper />} />
           <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />

@@ -10,7 +10,7 @@ export interface Way {
   choice?: string;
 }
 
-type Ids = Partial<Record<"caseId" | "bookingId" | "sittingId" | "exceptionReportId", string | null>>;
+type Ids = Partial<Record<"caseId" | "bookingId" | "sittingId" | "exceptionReportId" | "followUpId", string | null>>;
 
 /** By operation: the name of the link, the permission that it needs, and its address. */
 const SCREENS: Partial<Record<Api["Operation"], [name: string, permission: Api["Permission"], address: string]>> = {
@@ -33,6 +33,7 @@ const SCREENS: Partial<Record<Api["Operation"], [name: string, permission: Api["
   recordTrackerEntry: ["Add to a tracker", "trackers.write", "/children/{caseId}/tracker"],
   recordUrgentDecision: ["Record the decision", "panel.record", "/children/{caseId}/decision"],
   reopenCase: ["Reopen the case", "cases.write", "/children/{caseId}/status"],
+  reopenFollowUp: ["See why it was dropped, or reopen it", "panel.read", "/follow-ups/{followUpId}"],
   setCaseRestriction: ["Restrict the case", "access.manage", "/access/{caseId}/restriction"],
   signOffExceptionReport: ["Sign the report", "exceptions.write", "/exception-reports/{exceptionReportId}"],
   submitForm: ["Fill in a form", "forms.write", "/children/{caseId}/form"],
@@ -54,6 +55,10 @@ function wayOf(operation: Api["Operation"] | null, ids: Ids, isAllowed = false):
 
 export function hasScreen(operation: Api["Operation"]): boolean {
   return operation in SCREENS;
+}
+
+export function isOpen({ status }: Api["FollowUpView"]): boolean {
+  return status === "open" || status === "overdue";
 }
 
 /** The screen that ends a task, unless that is the task's own form. */

@@ -123,10 +123,11 @@ async function visitChildren({ call, signIn }) {
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
   await save(user, /delay is accepted/);
   await correctReview(user, call, caseId);
-  await visit(
-    user,
-    `/form-submissions/${(await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items[0].id}`,
-  );
+  const [submission] = (await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items;
+  await visit(user, `/form-submissions/${submission.id}`);
+  await saveAll(user, `/form-submissions/${submission.id}`, { "/change": /form is saved/ });
+  const forms = (await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items;
+  assert.equal(forms.length, 1, "the saved form was not changed in place");
   await visit(user, "/children");
   await user.press("Search");
   await user.main.getByRole("table").waitFor();
@@ -177,7 +178,13 @@ async function visitPanel({ call, signIn, moveClock }) {
     "a letter without an addressee can be downloaded or sent",
   );
   await saveAll(user, letter, { "/letter": /saved/, "/change": /changed/, "": /sent/, "/reopen": /open again/ });
-  await saveAll(user, `/follow-ups/${(await first("/tasks?code=visit_child")).id}`, { "/cancel": /dropped/ });
+  const dropped = `/follow-ups/${(await first("/tasks?code=visit_child")).id}`;
+  await saveAll(user, dropped, { "/cancel": /dropped/ });
+  await visit(user, dropped, "-dropped");
+  assert.match(await user.main.innerText(), /Why it was dropped/);
+  await visit(user, "/set-aside");
+  assert.equal(await user.main.getByRole("row").count(), 2, "the table lacks the dropped task's clause");
+  await saveAll(user, dropped, { "/reopen": /open again/ });
   await user.open(`${held}/minutes`);
   await user.follow("Send the draft to the chair");
   await save(user, /with the chair/);

@@ -4,6 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, case, submit};
+use crate::databases::TestDatabase;
 use crate::journeys::panel::follow_ups;
 use crate::on_both_databases;
 use crate::support::{Answered, Callers, Day, id};
@@ -138,4 +139,48 @@ async fn listed(database: &crate::databases::TestDatabase) -> (Day, String, Stri
     let item = id(&book(&day, &booking(&case, &sitting, "permanent_fostering_match")).await);
     submit(&day, &item, &MATCH_PAPERS).await;
     (day, sitting, item)
+}
+
+#[tokio::test]
+async fn a_time_can_have_seconds_if_they_are_zero() {
+    let day = Day::at(&TestDatabase::sqlite(), "somerset", "2026-03-02T09:30:00Z").await;
+    let schedule = async |time: &str| {
+        let body = json!({ "heldOn": "2026-03-05", "startTime": time });
+        day.post(Role::PanelAdministrator, "/sittings", &body).await
+    };
+    assert_eq!(schedule("10:00:30").await.expect(422).json()["errors"][0]["pointer"], "/startTime");
+    assert_eq!(schedule("10:00:00").await.expect(201).json()["made"][0]["startTime"], "10:00");
+}
+
+#[tokio::test]
+async fn a_fact_that_comes_with_a_decision_ends_the_warning_that_asked_for_it() {
+    let day = Day::at(&TestDatabase::sqlite(), "somerset", "2026-03-05T15:00:00Z").await;
+    let clerk = day.by(Role::PanelAdministrator).any_version();
+    let (case, sitting) = (case(&day, "CH-1").await, clerk.sitting("2026-03-05").id().await);
+    let booking = clerk.booking(&case, &sitting, "permanent_fostering_match").id().await;
+    let (path, warning) = (format!("/bookings/{booking}"), "carers_approval_not_confirmed");
+    assert!(clerk.get(&path).ok().await["findings"].to_string().contains(warning));
+    let form = clerk.get(&format!("/sittings/{sitting}")).ok().await["forms"].to_string();
+    assert!(form.contains(r#""required":["present","chair"]"#), "the policy plans no chair");
+    let present = [json!({ "role": "iro_manager", "capacity": "member" })];
+    clerk.attend(&sitting, &json!({ "present": present, "chair": "iro_manager" })).await;
+    let decision = json!({
+        "outcome": "ratified", "rationale": "A good match.", "timescale": "Six weeks", "onBehalfOf": "Robin Example",
+        "facts": { "carersApprovedLongTerm": true }
+    });
+    let decided = clerk.post(&format!("{path}/decision"), decision).created().await;
+    let kept = decided["findings"].to_string();
+    assert!(kept.contains("paperwork_incomplete") && !kept.contains(warning), "{kept}");
+}
+
+#[tokio::test]
+async fn a_hearing_names_the_outcomes_that_are_not_the_chairs() {
+    let day = Day::at(&TestDatabase::sqlite(), "east-riding", "2026-03-04T15:00:00Z").await;
+    let clerk = day.by(Role::PanelAdministrator);
+    let (case, sitting) = (case(&day, "CH-1").await, clerk.sitting("2026-03-04").id().await);
+    let booking = clerk.booking(&case, &sitting, "special_guardianship_application").id().await;
+    let hearing = clerk.get(&format!("/bookings/{booking}/hearing")).ok().await;
+    let of_head = hearing["decidedByOthers"].as_array().expect("outcomes");
+    assert!(of_head.contains(&json!("supported")), "{of_head:?}");
+    assert!(!of_head.contains(&json!("recommend_support")), "{of_head:?}");
 }

@@ -157,6 +157,13 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
                 now.iter().filter(|it| it["basis"] != "role" || it["post"] != "panel_chair");
             lost(&json!(then), &others.cloned().collect(), &format!("{at}/others"), found);
         }
+        // A form can offer more choices than before.
+        (Value::Array(then), Value::Array(now))
+            if at.ends_with("/oneOf") && now.len() > then.len() =>
+        {
+            let gone = then.iter().filter(|it| !now.contains(it));
+            gone.for_each(|one| lost(one, &Value::Null, at, found));
+        }
         // More facts follow from the records than before; those that were listed must still be there.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/facts/items") => {
             // Derby worked out the start of a plan itself, which the timeline does now.
@@ -280,6 +287,12 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     // Derby's booking about the next carers no longer counts as one for the present carers.
     found.retain(|line| {
         !line.ends_with(r#""matchFirstBookedOn"/knownOn: "2026-04-08" is now "2026-04-01""#)
+    });
+    // A decision outside panel can now be corrected.
+    found.retain(|line| {
+        let refusal = r#"{"operation":"correctDecision","reason":"Withdraw this decision, and record another one as you recorded it."},"#;
+        let change = line.split_once("/notOffered/others: ").and_then(|it| it.1.split_once(" is now "));
+        change.is_none_or(|(then, now)| then.replace(refusal, "") != now)
     });
     if release.format < 23 {
         found.retain(|line| line != r#"/decisions?kind=recommendation/items/0/operations: "withdrawDecision" is now null"#);

@@ -19,6 +19,7 @@ use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde_json::Value;
 
 use crate::steps::sight::Sight;
+use crate::steps::store_dropped::{Dropped, dropped_tasks};
 use crate::steps::{Given, Step};
 use crate::weekly::families::Kin;
 use crate::weekly::notes::Carried;
@@ -58,6 +59,7 @@ pub struct Entry {
     pub(crate) reports: Vec<ReportOn>,
     /// The matters whose accepted delay has ended early, each with what happened to the child.
     pub overtaken: Vec<(Code, Difference)>,
+    pub(crate) dropped: Vec<Dropped>,
     pub(crate) now: Assessment,
     pub tracked: Tracked,
     pub(crate) unchecked: Unchecked,
@@ -133,8 +135,11 @@ pub(super) async fn entries(
     carried: Option<Carried<'_>>,
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
-    let load = context.work().list(async move |conn, it| reports_on(conn, &it.council, &ids).await);
-    let mut reports = load.await?;
+    let load = context.work().list(async move |conn, it| {
+        let dropped = dropped_tasks(conn, &it.council, &ids, window.as_of).await?;
+        reports_on(conn, &it.council, &ids).await.map(|reports| (reports, dropped))
+    });
+    let (mut reports, mut dropped) = load.await?;
     let mut last_rows = HashMap::new();
     for (child, carried) in children.iter_mut().zip(carried.iter().cycle()) {
         reports.entry(child.case.id).or_default().extend(carried.reports(child));
@@ -168,6 +173,7 @@ pub(super) async fn entries(
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }
             let not_in_files: Vec<Reason> = absent.iter().filter(|_| is_listed).cloned().collect();
+            let dropped = dropped.remove(&child.case.id).unwrap_or_default();
             let given = Given {
                 child: &child,
                 policy,
@@ -176,6 +182,7 @@ pub(super) async fn entries(
                 progress,
                 wait: seen.wait.as_ref(),
                 remedies: seen.remedies,
+                dropped: &dropped,
             };
             let steps =
                 Reasons { now: &now, tracked: &tracked, not_in_files: &not_in_files }.steps(&given);
@@ -210,6 +217,7 @@ pub(super) async fn entries(
                 judged,
                 reports: made,
                 overtaken,
+                dropped,
                 now,
                 tracked,
                 unchecked,

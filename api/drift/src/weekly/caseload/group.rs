@@ -34,6 +34,7 @@ pub(crate) struct Group {
 pub(crate) struct Sums {
     workers: OnceLock<HashSet<String>>,
     pub(crate) counts: OnceLock<Arc<ExceptionCounts>>,
+    pub(crate) set_aside: OnceLock<Arc<BTreeMap<ClauseId, SetAsideCounts>>>,
     pub(crate) longest_first: OnceLock<Arc<ByTimeLimit>>,
     pub(crate) latest_first: OnceLock<Arc<ByTimeLimit>>,
     pub(crate) lists: OnceLock<Arc<Lists>>,
@@ -49,6 +50,15 @@ pub struct ExceptionCounts {
     pub cases_with_findings: usize,
     /// For each clause and code, the number of findings of each certainty.
     pub counts: BTreeMap<(ClauseId, Code), BTreeMap<Certainty, usize>>,
+}
+
+/// How staff have dealt with one clause.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct SetAsideCounts {
+    pub accepted: usize,
+    pub dropped: usize,
+    /// The delays that no one has accepted.
+    pub overdue: usize,
 }
 
 /// The findings of some children, each as its day in the order of the list, its case, and its place among those of the case.

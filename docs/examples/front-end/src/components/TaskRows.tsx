@@ -6,7 +6,7 @@ import { type Pages, usePages } from "../api/read";
 import type { operations } from "../api/schema";
 import type { Api } from "../api/types";
 import { day, nameOf, prose } from "../format";
-import { pageOfChild, wayOfTask } from "../steps";
+import { isOpen, pageOfChild, wayOfTask } from "../steps";
 import { Table } from "./Table";
 import { WayLink } from "./WayLink";
 
@@ -42,7 +42,7 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
 
 function title(task: Api["TaskView"]): ReactElement {
   const page = `/follow-ups/${task.id}`;
-  const way = task.followUp.completedOn ? undefined : wayOfTask(task);
+  const way = isOpen(task.followUp) ? wayOfTask(task) : undefined;
   return (
     <>
       <WayLink way={{ to: page, ...way, name: prose(task.title) }} />
@@ -60,7 +60,9 @@ function child(task: Api["TaskView"]): ReactElement | null {
   return task.followUp.caseId ? <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link> : null;
 }
 
-function due({ followUp: { status, dueOn, completedOn } }: Api["TaskView"]): ReactElement | string {
+function due({ followUp }: Api["TaskView"]): ReactElement | string {
+  const { status, dueOn, completedOn, details } = followUp;
+  if (status === "cancelled") return details.cancelledBy ? "Dropped" : "No longer needed";
   if (completedOn) return `Done on ${day(completedOn)}`;
   const date = <span className="one-line">{day(dueOn) || "No date"}</span>;
   return status === "overdue" ? <span className="late">{date} (overdue)</span> : date;

@@ -2,6 +2,7 @@
 
 mod changes;
 mod council;
+mod dropped;
 mod files;
 mod law_and_policy;
 mod list;

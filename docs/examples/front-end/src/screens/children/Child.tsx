@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { all, api } from "../../api/client";
-import { label } from "../../api/council";
+import { can, label } from "../../api/council";
 import { useId, useOverview, usePolicy } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Findings } from "../../components/Findings";
@@ -46,6 +46,12 @@ export function Child(): ReactElement {
           <Folded title="Those that are done" reads>
             <TaskRows filter={{ caseId, status: ["completed"], kind: ["action", "letter"] }} empty="There are none." />
           </Folded>
+          <Folded title="Those that were dropped or are no longer needed" reads>
+            <TaskRows
+              filter={{ caseId, status: ["cancelled"], kind: ["action", "letter", "record", "distribution"] }}
+              empty="There are none."
+            />
+          </Folded>
         </section>
       )}
       {bookings && (
@@ -76,11 +82,11 @@ export function Child(): ReactElement {
               Decided: ({ decidedOn, decidedBy }) => joined([day(decidedOn), label("roles", decidedBy)]),
               Decision: ({ outcome, status }) =>
                 joined([label("outcomes", outcome), status === "withdrawn" && "withdrawn"]),
-              Actions: ({ id, kind, operations }) =>
+              // Only the decision's own page knows whether the person who recorded it can still correct it.
+              Actions: ({ id, kind, status }) =>
                 kind === "urgent" &&
-                operations.includes("correctDecision") && (
-                  <Link to={`/decisions/${id}/correction`}>Correct or withdraw</Link>
-                ),
+                status !== "withdrawn" &&
+                can("panel.record") && <Link to={`/decisions/${id}/correction`}>Correct or withdraw</Link>,
             }}
           />
         </section>

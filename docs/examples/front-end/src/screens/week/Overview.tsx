@@ -5,6 +5,7 @@ import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { agreed } from "../../components/ChildRows";
+import { DataDay } from "../../components/DataDay";
 import { Folded } from "../../components/Folded";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
@@ -47,7 +48,11 @@ export function Overview(): ReactElement {
       caption={joined([team && `Team: ${team.join(", ")}`, day(asOf), knownTo && `data up to ${day(knownTo)}`], " · ")}
       back={team && ["/overview", "All teams"]}
     >
-      {cautions.length > 0 && <p className="govuk-inset-text">{cautions.join(" ")}</p>}
+      {cautions.length > 0 ? (
+        <p className="govuk-inset-text">{cautions.join(" ")}</p>
+      ) : (
+        <DataDay asOf={asOf} knownTo={knownTo} />
+      )}
       <ul className="figures">
         {figures.toSpliced(3, 0, overdue).map(({ list, label, children, earlier }) => (
           <li key={list}>
@@ -63,6 +68,7 @@ export function Overview(): ReactElement {
           Open the list for the meeting
         </Link>
         <Link to={withQuery("/all-tasks", { show: "agreed", team })}>See the agreed actions</Link>
+        {!team && <Link to="/set-aside">See which rules are set aside</Link>}
       </div>
       <WeeklyFiles filters={{ team }} list={["overdue", "the overdue list"]} />
       <List name="Overview">

@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { can } from "../../api/council";
 import { withQuery } from "../../api/files";
@@ -42,6 +43,9 @@ export function Reports(): ReactElement {
   );
   return (
     <Page title="Reports">
+      <p>
+        <Link to="/set-aside">See which rules are set aside</Link>
+      </p>
       {can("exceptions.read") && (
         <>
           <h2>This week</h2>

@@ -4,9 +4,10 @@ import { api } from "../../api/client";
 import { withQuery } from "../../api/files";
 import { usePages } from "../../api/read";
 import { ChildRows } from "../../components/ChildRows";
+import { DataDay } from "../../components/DataDay";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
-import { day, prose } from "../../format";
+import { day, joined, prose } from "../../format";
 import { FilterBar } from "./FilterBar";
 import { listAt, useFigures, useFilters } from "./filters";
 import { WeeklyFiles } from "./WeeklyFiles";
@@ -43,12 +44,11 @@ export function WeeklyList(): ReactElement {
       "The table of missing facts has those facts that staff can fill in, with the children's names. Fill in its column “value”, give the file to the person who runs imports, and then delete it.",
   };
   return (
-    <Page title="Weekly list" caption={day(summary.asOf)}>
-      {summary.oldDataEndsOn && (
-        <p className="govuk-inset-text">
-          The records end on {day(summary.oldDataEndsOn)}, so later steps are not shown.
-        </p>
-      )}
+    <Page
+      title="Weekly list"
+      caption={joined([day(summary.asOf), summary.knownTo && `data up to ${day(summary.knownTo)}`], " · ")}
+    >
+      <DataDay {...summary} />
       <FilterBar
         filters={filters}
         teams={figures.teams}

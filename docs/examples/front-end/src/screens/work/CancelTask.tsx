@@ -25,6 +25,10 @@ export function CancelTask(): ReactElement {
   return (
     <Page title="Drop this task" caption={joined([nameOf(task), prose(task.title)], " · ")} back={[back, "Task"]}>
       <Offered by={task.followUp} operation="cancelFollowUp">
+        <p className="narrow">
+          Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue
+          until a manager accepts the delay. You can reopen the task later, from the child's page.
+        </p>
         <Form schema={SCHEMA} etag={task.etag} button="Drop the task" cancel={back} save={save} />
       </Offered>
     </Page>

@@ -5,6 +5,7 @@ import { can, me, panelName } from "../../api/council";
 import { usePages, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { ChildRows } from "../../components/ChildRows";
+import { DataDay } from "../../components/DataDay";
 import { Folded } from "../../components/Folded";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
@@ -72,6 +73,7 @@ function WithChildren(): ReactElement {
   const beforeTasks = !hasLateTask && sections[0]?.list === "overdue" ? 1 : 0;
   return (
     <>
+      <DataDay {...rows.first.summary} />
       {today.map(({ id, panel }) => (
         <p className="govuk-inset-text" key={id}>
           <Link to={`/sittings/${id}`}>Today's sitting: {panelName(panel)}</Link>

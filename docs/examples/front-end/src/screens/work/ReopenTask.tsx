@@ -8,7 +8,7 @@ import { joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 
-const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why is the task not done?") }, ["reason"]);
+const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why does the task still need doing?") }, ["reason"]);
 
 export function ReopenTask(): ReactElement {
   const task = useTask();

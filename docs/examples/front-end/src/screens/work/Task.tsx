@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
-import { useTask } from "../../api/read";
+import { useStaff, useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
@@ -15,7 +15,7 @@ import { WayLink } from "../../components/WayLink";
 import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf } from "../../forms/schema";
-import { hasScreen, pageOfChild, wayOfTask } from "../../steps";
+import { hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
 import { ReportRows, useReports } from "../week/Reports";
 
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
@@ -23,8 +23,8 @@ const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
 export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
-  const { description } = facts.details as { description?: string };
-  const isOpen = ["open", "overdue"].includes(facts.status);
+  const { description, cancelledBy, cancelledBecause } = facts.details as Record<string, string | undefined>;
+  const isToDo = isOpen(task.followUp);
   const { facts: content } = fieldsOf(task.schema);
   const lacksContent = content?.required?.some((name) => fieldsOf(content)[name]?.default === undefined);
   const isUnwritten = operations.includes("draftLetter") && lacksContent;
@@ -47,6 +47,8 @@ export function Task(): ReactElement {
           ["Due", day(facts.dueOn)],
           ["Status", <Tag key="status" status={facts.status} />],
           ["Done on", day(facts.completedOn)],
+          ["Dropped by", cancelledBy && <StaffName key="by" userId={cancelledBy} />],
+          ["Why it was dropped", cancelledBy && cancelledBecause],
           ["Note", facts.note],
         ]}
       />
@@ -67,8 +69,8 @@ export function Task(): ReactElement {
           Reopen this task
         </Button>
       </div>
-      {isOpen && !caseId && !sittingId && facts.clauses.length > 0 && can("reports.read") && <Figures task={task} />}
-      {kind === "letter" && !isUnwritten && (
+      {isToDo && !caseId && !sittingId && facts.clauses.length > 0 && can("reports.read") && <Figures task={task} />}
+      {kind === "letter" && !isUnwritten && facts.status !== "cancelled" && (
         <p>
           <Download path={`/letters/${id}/page`} name="letter">
             Download the letter (PDF)
@@ -77,13 +79,17 @@ export function Task(): ReactElement {
       )}
       {isUnwritten ? (
         <p>Write the letter first. You can then download it, and mark it as sent.</p>
-      ) : isOpen && task.nextOperation !== "completeTask" ? (
+      ) : isToDo && task.nextOperation !== "completeTask" ? (
         <OtherStep task={task} />
       ) : (
         <Completion task={task} />
       )}
     </Page>
   );
+}
+
+function StaffName({ userId }: { userId: string }): string {
+  return new Map(useStaff()).get(userId) ?? userId;
 }
 
 /** The reports that a duty's own clauses ask for. */

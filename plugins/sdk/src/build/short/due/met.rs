@@ -111,7 +111,8 @@ impl Expansion<'_> {
     fn booking_step(&self, panel: &Code, types: &[Code]) -> String {
         let mut files = self.files.iter();
         let name = files.find_map(|it| it.get("panels")?.get(panel.as_str())?.get("name")?.word());
-        let request = types.first().map(|it| format!(", for: {}", it.label().to_lowercase()));
+        let known = Vocabulary::shared().with_lists(&self.draft.rulebook.codes);
+        let request = types.first().map(|it| format!(", as \"{}\"", known.label(it)));
         format!(
             "Book the child onto the {}{}.",
             name.unwrap_or(&panel.label().to_lowercase()),

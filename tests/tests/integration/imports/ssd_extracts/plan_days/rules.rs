@@ -273,3 +273,26 @@ async fn a_missing_booking_can_be_accepted_before_its_panel_sits() {
         assert_eq!(pilot.listed("DER-BOOKING-01").await.is_some(), list == "overdue", "{night}");
     }
 }
+
+#[tokio::test]
+async fn a_repeating_hearing_is_booked_from_its_row() {
+    let mut pilot = Pilot::in_anytown().await;
+    pilot.entered_on = "2026-02-02";
+    pilot.night(FIRST_DAY, None).await;
+    pilot.night("2026-04-20", None).await;
+    let row = Some(("2026-04-21", FOSTERING));
+    pilot.night("2026-04-21", row).await;
+    let step = async |clause| pilot.reason("overdue", clause).await.unwrap()["step"].take();
+    for due in ["2026-06-01", "2026-10-01"] {
+        pilot.night(due, row).await;
+        assert_eq!(step("ANY-WAIT-01").await["operation"], "createBooking", "{due}");
+        pilot.agree("permanence_plan_tracking").await;
+        assert_eq!(pilot.listed("ANY-WAIT-01").await, None);
+    }
+    pilot.night("2026-10-22", row).await;
+    assert_eq!(
+        step("ANY-MATCH-01").await["text"],
+        "Book the child onto the permanence panel, as \"Permanent fostering match\"."
+    );
+    assert_eq!(step("ANY-MEETING-01").await["text"], "Record it in the child's care history.");
+}

@@ -1,0 +1,93 @@
+//! The clauses that staff set aside, by accepting a delay or dropping a task. A rule that is often set aside may be wrong.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_core::{ClauseId, statute};
+use permanence_http::values::number;
+use permanence_service::{CouncilContext, ServiceError};
+
+use crate::weekly::caseload::Selection;
+use crate::weekly::caseload::group::{Group, SetAsideCounts};
+
+/// How often staff have set a clause aside.
+#[dto]
+pub struct SetAsideClause {
+    /// Id of the clause.
+    #[rule(len(1, 80))]
+    #[schema(example = "ANY-EXCEPTION-01")]
+    pub clause: String,
+    /// What the clause says; null if no edition of the policy has it any more.
+    #[rule(len(0, 4000))]
+    #[schema(example = "A child has a permanence plan by the second review.")]
+    pub says: Option<String>,
+    /// Whether it is a duty in law, and not the council's own rule.
+    pub is_law: bool,
+    /// Number of delays under it that are accepted on this day.
+    #[schema(example = 7)]
+    pub accepted: u32,
+    /// Number of its tasks that a person has dropped, and no one has reopened.
+    #[schema(example = 3)]
+    pub dropped: u32,
+    /// Number of delays under it that are not accepted, for comparison.
+    #[schema(example = 2)]
+    pub overdue: u32,
+}
+
+impl SetAsideClause {
+    /// The clauses that are set aside for at least one of these children.
+    pub(super) async fn all(
+        cases: &Selection<'_>,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+    ) -> Result<Vec<Self>, ServiceError> {
+        let mut all: BTreeMap<ClauseId, SetAsideCounts> = BTreeMap::new();
+        for some in cases.sums(|sums| &sums.set_aside, count).await? {
+            for (clause, counts) in some.iter() {
+                let total = all.entry(clause.clone()).or_default();
+                total.accepted += counts.accepted;
+                total.dropped += counts.dropped;
+                total.overdue += counts.overdue;
+            }
+        }
+        // A task can be older than the present edition.
+        let editions = context.council.policy().editions().iter().rev();
+        let editions = [context.policy(as_of)?].into_iter().chain(editions);
+        let view = |(clause, counts): (ClauseId, SetAsideCounts)| {
+            let of_law = statute::on(as_of).and_then(|it| it.clause(&clause));
+            let found = of_law.or_else(|| editions.clone().find_map(|it| it.clause(&clause)));
+            Self {
+                clause: clause.to_string(),
+                says: found.map(|it| it.says.clone()),
+                is_law: of_law.is_some(),
+                accepted: number(counts.accepted),
+                dropped: number(counts.dropped),
+                overdue: number(counts.overdue),
+            }
+        };
+        Ok(all.into_iter().filter(|(_, it)| it.accepted + it.dropped > 0).map(view).collect())
+    }
+
+    /// The most often set aside first. It follows any rounding, or the order would give the exact numbers away.
+    pub(super) fn sort(all: &mut [Self]) {
+        all.sort_by_key(|it| Reverse(it.accepted + it.dropped));
+    }
+}
+
+fn count(group: &Group) -> BTreeMap<ClauseId, SetAsideCounts> {
+    let mut all: BTreeMap<ClauseId, SetAsideCounts> = BTreeMap::new();
+    for entry in group.entries().filter(|entry| entry.is_in_caseload) {
+        for clause in entry.now.accepted.iter().flat_map(|it| &it.clauses) {
+            all.entry(clause.clone()).or_default().accepted += 1;
+        }
+        for clause in entry.now.overdue.iter().flat_map(|it| &it.clauses) {
+            all.entry(clause.clone()).or_default().overdue += 1;
+        }
+        for clause in entry.dropped.iter().flat_map(|it| &it.clauses) {
+            all.entry(clause.clone()).or_default().dropped += 1;
+        }
+    }
+    all
+}

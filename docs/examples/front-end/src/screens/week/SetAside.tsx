@@ -1,0 +1,35 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { useRead } from "../../api/read";
+import { Page } from "../../components/Page";
+import { Table } from "../../components/Table";
+import { day, joined } from "../../format";
+
+/** For the owner of the policy: the rules that staff most often set aside. */
+export function SetAside(): ReactElement {
+  const { asOf, setAside, rounded } = useRead("summary", () => body(api.GET("/exceptions/summary")));
+  return (
+    <Page title="Rules that are set aside" caption={day(asOf)}>
+      <p className="narrow">
+        Staff set a rule aside when they accept a delay or drop a task. If that happens often, the rule may not fit your
+        children. The numbers are for the open cases that you may see.
+        {rounded && " They are rounded up, so that no child can be recognised."}
+      </p>
+      <Table
+        rows={setAside}
+        empty="No rule is set aside."
+        columns={{
+          Rule: ({ clause, says, isLaw }) => (
+            <>
+              {says}
+              <span className="quiet">{joined([isLaw ? "The law" : "Council's policy", clause])}</span>
+            </>
+          ),
+          "Delays accepted": ({ accepted }) => accepted,
+          "Tasks dropped": ({ dropped }) => dropped,
+          "Overdue and not accepted": ({ overdue }) => overdue,
+        }}
+      />
+    </Page>
+  );
+}
