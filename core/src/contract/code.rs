@@ -113,6 +113,18 @@ pub fn is_unfavourable(dictionary: &Dictionary, outcome: &Code) -> bool {
     is_in_group(dictionary, outcome, "unfavourable")
 }
 
+/// The outcome that counts: a linked one that decides the request replaces one that only postpones it.
+pub(super) fn with_linked<'a>(
+    dictionary: &Dictionary,
+    outcome: &'a Code,
+    linked: impl Iterator<Item = &'a Code>,
+) -> &'a Code {
+    linked
+        .filter(|it| postpones(dictionary, outcome) && !postpones(dictionary, it))
+        .max_by_key(|it| is_favourable(dictionary, it))
+        .unwrap_or(outcome)
+}
+
 /// Whether a role, a paper, a form or a task is in the group `carers`. Siblings with the same carers share these.
 pub fn is_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
     is_in_carers_group(vocabulary, code, |_| true)

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::code::{is_favourable, postpones};
+use super::code::{is_favourable, postpones, with_linked};
 use crate::code::{Code, camel, is_camel};
 use crate::facts::Dictionary;
 
@@ -23,6 +23,13 @@ pub const MINUTES_RECEIVED_ON: &str = "minutes_received_on";
 pub const DECISION_ON: &str = "decision_on";
 /// The member that is true for a decision from before the council kept its panels here. It has no booking and no follow-ups.
 pub const HISTORY: &str = "history";
+
+/// The member that is true for a follow-up that a person has cancelled. Only an entry of `recorded` that names it selects one.
+#[doc(hidden)]
+pub const DROPPED: &str = "dropped";
+
+/// What the panel decided before it asked to see the case again.
+pub(super) const LINKED_OUTCOME: &str = "linked_outcome";
 
 /// The member of a decision that was stored before a booking could say what it is about.
 pub const UPGRADED: &str = "upgraded";
@@ -74,7 +81,7 @@ pub enum RecordKind {
     Decision,
     /// The chair's approval of the minutes on a child.
     MinutesApproval,
-    /// A completed action, letter, record, distribution or notice.
+    /// A completed action, letter, record, distribution or notice. With `dropped: true` under `where`, one that a person cancelled.
     FollowUp,
     /// An entry on a tracker, dated with the day on which the child joined.
     TrackerEntry,
@@ -129,7 +136,7 @@ impl RecordKind {
                 "timescale",
             ],
             Self::MinutesApproval => &[],
-            Self::FollowUp => &["kind", "code", "sent_to"],
+            Self::FollowUp => &["kind", "code", "sent_to", DROPPED],
             Self::TrackerEntry => &["tracker", "section", "added_by", "left_on"],
             Self::TrackerFeedback => &["tracker", "section", "given_by"],
             Self::TrackerMove => &["tracker", "from_section", "to_section", "meeting_on"],
@@ -207,7 +214,10 @@ impl Record {
         let value = match name {
             DATE => Cow::Owned(json!(self.date)),
             "postponed" if decides => Cow::Owned(json!(postpones(dictionary, &outcome()?))),
-            "favourable" if decides => Cow::Owned(json!(is_favourable(dictionary, &outcome()?))),
+            "favourable" if decides => {
+                let outcome = self.effective_outcome(dictionary, as_of)?;
+                Cow::Owned(json!(is_favourable(dictionary, &outcome)))
+            }
             _ => {
                 // A record has few members, so comparing each is faster than a look-up by the converted name.
                 let own = self.members.iter().find(|(wire, _)| is_camel(name, wire));
@@ -216,6 +226,27 @@ impl Record {
         };
         let is_ahead = LATER.contains(&name) && day(&value).is_some_and(|day| day > as_of);
         (!value.is_null() && !is_ahead).then_some(value)
+    }
+
+    /// Whether it is a follow-up that a person has cancelled. It was not done, so it must not give the facts of a completed one.
+    #[doc(hidden)]
+    pub fn is_dropped(&self) -> bool {
+        self.kind == RecordKind::FollowUp && self.members.get(DROPPED) == Some(&Value::Bool(true))
+    }
+
+    /// What a decision or a recommendation makes of its request. A panel can decide it and also ask to see the case again.
+    pub(crate) fn effective_outcome(
+        &self,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Option<Code> {
+        let code = |value: &Value| Code::new(value.as_str()?).ok();
+        let outcome = code(self.members.get("outcome")?)?;
+        let linked: Vec<Code> = match self.find(LINKED_OUTCOME, dictionary, as_of).as_deref() {
+            Some(Value::Array(all)) => all.iter().filter_map(code).collect(),
+            one => one.and_then(code).into_iter().collect(),
+        };
+        Some(with_linked(dictionary, &outcome, linked.iter()).clone())
     }
 
     /// A fact that was sent under one of its older names.

@@ -2,16 +2,14 @@
 
 use chrono::NaiveDate;
 
-use super::code::{is_favourable, postpones};
-use super::record::{RecordKind, day};
+use super::code::with_linked;
+use super::record::{LINKED_OUTCOME, RecordKind, day};
 use crate::mechanism::{Due, Mechanism};
 use crate::rulebook::Policy;
 use crate::{Answer, ClauseId, Code, FactValue, Facts};
 
 /// The result with the due date of each action of a decision that has none of its own.
 const ACTIONS_DUE_ON: &str = "actionsDueOn";
-/// What the panel decided before it asked to see the case again.
-const LINKED_OUTCOME: &str = "linked_outcome";
 /// The facts under `met_by` that hold once the chair has the draft of the minutes.
 const WITH_THE_CHAIR: [&str; 2] = ["minutes_sent_to_chair_on", "written_summary_on"];
 
@@ -60,16 +58,11 @@ pub fn has_time_limit(policy: &Policy, clause: &ClauseId) -> bool {
 
 /// What a decision makes of its request. A panel can decide it and also ask to see the case again.
 pub fn effective_outcome<'a>(policy: &Policy, outcome: &'a Code, facts: &'a Facts) -> &'a Code {
-    let dictionary = policy.dictionary();
     let listed = facts.list(LINKED_OUTCOME).iter().filter_map(|it| match it {
         FactValue::Code(code) => Some(code),
         _ => None,
     });
-    let linked = listed.chain(facts.code(LINKED_OUTCOME)).filter(|it| !postpones(dictionary, it));
-    linked
-        .max_by_key(|it| is_favourable(dictionary, it))
-        .filter(|_| postpones(dictionary, outcome))
-        .unwrap_or(outcome)
+    with_linked(policy.dictionary(), outcome, listed.chain(facts.code(LINKED_OUTCOME)))
 }
 
 fn dues<'a>(policy: &'a Policy, action: &Code, clauses: &[ClauseId]) -> Vec<&'a Due> {

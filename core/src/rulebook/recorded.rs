@@ -21,7 +21,7 @@ use crate::care::{About, Timeline, Told};
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::contract::hearings::{Part, is_agreement, is_hearing};
-use crate::contract::record::{DATE, Record, RecordKind, day};
+use crate::contract::record::{DATE, DROPPED, Record, RecordKind, day};
 use crate::facts::{Dictionary, FactType};
 use crate::scope::{Scope, Scoped};
 
@@ -100,6 +100,7 @@ impl Recorded {
         };
         record.kind == self.from
             && record.date <= as_of
+            && (!record.is_dropped() || self.only.contains_key(DROPPED))
             && self.only.iter().all(has)
             && !self.unless.iter().any(has)
     }

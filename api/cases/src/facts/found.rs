@@ -7,9 +7,9 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::{
     DECISION_ON, FIRST_SAVED_ON, HISTORY, MINUTES_RECEIVED_ON, Record, RecordKind, day,
 };
-use permanence_core::contract::record::{NEEDS_PANEL, UPGRADED};
-use permanence_core::panel::RatificationState;
+use permanence_core::contract::record::{DROPPED, NEEDS_PANEL, UPGRADED};
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, FollowUpDetails};
+use permanence_core::panel::{FollowUpState, RatificationState};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
@@ -157,11 +157,22 @@ impl Found {
         }
     }
 
-    /// Adds the completed follow-ups and the approvals of minutes, and notes the open actions.
+    /// Adds the completed and the dropped follow-ups and the approvals of minutes, and notes the open actions.
     pub(super) fn follow_ups(&mut self, follow_ups: Vec<FollowUp>) {
         for follow_up in follow_ups {
             let FollowUp { case_id, booking_id, completed_on, updated_at: at, .. } = follow_up;
             let details: FollowUpDetails<RecordIds> = follow_up.details.read().unwrap_or_default();
+            if follow_up.status == FollowUpState::Cancelled.as_str() {
+                // What the server has cancelled was no longer needed, which is not a person's decision.
+                if details.cancelled_by.is_some() {
+                    let record = Record::new(RecordKind::FollowUp, local_day(at.utc()))
+                        .with("kind", follow_up.kind)
+                        .with("code", follow_up.code)
+                        .with(DROPPED, true);
+                    self.record(case_id, booking_id, at, record);
+                }
+                continue;
+            }
             if let (Some(true), None, Some(booking), Some(due_on)) =
                 (details.set_by_panel, completed_on, booking_id, follow_up.due_on)
             {

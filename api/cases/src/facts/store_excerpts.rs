@@ -66,7 +66,7 @@ excerpts! {
 
     FollowUp in follow_ups {
         booking_id: Option<BookingId>, kind: String, code: String, due_on: Option<NaiveDate>,
-        completed_on: Option<NaiveDate>, details: Document,
+        completed_on: Option<NaiveDate>, details: Document, status: String,
     }
 
     TrackerEntry in tracker_entries {

@@ -8,7 +8,7 @@ use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
 use permanence_core::contract::record::Record;
-use permanence_core::panel::{DecisionDetails, FollowUpState};
+use permanence_core::panel::DecisionDetails;
 use permanence_service::records::RecordIds;
 use permanence_store::coverage::{CoverageRow, coverage_in};
 use permanence_store::ids::{CaseId, DecisionId};
@@ -87,8 +87,7 @@ pub(crate) fn child_records<'a>(
                     .filter(decisions::withdrawn_on.is_null());
                 papers: Paper = rows!(Paper in paperwork by id).filter(paperwork::withdrawn_on.is_null());
                 advice: Advice = rows!(Advice in legal_advice by id);
-                tasks: FollowUp = rows!(FollowUp in follow_ups by id)
-                    .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()));
+                tasks: FollowUp = rows!(FollowUp in follow_ups by id);
                 entries: TrackerEntry = rows!(TrackerEntry in tracker_entries by id);
                 reports: Report = rows!(Report in exception_reports by id);
                 syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));

@@ -32,7 +32,10 @@ pub async fn stated_list_for_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<(CaseId, Stated)>, StoreError> {
-    Ok(child_records(conn, council, cases, None).await?.stated)
+    let mut all = child_records(conn, council, cases, None).await?.stated;
+    // Released callers read every follow-up as a completed one.
+    all.retain(|(_, it)| !matches!(it, Stated::Record(named) if named.record.is_dropped()));
+    Ok(all)
 }
 
 /// The server reads a [`Sheet`](crate::facts::sheet::Sheet) instead.

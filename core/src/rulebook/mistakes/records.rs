@@ -49,6 +49,7 @@ fn member<'a>(entry: &Recorded, name: &'a FactName, value: &Value, found: &mut C
         | "favourable"
         | "outside_panel"
         | "history"
+        | "dropped"
         | "this_booking"
         | "by_former_foster_carer"
         | "lives_with_child" => &FactType::Boolean,

@@ -145,7 +145,7 @@ impl<'a> Hearings<'a> {
     /// Whether a record is a panel's decision with such an outcome, or a recommendation that is not decided yet.
     fn is_last_word(&self, record: &Record, is_it: fn(&Dictionary, &Code) -> bool) -> bool {
         let is_decided = || record.get("decision_on", self.dictionary, self.as_of).is_some();
-        let outcome = || Code::new(record.text(fact::OUTCOME)?).ok();
+        let outcome = || record.effective_outcome(self.dictionary, self.as_of);
         (record.kind == RecordKind::Decision
             || (record.kind == RecordKind::Recommendation && !is_decided()))
             && record.date <= self.as_of
