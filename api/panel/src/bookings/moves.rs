@@ -100,21 +100,9 @@ pub(crate) async fn target(
 ) -> Result<Option<Target>, ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
-    let wanted = Wanted {
-        request_type: item.booking.request_type.clone(),
-        service: item.child.case.service.clone(),
-        panel: Some(item.sitting.panel.clone()),
-        from: today,
-    };
-    let rooms = rooms_after(context, wanted, item.sitting.held_on.max(today)).await?;
-    let days = |full: bool| {
-        let days = rooms.iter().filter(|(_, free)| !(full && *free));
-        let days: Vec<FactValue> =
-            days.map(|(sitting, _)| FactValue::Date(sitting.held_on)).collect();
-        (!days.is_empty()).then_some(FactValue::List(days))
-    };
+    let rooms = later_sittings(context, item).await?;
     let mut without = item.facts(policy, today)?;
-    without.set(fact::PANEL_DATES, days(false)).set(fact::FULL_SITTINGS, days(true));
+    without.set(fact::PANEL_DATES, days(rooms.iter())).set(fact::FULL_SITTINGS, full_days(&rooms));
     let mut with = without.clone();
     with.day(fact::DEFERRED_ON, Some(item.sitting.held_on));
     let facts = vec![without.into_facts(), with.into_facts()];
@@ -126,6 +114,31 @@ pub(crate) async fn target(
         Some((sitting, _)) => Some(Target { on: sitting.held_on, sitting_id: Some(sitting.id) }),
         None => by_policy.map(|on| Target { on, sitting_id: None }),
     })
+}
+
+/// The coming sittings of an item's panel after its own, each with whether it has room for the item.
+pub(crate) async fn later_sittings(
+    context: &CouncilContext,
+    item: &Item,
+) -> Result<Vec<(Sitting, bool)>, ServiceError> {
+    let today = context.services.today();
+    let wanted = Wanted {
+        request_type: item.booking.request_type.clone(),
+        service: item.child.case.service.clone(),
+        panel: Some(item.sitting.panel.clone()),
+        from: today,
+    };
+    rooms_after(context, wanted, item.sitting.held_on.max(today)).await
+}
+
+/// The value of the fact `full_sittings`.
+pub(crate) fn full_days(rooms: &[(Sitting, bool)]) -> Option<FactValue> {
+    days(rooms.iter().filter(|(_, has_room)| !has_room))
+}
+
+fn days<'a>(rooms: impl Iterator<Item = &'a (Sitting, bool)>) -> Option<FactValue> {
+    let days: Vec<FactValue> = rooms.map(|(sitting, _)| FactValue::Date(sitting.held_on)).collect();
+    (!days.is_empty()).then_some(FactValue::List(days))
 }
 
 /// The target date that the policy gives because of the deferral. Dates that it also gives without the deferral do not

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_core::contract::code::PANEL;
+use permanence_core::contract::code::{PANEL, is_favourable};
 use permanence_core::contract::tasks::effective_outcome;
 use permanence_core::contract::{Quorum, fact};
 use permanence_core::facts::FactValue;
@@ -26,6 +26,7 @@ use super::record::Decision;
 use super::recorder::deciding_post;
 use super::service::NewDecision;
 use crate::bookings::item::Item;
+use crate::bookings::moves::{full_days, later_sittings};
 use crate::duties::findings::clauses_reading;
 use crate::follow_ups::service::Draft;
 use crate::refusal::{AFTER_DISSENT, Member, refuse};
@@ -223,6 +224,10 @@ async fn judge(
 ) -> Result<Judged, ServiceError> {
     let mut sheet = item.with_all_papers(context, decided_on).await?.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel));
+    // A request that is not granted may have to come back, and a full sitting cannot hear it.
+    if !is_favourable(policy.dictionary(), &new.outcome) {
+        sheet.set(fact::FULL_SITTINGS, full_days(&later_sittings(context, item).await?));
+    }
     add_decision(&mut sheet, new, decided_on, policy);
     sheet.answer(fact::DECIDED_BY_MEMBER, is_member(context, item, new, decided_on).await?);
     // A fact that was sent cannot choose the rules of another panel.

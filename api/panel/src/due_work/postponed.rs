@@ -9,7 +9,7 @@ use permanence_cases::facts::stated::Stated;
 use permanence_core::care::Timeline;
 use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING};
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, REQUEST_OVERDUE, SOCIAL_WORKER};
-use permanence_core::contract::tasks::is_done_by_booking;
+use permanence_core::contract::tasks::{is_done_by_booking, is_due_at_sitting};
 use permanence_core::rulebook::Policy;
 use permanence_core::scope::Scoped;
 use permanence_core::weekly::long_date;
@@ -205,7 +205,12 @@ impl Request<'_> {
     /// The day of the sitting that should hear it.
     pub(super) fn due_on(&self) -> Option<NaiveDate> {
         let (panel, held_on) = self.diary.sittings.get(&self.booking.sitting_id)?;
-        let with_room = self.booking.noted().target.as_ref().map(|it| it.on);
+        // After a decision, the policy's own task names the first sitting with room.
+        let names_sitting = |it: &&Task| {
+            brings_back(self.policy, it) && is_due_at_sitting(self.policy, &it.code, &it.clauses)
+        };
+        let of_task = self.own_tasks().filter(names_sitting).filter_map(|it| it.due_on).max();
+        let with_room = self.booking.noted().target.as_ref().map(|it| it.on).or(of_task);
         let from = held_on.succ_opt().max(self.review_on()).max(with_room)?;
         self.diary.days.first_from(panel, from).or_else(|| from.checked_add_days(WITHOUT_SITTING))
     }
