@@ -49,7 +49,8 @@ pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
     }
     // A task for a condition is created again, and one of a withdrawn decision is not wanted.
     let opens_again = !matches!(task.cause(), Cause::Condition(_)) && file.is_in_force(task);
-    let moved = other_sitting(file, task).map(|on| Verdict::DueOn(Some(on)));
+    let moved = other_sitting(file, task).or_else(|| due_for_occasion(file, task));
+    let moved = moved.map(|on| Verdict::DueOn(Some(on)));
     let all = opens_again.then_some(Verdict::Reopen).into_iter().chain(moved);
     all.chain([Verdict::Assign(assignee(file, task))]).collect()
 }
@@ -133,6 +134,17 @@ fn other_sitting(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
         false => day.filter(|_| task.code == *REVIEW || task.code == *BOOK_AGAIN),
     };
     day.filter(|day| *day >= due_on.min(file.today))
+}
+
+/// A decision's task replaces the same task of an occasion, so it follows the day that the child's records now give that one.
+fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
+    let details = task.details();
+    let is_by_policy = details.set_by_panel != Some(true) && details.due_set_by.is_none();
+    let decided_on = file.decided_on(task).filter(|_| is_by_policy)?;
+    let is_replaced = |it: &&Wanted| {
+        (it.kind, &it.code) == (task.kind, &task.code) && it.occasion_on <= Some(decided_on)
+    };
+    file.answers.occasions.iter().find(is_replaced)?.due_on
 }
 
 /// A task passes to the child's next social worker, and back to its role when its assignee leaves.
