@@ -298,6 +298,15 @@ facts:
   guardianship_chosen_on: { type: date, scope: plan, means: "When a plan or the panel first chose special guardianship." }
   sgo_advice_given_on: { type: date, means: "When recommendations were made on the initial assessments and the support plans." }
   match_counts_from: { type: date, scope: time_in_care, means: "The last decision on a match. Earlier steps belong to another match." }
+  carers_count_from: { type: date, scope: time_in_care, means: "The last decision on a match, or the start of a later search. Earlier steps were for other carers." }
+  search_counts_from: { type: date, scope: time_in_care, means: "The first day of the present search for carers. Earlier steps belong to another search." }
+  found_carers_from:
+    type: date
+    scope: time_in_care
+    means: When the last search found carers, or the first day of the present episode if that is earlier or none were found.
+  searches_recorded: { type: integer, means: "The number of records of family finding since the last decision on a match." }
+  picture_tasks_done: { type: { list: { code: actions } }, means: "The tasks on the pen picture that were completed since the last decision on a match." }
+  tasks_dropped: { type: { list: { code: actions } }, means: "The tasks of this match or this search that a person has dropped." }
   match_work_on: { type: date, scope: time_in_care, means: "The latest day on which a record called for work on a match." }
   match_final: { type: boolean, scope: long_term_placement, means: "Whether the last match is ratified and no work on another has begun." }
   match_booked_on: { type: date, means: "When the open booking for the fostering panel was made." }

@@ -16,7 +16,7 @@ forms:
           description: The options that were discussed.
         planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential], maxLength: 80, description: The plan that the panel chose. Leave it empty if the panel deferred the case or agreed no plan.}
         nextSteps: {type: string, minLength: 1, maxLength: 4000, description: The next steps.}
-        firstPlanningMeetingOn: {type: string, format: date, description: Day of the first permanence planning meeting.}
+        firstPlanningMeetingOn: {type: string, format: date, description: "Day of the first permanence planning meeting. If it is put off, enter the new day."}
         initialSgoAssessmentRecommendation: {type: string, maxLength: 4000, description: What is recommended on the first special guardianship assessments.}
         sgoSupportPlanRecommendation: {type: string, maxLength: 4000, description: What is recommended on the support plans.}
 
@@ -75,7 +75,7 @@ forms:
       description: One record for each search for carers. It is changed as the search continues.
       required: [beganOn]
       properties:
-        beganOn: {type: string, format: date, description: When it was clear that carers have to be found.}
+        beganOn: {type: string, format: date, description: When it was clear that carers have to be found. Steps before this day do not count for this search.}
         pictureMadeOn: {type: string, format: date, description: When the pen picture was made.}
         pictureMadeBy: {type: array, maxItems: 2, items: *worker, description: Who made it.}
         pictureSentOn: {type: string, format: date, description: When it went to the council's own carers.}

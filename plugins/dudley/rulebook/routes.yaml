@@ -11,6 +11,8 @@ clauses:
       Family finding applies only if it is known that there is no carer. No route is given if nothing is known about carers,
       if the plan is different or not single-track, or before the date of the plan. For a stored child, the carers are those
       of the current placement, unless a family finding record is open. The steps start again after a decision on a match.
+      After a move, the tasks of a match wait for a booking or a form, unless a search found the new carers. A task that a
+      person has dropped does not hold up the next, and does not count as done.
       A plan counts as single-track, even with a contingency plan, unless staff record that it is not.
     values:
       routes:
@@ -243,7 +245,8 @@ clauses:
       in writing and carried out, followed by the steps for agency carers.
     reading: >-
       The guide does not say what happens if an in-house carer is found. The case then follows the steps for in-house
-      carers. If the search among them is marked as done without its result, this is flagged.
+      carers. If the search among them is marked as done without its result, this is flagged. A record with a later first
+      day starts a new search. A search is over when the child leaves the carers whom it found.
     values:
       steps:
         - create_pen_picture

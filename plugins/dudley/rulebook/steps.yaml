@@ -1,4 +1,5 @@
 # The steps of a match as tasks, and what must be done by the time that the fostering panel is booked. Only stored records have them.
+# A task that a person has dropped is not created again and does not hold up the next, but it meets no requirement.
 
 rules:
   - clauses: [DUD-ROUTE-05]
@@ -13,6 +14,12 @@ rules:
                 - *booked
                 - {all: [{fact: current_plan, is: permanent_fostering}, {not: {fact: matched, is: true}}]}
                 - {all: [{fact: match_final, is: false}, {not: {fact: current_plan, is_not: permanent_fostering}}]}
+        # A move does not show that anyone has proposed the new carers. A search that found them does, and so does a booking or a form.
+        - &proposed
+          any:
+            - *booked
+            - {fact: route, has: [internal_match, ifa_match]}
+            - {not: {fact: placement_started_on, after: match_work_on}}
         - &own_carers
           any:
             - {fact: route, has: internal_match}
@@ -30,9 +37,19 @@ rules:
         actions:
           - action: explore_sgo_with_carer
             responsible: social_worker
-            when: {not: &talked {all: [{fact: [explored_by, all_explored_by], has: social_worker}, {fact: [topics, all_topics], has: special_guardianship}]}}
-          - &meeting {action: arrange_matching_meeting, responsible: fostering_permanency_worker, when: {not: &met {fact: matching_meeting_on, yes: true}}}
-          - {action: schedule_fostering_panel, responsible: fostering_permanency_worker, responsible_assumed: true, when: {all: [*talked, *met, {not: *booked}]}}
+            when:
+              not: &past_talk
+                any:
+                  - &talked {all: [{fact: [explored_by, all_explored_by], has: social_worker}, {fact: [topics, all_topics], has: special_guardianship}]}
+                  - {fact: tasks_dropped, has: explore_sgo_with_carer}
+          - &meeting
+            action: arrange_matching_meeting
+            responsible: fostering_permanency_worker
+            when: {not: &past_meeting {any: [&met {fact: matching_meeting_on, yes: true}, {fact: tasks_dropped, has: arrange_matching_meeting}]}}
+          - action: schedule_fostering_panel
+            responsible: fostering_permanency_worker
+            responsible_assumed: true
+            when: {all: [*past_talk, *past_meeting, &to_book {not: {any: [*booked, {fact: tasks_dropped, has: schedule_fostering_panel}]}}]}
           - &bundle
             action: assemble_permanence_bundle
             responsible: fostering_permanency_worker
@@ -40,6 +57,7 @@ rules:
               all:
                 - *booked
                 - {fact: bundle_assembled_on, yes: false}
+                - {not: {fact: tasks_dropped, has: assemble_permanence_bundle}}
                 - not:
                     fact: bundle_papers
                     has_all: [matching_meeting_report, fostering_permanency_assessment_report, foster_home_review,
@@ -49,7 +67,11 @@ rules:
     concerns: &with_an_agency
       all:
         - *to_do
-        - &agency {any: [{fact: route, has: ifa_match}, {all: [{fact: provider_type, is: ifa}, *by_placement]}]}
+        - any:
+            - all: [*proposed, &agency {any: [{fact: route, has: ifa_match}, {all: [{fact: provider_type, is: ifa}, *by_placement]}]}]
+            - all:
+                - &responses_dropped {fact: tasks_dropped, has: pass_responses_to_workers}
+                - {not: {fact: route, has: internal_match}}
     when: *with_an_agency
     creates: *tasks
     rule:
@@ -58,27 +80,37 @@ rules:
           - action: explore_sgo_and_transfer_with_carer
             responsible: fostering_permanency_worker
             when:
-              not: &talked_together
-                all:
-                  - *talked
-                  - {fact: [explored_by, all_explored_by], has: fostering_permanency_worker}
-                  - {fact: [topics, all_topics, topics_not_applicable], has: transfer_to_council}
+              not: &past_joint_talk
+                any:
+                  - all:
+                      - *talked
+                      - {fact: [explored_by, all_explored_by], has: fostering_permanency_worker}
+                      - {fact: [topics, all_topics, topics_not_applicable], has: transfer_to_council}
+                  - {fact: tasks_dropped, has: explore_sgo_and_transfer_with_carer}
           - *meeting
           - action: request_fee_reduction
             responsible: social_worker
             with: {to: [commissioning_team]}
-            when: {not: &fee_asked {fact: fee_reduction_requested_on, yes: true}}
-          - {action: complete_and_send_arp_referral, responsible: social_worker, when: {not: &sent {fact: business_case_sent_on, yes: true}}}
+            when: {not: &past_fee {any: [&fee_asked {fact: fee_reduction_requested_on, yes: true}, {fact: tasks_dropped, has: request_fee_reduction}]}}
+          - action: complete_and_send_arp_referral
+            responsible: social_worker
+            when: {not: &past_referral {any: [{fact: business_case_sent_on, yes: true}, {fact: tasks_dropped, has: complete_and_send_arp_referral}]}}
           - action: head_of_service_lac_sign_off
             responsible: head_of_service_lac
-            when: {all: [*sent, {not: &head_signed {fact: head_of_service_lac_signed_on, yes: true}}]}
+            when:
+              all:
+                - *past_referral
+                - not: &past_head {any: [&head_signed {fact: head_of_service_lac_signed_on, yes: true}, {fact: tasks_dropped, has: head_of_service_lac_sign_off}]}
           - action: chief_officer_sign_off
             responsible: chief_officer
-            when: {all: [*sent, {not: &chief_signed {fact: chief_officer_signed_on, yes: true}}]}
+            when:
+              all:
+                - *past_referral
+                - not: &past_chief {any: [&chief_signed {fact: chief_officer_signed_on, yes: true}, {fact: tasks_dropped, has: chief_officer_sign_off}]}
           - action: schedule_fostering_panel
             responsible: fostering_permanency_worker
             responsible_assumed: true
-            when: {all: [*talked_together, *met, *fee_asked, *head_signed, *chief_signed, {not: *booked}]}
+            when: {all: [*past_joint_talk, *past_meeting, *past_fee, *past_head, *past_chief, *to_book]}
           - *bundle
 
   - clauses: [DUD-ROUTE-07]
@@ -97,23 +129,53 @@ rules:
         actions:
           - action: create_pen_picture
             responsible: social_worker
-            when: {not: &made {any: [{fact: pen_picture_created_on, yes: true}, &circulated {fact: pen_picture_sent_on, yes: true}]}}
-          - {action: send_pen_picture_to_internal_carers, responsible: fostering_permanency_worker, when: {all: [*made, {not: *circulated}]}}
+            when:
+              not: &past_picture
+                any:
+                  - {fact: pen_picture_created_on, yes: true}
+                  - &circulated {fact: pen_picture_sent_on, yes: true}
+                  - all:
+                      - &first_record {all: [{fact: searches_recorded, is: 1}, {fact: family_finding_began_on, none: false}]}
+                      - {fact: picture_tasks_done, has: [create_pen_picture, send_pen_picture_to_internal_carers]}
+                  - {fact: tasks_dropped, has: create_pen_picture}
+          - action: send_pen_picture_to_internal_carers
+            responsible: fostering_permanency_worker
+            when:
+              all:
+                - *past_picture
+                - not: &past_sending
+                    any:
+                      - *circulated
+                      - {all: [*first_record, {fact: picture_tasks_done, has: send_pen_picture_to_internal_carers}]}
+                      - {fact: tasks_dropped, has: send_pen_picture_to_internal_carers}
           - action: record_internal_search_result
             responsible: fostering_permanency_worker
             responsible_assumed: true
             with: {form: family_finding_record}
-            when: {all: [*circulated, {fact: internal_search_result, recorded: false}]}
+            when:
+              all:
+                - *past_sending
+                - &no_result {fact: internal_search_result, recorded: false}
+                - not: &result_dropped {fact: tasks_dropped, has: record_internal_search_result}
           - action: obtain_external_search_permission
             responsible: social_worker
-            when: {all: [{fact: internal_search_result, is: no_internal_resource}, {not: &allowed {fact: permission_on, yes: true}}]}
+            when:
+              all:
+                - any: [{fact: internal_search_result, is: no_internal_resource}, {all: [*no_result, *result_dropped]}]
+                - not: &past_permission {any: [{fact: permission_on, yes: true}, {fact: tasks_dropped, has: obtain_external_search_permission}]}
           - action: send_permission_to_placements_team
             responsible: social_worker
-            when: {all: [*allowed, {not: &copied {fact: permission_emailed_to_placements_on, yes: true}}]}
+            when:
+              all:
+                - *past_permission
+                - not: &past_copy {any: [{fact: permission_emailed_to_placements_on, yes: true}, {fact: tasks_dropped, has: send_permission_to_placements_team}]}
           - action: external_search_and_collate_responses
             responsible: placements_team
-            when: {all: [*copied, {not: &gathered {fact: responses_collated_on, yes: true}}]}
-          - {action: pass_responses_to_workers, responsible: placements_team, when: *gathered}
+            when:
+              all:
+                - *past_copy
+                - not: &past_search {any: [{fact: responses_collated_on, yes: true}, {fact: tasks_dropped, has: external_search_and_collate_responses}]}
+          - {action: pass_responses_to_workers, responsible: placements_team, when: {all: [*past_search, {not: *responses_dropped}]}}
 
   # The next task depends on the result, which a completed task does not give.
   - clauses: [DUD-ROUTE-07]
@@ -155,7 +217,7 @@ rules:
   - &sign_off
     clauses: [DUD-DECISION-03]
     also: [routing, exceptions]
-    concerns: &not_sent {all: [*agency_match_booked, {not: *sent}]}
+    concerns: &not_sent {all: [*agency_match_booked, {not: *past_referral}]}
     when: *not_sent
     responsible: social_worker
     message: The business case for the agency's carers has not been sent for sign-off.
@@ -171,7 +233,7 @@ rules:
         flag: arp_sign_off_missing
 
   - <<: *sign_off
-    concerns: &with_the_head {all: [*agency_match_booked, *sent, {not: *by_the_head}]}
+    concerns: &with_the_head {all: [*agency_match_booked, *past_referral, {not: *by_the_head}]}
     when: *with_the_head
     responsible: head_of_service
     message: The business case for the agency's carers lacks the signature of the Head of Service.
@@ -180,7 +242,7 @@ rules:
 
   # A Chief Officer may have no access to the case, and the administrator may record the signature.
   - <<: *sign_off
-    concerns: &with_the_chief {all: [*agency_match_booked, *sent, *by_the_head]}
+    concerns: &with_the_chief {all: [*agency_match_booked, *past_referral, *by_the_head]}
     when: *with_the_chief
     responsible: panel_administrator
     message: The business case for the agency's carers lacks the signature of the Chief Officer.

@@ -17,7 +17,7 @@ steps:
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-09-01, details: { option: permanent_fostering } }
 - panel_administrator listActions: { code: allocate_family_finder }
   has: { items: [{ status: cancelled, details: { cancelledBecause: plan_ended } }, { status: open, clauses: [DUD-ACTION-01] }] }
-# A ratified match breaks down, and the work on a match begins again.
+# A ratified match breaks down, and the work on a match begins again once the new carers are proposed.
 - social_worker completeAction: { actionId: $explore_sgo_with_carer }
 - day: 2026-10-13T16:00
 - panel_administrator createSitting: { panel: fostering_panel, heldOn: 2026-10-13 }
@@ -29,5 +29,9 @@ steps:
 - day: 2027-02-01
 - include: moves
   with: { on: 2027-02-01, status: C2, placement: U6, why: CREQB }
+- social_worker listTasks: { mine: true }
+  omits: [explore_sgo_with_carer]
+- day: 2027-03-01
+- social_worker submitForm: { form: matching_meeting_report, content: { metOn: 2027-03-01, chair: fostering_team_manager } }
 - social_worker listTasks: { mine: true }
   gives: { DUD-ROUTE-05: { code: explore_sgo_with_carer } }
