@@ -69,7 +69,9 @@ clauses:
   says: >-
     For a child who lives with a connected person, permanence is discussed in both the viability assessment and the
     fostering assessment.
-  reading: Only completed assessments are checked. Those from the time with one connected person do not count for the next.
+  reading: >-
+    Only completed assessments are checked. An answer on the form shows that its assessment is complete. Those from the
+    time with one connected person do not count for the next.
   values:
     required_stages: [viability_assessment, fostering_assessment]
 
@@ -107,8 +109,8 @@ forms:
       type: object
       additionalProperties: false
       properties:
-        viabilityAssessmentPermanenceDiscussed: { type: boolean, description: The viability assessment discussed permanence }
-        fosteringAssessmentPermanenceDiscussed: { type: boolean, description: The fostering assessment discussed permanence }
+        viabilityAssessmentPermanenceDiscussed: { type: boolean, description: The viability assessment discussed permanence. Leave it empty until that is finished }
+        fosteringAssessmentPermanenceDiscussed: { type: boolean, description: The fostering assessment discussed permanence. Leave it empty until that is finished }
 
   # From the first discussion to the assessment of the carers.
   - code: carer_exploration
@@ -212,6 +214,7 @@ derived:
                 - { fact: finished_viability_records, known: true }
                 - { fact: completed_stages, contains: viability_assessment }
                 - { fact: viability_assessment_completed_on, yes: true }
+                - all: [&stored { fact: has_social_worker, absent: false }, { fact: viability_assessment_permanence_discussed, known: true }]
             - { fact: discussed_stages, absent: true }
             - { fact: viability_answers, known: false }
         fact: viability_assessment_permanence_discussed
@@ -251,6 +254,7 @@ derived:
                 - { fact: finished_fostering_records, known: true }
                 - { fact: completed_stages, contains: fostering_assessment }
                 - { fact: fostering_assessment_completed_on, yes: true }
+                - all: [*stored, { fact: fostering_assessment_permanence_discussed, known: true }]
             - { fact: discussed_stages, absent: true }
             - { fact: fostering_answers, known: false }
         fact: fostering_assessment_permanence_discussed
@@ -260,7 +264,7 @@ rules:
   # Each of the four checks may be a fact of its own, or an entry in the list of confirmed checks.
   - &four_checks
     clauses: [DER-ASSESSMENT-01]
-    when: { not: &stored { fact: has_social_worker, absent: false } }
+    when: { not: *stored }
     concerns: &checks_given
       any:
         - { fact: confirmed_checks, absent: false }

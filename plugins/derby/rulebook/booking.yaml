@@ -60,7 +60,7 @@ clauses:
     worker, and the social worker from Children in Care or Locality.
   reading: >-
     The third is the social worker who holds the case. If a question about this clause does not mention a revocation, it
-    is assumed that there was one.
+    is assumed that there was one. The other two are invited when the social worker is reminded.
   values:
     required_roles: [supervising_social_worker, adoption_social_worker]
     required_one_of: [[children_in_care_social_worker, locality_social_worker]]
@@ -239,6 +239,20 @@ rules:
             when: { not: { all: [*stored, { fact: [attended, present], contains: social_worker }] } }
         flag: required_attendee_missing
         returns: { missing: missing_roles }
+
+  # The reminder invites only the social worker who holds the case.
+  - clauses: [DER-ATTENDANCE-01]
+    also: [booking, follow_up]
+    concerns: &to_invite { all: [*stored, *after_revocation, { fact: booked_on, known: true }] }
+    when: *to_invite
+    responsible: panel_administrator
+    states: { invited_roles: [supervising_social_worker, adoption_social_worker] }
+    creates: { kind: notice, code: booking_email, due: invitation_on, to: invited_roles }
+    rule:
+      due_date:
+        from: [{ fact: panel_date, offset: -reminder_notice }]
+        not_before: booked_on
+        returns: { due: invitation_on }
 
   - clauses: [DER-ATTENDANCE-02]
     concerns: &an_sgo_item

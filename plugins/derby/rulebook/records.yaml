@@ -135,6 +135,8 @@ recorded:
 
   # A stored report has no answers other than its rows, so an empty row is known to be missing.
   - { fact: answered_fields, from: form, where: { form: agency_ssw_report }, value: [] }
+  # The server does not take a form's signature as a fact about the child, but the check of the plan asks for this one.
+  - { from: form, where: { form: agency_ssw_report }, facts: { signed: {}, signed_on: {} } }
 
   # After a revocation
   - { fact: long_term_needs_assessed_on, from: form, where: { form: long_term_needs_assessment }, member: completed_on }

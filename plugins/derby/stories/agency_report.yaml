@@ -38,6 +38,13 @@ steps:
       signatoryRole: Supervising social worker
       signedOn: 2026-03-02
   clears: [DER-FORM-29, DER-FORM-30, DER-FORM-31]
+- team_manager getCaseOverview:
+  lacks: { plan: { findings: [{ code: form_incomplete }] } }
+- day: 2026-03-03
+- social_worker updateFormSubmission: { content: { signed: false } }
+  finds: { DER-FORM-29: { code: form_incomplete, evidence: { missing: [signed] } } }
+- team_manager getCaseOverview:
+  has: { plan: { findings: [{ code: form_incomplete, evidence: { missing: [signed] } }] } }
 # One text may give all the details of the training.
 - { include: fostered_child, with: { reference: CH-2 } }
 - social_worker submitForm: { form: agency_ssw_report, content: { mandatoryTrainingUpToDate: false } }

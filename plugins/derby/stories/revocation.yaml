@@ -24,6 +24,8 @@ steps:
 # A Staying Put hearing is not the carers' assessment.
 - panel_administrator createSitting: { heldOn: 2026-01-28 }
 - include: booked_staying_put
+- panel_administrator listNotices:
+  lacks: { items: [{ code: booking_email }] }
 - day: 2026-01-28
 - panel_chair recordDecision: { outcome: approved, rationale: Everybody agrees. }
 - day: 2026-07-06
@@ -31,6 +33,12 @@ steps:
   finds: { DER-DEADLINE-05: { code: revocation_panel_overdue, dueOn: 2026-07-05 } }
 - panel_administrator createSitting: { heldOn: 2026-07-29 }
 - include: booked_match
+- day: 2026-07-15
+- panel_administrator listNotices:
+  gives:
+    DER-ATTENDANCE-01:
+    - { code: booking_email, dueOn: 2026-07-15, responsibleRole: supervising_social_worker }
+    - { code: booking_email, dueOn: 2026-07-15, responsibleRole: adoption_social_worker }
 - day: 2026-07-29
 - panel_administrator recordAttendance: { present: [{ role: supervising_social_worker, capacity: presenter }] }
 - panel_chair getBooking:

@@ -53,3 +53,30 @@ async fn a_task_without_a_child_is_chased_with_the_holder_of_its_post() {
     assert_eq!(titles, ["Count the carers.", "Overdue: Count the carers."]);
     assert_eq!(headings(&office.deliver().await), ["sam: Overdue panel tasks"]);
 }
+
+#[tokio::test]
+#[ignore = "needs aiosmtpd: run ./test --all"]
+async fn after_a_revocation_the_workers_who_must_attend_are_invited() {
+    let mut office = Office::open(&TestDatabase::sqlite(), "derby", 1).await;
+    office.person("alex", "social_worker", "north").await;
+    office.person("sam", "supervising_social_worker", "fostering").await;
+    office.person("ada", "adoption_social_worker", "adoption").await;
+    let case = office.child(ALEX, "CH-1", "2025-06-02").await;
+    let people = json!({ "people": [
+        { "role": "supervising_social_worker", "person": "sam" },
+        { "role": "adoption_social_worker", "person": "ada" },
+    ] });
+    office.call(("manager", Role::TeamManager), &format!("PATCH /cases/{case}"), people).await;
+    let content = json!({ "placementOrderRevocationDecidedOn": "2025-11-03" });
+    let form = json!({ "form": "revocation_work", "content": content });
+    office.call(ALEX, &format!("POST /cases/{case}/form-submissions"), form).await;
+    let sitting = office.sitting("2026-03-25").await;
+    office.book(ALEX, &case, &sitting, "permanent_fostering_match").await;
+
+    office.on(11);
+    let mut arrived = office.deliver().await;
+    arrived.retain(|it| property(it, "METHOD").is_some());
+    let mut invited: Vec<&str> = arrived.iter().flat_map(|it| &it.to).map(String::as_str).collect();
+    invited.sort_unstable();
+    assert_eq!(invited, ["ada", "alex", "sam"].map(|it| format!("{it}@anytown.example")));
+}
