@@ -171,11 +171,6 @@ recorded:
     member: panel_date
   - fact: special_guardianship_panels
     from: decision
-    where: { request_type: special_guardianship_support, outcome: ratified, outside_panel: false }
-    take: all
-    member: panel_date
-  - fact: special_guardianship_panels
-    from: decision
-    where: { request_type: special_guardianship_support, outcome: return_for_review, linked_outcome: ratified, outside_panel: false }
+    where: { request_type: special_guardianship_support, favourable: true, outside_panel: false }
     take: all
     member: panel_date

@@ -103,7 +103,7 @@ clauses:
   says: The panel may ask to review a case once the ratified request, or the other course of action, has been carried out.
   reading: >-
     The policy refers to "(a) or (b)", but its list has no letters. They are read as the first two outcomes, and the
-    one that applies is recorded with this outcome.
+    one that applies is recorded with this outcome. A request that is ratified in this way counts as agreed.
   values: { outcome: return_for_review, linked_outcomes: [ratified, alternative_course_set] }
   about: decision
   when: { fact: outcome, is: return_for_review }

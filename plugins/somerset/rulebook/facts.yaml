@@ -94,6 +94,8 @@ facts:
   concerns_identified:
     type: boolean
     means: Whether tracking raised a concern about permanence.
+  tracking_form_for: { type: date, means: "The latest sitting that has a tracking form." }
+  tracking_heard_on: { type: date, means: "The latest sitting that tracked the plan and did not defer it." }
   tracking_form_on: { type: date, means: "Day on which the tracking form was last filled in." }
   concerns_raised_on: { type: date, means: "Day on which concerns about permanence were last recorded." }
   concerns_open_since: { type: date, means: "Day on which the concerns that the panel has not yet heard were first recorded." }

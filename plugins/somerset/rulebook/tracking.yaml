@@ -153,7 +153,9 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, questions"
   topic: tracker
   says: The panel answers every tracking question for each child that it tracks.
-  reading: '"No" and "not applicable" both count as answers. Each form is checked by itself, and its own check names what is missing.'
+  reading: >-
+    "No" and "not applicable" both count as answers. Each form is checked by itself, and its own check names what is
+    missing. A hearing without a form is flagged on its decision and in the check of the plan, unless it was deferred.
   values: { questions: questions_to_answer }
   rules:
     - concerns:
@@ -181,6 +183,25 @@ clauses:
       concerns: &on_a_form { fact: tracking_form_on, known: true }
       when: *on_a_form
       rule: *all_answered
+
+    - &without_a_form
+      also: [plan_check]
+      concerns: &heard { all: [{ fact: tracking_heard_on, known: true }, { fact: request_type, absent: true }] }
+      when: *heard
+      message: The tracking questions are not answered for this hearing. Fill in the tracking form.
+      rule:
+        must_be_recorded: { requires: { fact: tracking_form_for, on_or_after: tracking_heard_on }, flag: tracking_incomplete }
+    - <<: *without_a_form
+      also: [decision]
+      concerns: &being_decided
+        all:
+          - { fact: has_social_worker, absent: false }
+          - { fact: request_type, is: permanence_plan_tracking }
+          - { fact: booked_on, known: true }
+          - { fact: outcome, is_not: deferred }
+      when: *being_decided
+      rule:
+        must_be_recorded: { requires: { fact: tracking_form_for, on_or_after: panel_date }, flag: tracking_incomplete }
 
 - id: SOM-ATTENDANCE-01
   at: "3. The Purpose of the Permanence Panel, item 1"

@@ -78,6 +78,12 @@ recorded:
   - { fact: tracking_form_on, from: form, where: { form: permanence_tracking }, member: date }
   # The answers are the form's fields, so a question without one is known to be unanswered.
   - { fact: tracking_answers, from: form, where: { form: permanence_tracking }, value: [] }
+  - { fact: tracking_form_for, from: form, where: { form: permanence_tracking }, dated_by: panel_date, member: panel_date, or_none: true }
+  - fact: tracking_heard_on
+    from: decision
+    where: { request_type: permanence_plan_tracking, outside_panel: false, history: false }
+    unless: { outcome: deferred }
+    member: panel_date
 
   - fact: tracking_decided_on
     from: decision
