@@ -279,7 +279,7 @@ clauses:
     changes, a contingency plan is made so that permanence is not delayed.
   reading: >-
     The procedure sets no time limit. The flag is raised from the day of that finding until there is a contingency plan.
-    One that was made for an earlier plan of this time in care counts.
+    One that was made for an earlier plan of this time in care counts, and so does the alternative in a parallel plan.
   values: { trigger: parents_unlikely_to_change_on }
   when: { fact: parents_unlikely_to_change_on, none: false }
   requires:

@@ -28,7 +28,7 @@ facts:
   plan_to_send_on: { type: date, means: "The day of the latest plan, endorsement or consultation." }
   child_views_not_obtained: { type: boolean, means: "Whether a reason is recorded why the child's views could not be obtained." }
   planning_forms: { type: { list: { code: null } }, means: "The Care Plans and review records on this server, by the code of their form." }
-  contingency_named: { type: boolean, means: "Whether a plan of this time in care named a contingency." }
+  contingency_named: { type: boolean, means: "Whether a plan of this time in care named a contingency, or a parallel plan an alternative." }
   endorsement_on_record: { type: boolean, scope: prepared_plan, means: "Whether the record of a review endorses the present plan." }
   attendees_on_record: { type: boolean, scope: prepared_plan, means: "Whether a review record for the present plan says who attended." }
   carers_plan_endorsements:
@@ -81,6 +81,7 @@ recorded:
 - { fact: planning_forms, take: all, member: form, from: form, where: { form: [care_plan, review_record] } }
 - { fact: endorsed_by_role, value: [team_manager], from: follow_up, where: { code: endorse_permanence_plan }, since: latest_plan_on }
 - { fact: contingency_named, value: true, <<: *plan, unless: { contingency: null } }
+- { fact: contingency_named, value: true, from: form, where: { form: parallel_plan }, unless: { alternative_plan: null } }
 - { fact: twin_track, value: true, from: form, where: { form: parallel_plan, ended_on: null } }
 - { fact: twin_track, value: false, from: form, where: { form: parallel_plan }, unless: { ended_on: null } }
 - { from: form, where: { form: parallel_plan },
