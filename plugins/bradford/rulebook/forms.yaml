@@ -109,6 +109,7 @@ clauses:
     kind: rule
     says: After a negative viability assessment, the carer is informed in writing and sent a copy. The form records whether
       the carer opposes the decision.
+    reading: Only the latest form that lists possible carers is checked, so staff copy a row to the next form until it is complete.
   - id: BRA-FORM-08
     at: App. 3, life story to siblings
     topic: form

@@ -43,7 +43,8 @@ forms:
         potentialCarers:
           type: array
           maxItems: 50
-          description: Possible carers from family and network
+          description: Possible carers from family and network. After a negative assessment, copy the person's row to each new form
+            until they have been sent the letter and the assessment.
           items:
             type: object
             additionalProperties: false
