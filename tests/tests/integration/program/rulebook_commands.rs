@@ -213,7 +213,7 @@ fn only_the_records_of_its_span_meet_a_clause() {
 #[test]
 fn a_hearing_counts_for_what_it_is_about() {
     let checked = run(&docs(), "check ../tests/data/policies/hearings/anytown.yaml").unwrap();
-    assert!(checked.contains("11 stories passed") && !checked.contains("warning"), "{checked}");
+    assert!(checked.contains("12 stories passed") && !checked.contains("warning"), "{checked}");
     let row = checked.lines().find(|it| it.starts_with("ANY-YEAR ")).unwrap();
     assert!(row.contains("not due     due again"), "{checked}");
 }
