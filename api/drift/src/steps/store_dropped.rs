@@ -40,7 +40,7 @@ impl Dropped {
     }
 }
 
-/// The tasks of some cases that were dropped by a day. Few children have one, so the other records are read only for them.
+/// The tasks of some cases that were dropped by a day.
 pub(crate) async fn dropped_tasks(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -9,6 +9,7 @@ use permanence_cases::imported::confirmed_end;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::code::snake;
+use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook;
 use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
 use permanence_core::{Certainty, Code, Finding};
@@ -135,8 +136,12 @@ pub(super) async fn entries(
     carried: Option<Carried<'_>>,
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
+    let has_dropped =
+        |child: &&Child| child.records_of(RecordKind::FollowUp).any(|it| it.record.is_dropped());
+    let with_dropped: Vec<CaseId> =
+        children.iter().filter(has_dropped).map(|it| it.case.id).collect();
     let load = context.work().list(async move |conn, it| {
-        let dropped = dropped_tasks(conn, &it.council, &ids, window.as_of).await?;
+        let dropped = dropped_tasks(conn, &it.council, &with_dropped, window.as_of).await?;
         reports_on(conn, &it.council, &ids).await.map(|reports| (reports, dropped))
     });
     let (mut reports, mut dropped) = load.await?;
