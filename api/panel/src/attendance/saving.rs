@@ -2,10 +2,11 @@
 
 use permanence_core::Capability;
 use permanence_core::contract::Quorum;
+use permanence_service::access::chairs::{ChairPosts, Chairing};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::rights::{Right, Role, reach};
-use permanence_service::{Caller, CouncilContext, Fault, ServiceError, Subject};
-use permanence_store::ids::{BookingId, SittingId};
+use permanence_service::{CouncilContext, Fault, ServiceError, Subject};
+use permanence_store::ids::BookingId;
 use permanence_store::{Conn, StoreError};
 
 use super::chair::name_deputies;
@@ -83,29 +84,46 @@ pub(crate) async fn save(
     Attended::new(context, sitting, attendance, &bookings).await
 }
 
-/// An error if callers give themselves a seat after the minutes were approved, and would read more with it.
+/// An error if callers give themselves a seat afterwards, and would read more with it.
 pub(crate) async fn late_seat(
     conn: &mut Conn,
-    caller: &Caller,
-    id: SittingId,
+    context: &CouncilContext,
+    sitting: &Sitting,
     stored: &[Attendance],
     new: &[Attendance],
-) -> Result<Option<Fault>, StoreError> {
-    let is_own = |it: &Attendance| it.person_ref.as_ref() == Some(&caller.actor.id);
-    let is_added = |it: &Attendance| {
-        is_own(it)
-            && !stored.iter().any(|old| {
-                is_own(old) && (old.booking_id.is_none() || old.booking_id == it.booking_id)
-            })
+) -> Result<Option<Fault>, ServiceError> {
+    let caller = &context.caller;
+    let refusal = |index: usize, message: &str| {
+        Fault::new(format!("/present/{index}/personRef"), "post_not_held", message)
     };
+    let is_own = |it: &&Attendance| it.person_ref.as_ref() == Some(&caller.actor.id);
+    // The caller's stored entries for the items of a new one.
+    let before = |new: &Attendance| {
+        let id = new.booking_id;
+        stored
+            .iter()
+            .filter(is_own)
+            .filter(move |it| it.booking_id.is_none() || it.booking_id == id)
+    };
+    let mut own = new.iter().enumerate().filter(|it| is_own(&it.1));
+    // The role alone lets a chair run a panel that has no appointed one, but does not open its cases.
+    if sitting.held_on < context.services.today()
+        && caller.rights.manages_only_as_chair()
+        && Chairing::of_request().is_some_and(|it| !it.is_appointed_to(&sitting.panel))
+    {
+        let posts = ChairPosts::of(context.policy(context.services.today())?);
+        let chairs = |it: &Attendance| posts.seats(sitting.panel.as_str(), it);
+        let gains = |it: &Attendance| !before(it).any(|old| chairs(old) || !chairs(it));
+        let message = "The sitting is over and you are not appointed to chair its panel, so you cannot add yourself to this list or take the chair. Ask the panel administrator.";
+        return Ok(own.find(|it| gains(it.1)).map(|it| refusal(it.0, message)));
+    }
     let reads_all =
         |role: &Role| caller.rights.has_role(*role) && reach(*role, Right::CasesRead).council;
-    let Some(index) = new.iter().position(is_added).filter(|_| !Role::ALL.iter().any(reads_all))
-    else {
+    let added = own.find(|it| before(it.1).next().is_none());
+    let Some((index, _)) = added.filter(|_| !Role::ALL.iter().any(reads_all)) else {
         return Ok(None);
     };
-    let minutes = minutes_list_of_sitting(conn, &caller.council, id).await?;
+    let minutes = minutes_list_of_sitting(conn, &caller.council, sitting.id).await?;
     let message = "The minutes are approved, so you cannot add yourself to this list. Ask the panel administrator.";
-    let fault = Fault::new(format!("/present/{index}/personRef"), "post_not_held", message);
-    Ok(minutes.iter().any(|it| it.approved_on.is_some()).then_some(fault))
+    Ok(minutes.iter().any(|it| it.approved_on.is_some()).then(|| refusal(index, message)))
 }

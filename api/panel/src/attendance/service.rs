@@ -165,7 +165,7 @@ pub(crate) async fn record_with(
         let mut faults = unknown_bookings(&attendance, &visible);
         faults.extend(members(conn, council, &before, &mut attendance).await?);
         visible.keep_hidden(&stored, &mut attendance)?;
-        faults.extend(late_seat(conn, &context.caller, id, &stored, &attendance).await?);
+        faults.extend(late_seat(conn, context, &before, &stored, &attendance).await?);
         if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
     };
     context.services.store.read(complete).await?;

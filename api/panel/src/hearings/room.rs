@@ -257,8 +257,8 @@ pub(super) async fn record(
         entry.id = AttendanceId::generate();
     }
     admit(context, &mut sitting, &list).await?;
-    let (caller, stored) = (&context.caller, &room.attended.attendance);
-    let read = async |conn: &mut Conn| late_seat(conn, caller, sitting.id, stored, &list).await;
+    let stored = &room.attended.attendance;
+    let read = async |conn: &mut Conn| late_seat(conn, context, &sitting, stored, &list).await;
     if let Some(fault) = context.services.store.read(read).await? {
         return Err(ServiceError::invalid("/present", fault.code, fault.message));
     }

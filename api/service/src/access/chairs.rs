@@ -7,11 +7,13 @@ use std::sync::Arc;
 
 use chrono::{Days, NaiveDate};
 use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::panel::Capacity;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode, Effect, Finding};
 use permanence_store::ids::{CaseId, SittingId};
 
 use super::store_stood_down::StoodDown;
+use crate::records::Attendance;
 use crate::rights::{Reach, Right, Role, reach};
 use crate::{CouncilContext, Fault, ServiceError, Services};
 
@@ -52,6 +54,15 @@ impl ChairPosts {
     #[must_use]
     pub fn has(&self, panel: &str, post: &str) -> bool {
         Self::is_general(post) || self.0.get(panel).is_some_and(|posts| posts.contains(post))
+    }
+
+    /// Whether an entry of an attendance list is that of a person who can chair the panel.
+    #[must_use]
+    pub fn seats(&self, panel: &str, entry: &Attendance) -> bool {
+        let mut posts = entry.substitute_for.iter().chain([&entry.role]);
+        matches!(entry.capacity, Capacity::Member | Capacity::Substitute)
+            && !entry.is_absent()
+            && posts.any(|post| self.has(panel, post.as_str()))
     }
 
     pub(super) fn panels(&self) -> impl Iterator<Item = &String> {
@@ -113,6 +124,8 @@ pub struct Chairs {
 #[derive(Debug, Clone, Default)]
 pub struct Chairing {
     panels: BTreeSet<String>,
+    /// Those of them to which they are appointed.
+    appointments: BTreeSet<String>,
     /// Whether they are appointed to one of those panels.
     pub is_appointed: bool,
     pub sittings: BTreeSet<SittingId>,
@@ -139,9 +152,12 @@ impl Chairs {
             all.map(|it| it.of.0).filter(|id| !self.has_stood_down(person, *id)).collect()
         };
         let stood_down = self.stood_down.iter().filter(|it| it.person == person);
+        let appointed = own(&self.panels, person).filter(|it| it.person.is_some());
+        let appointments: BTreeSet<String> = appointed.map(|it| it.of.clone()).collect();
         Chairing {
             panels: own(&self.panels, person).map(|it| it.of.clone()).collect(),
-            is_appointed: own(&self.panels, person).any(|it| it.person.is_some()),
+            is_appointed: !appointments.is_empty(),
+            appointments,
             sittings: own(&self.sittings, person).map(|it| it.of).collect(),
             cases: cases(true),
             by_role: cases(false),
@@ -215,6 +231,11 @@ impl Chairing {
     #[must_use]
     pub fn has_case(&self, id: CaseId) -> bool {
         self.cases.contains(&id) || self.by_role.contains(&id)
+    }
+
+    #[must_use]
+    pub fn is_appointed_to(&self, panel: &Code) -> bool {
+        self.appointments.contains(panel.as_str())
     }
 
     pub fn require_panel(&self, panel: &Code) -> Result<(), ServiceError> {

@@ -9,7 +9,7 @@ use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
-use permanence_core::panel::{BookingStatus, Capacity};
+use permanence_core::panel::BookingStatus;
 use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{attendance, bookings, cases, decisions, panel_members, sittings};
@@ -18,6 +18,7 @@ use permanence_store::{Conn, Document, Moment, Row as _, StoreError, load, load_
 use super::chairs::{Business, CHAIRING_LASTS, ChairPosts, Chairs};
 use super::claims::SEAT_LASTS;
 use super::store::AttendanceRow;
+use super::store_adjourned::{MovedRow, adjourned_and_moved, adjourned_at};
 use super::store_stood_down::stood_down;
 use crate::fact_sheet::local_day;
 use crate::records::Attendance;
@@ -80,6 +81,7 @@ pub fn chairs<'a>(
                 .filter(decisions::council.eq(code))
                 .filter(decisions::created_at.ge(Moment::new(recent)))
                 .select((decisions::case_id, decisions::created_at, decisions::details));
+            moved: MovedRow = adjourned_and_moved!(code, bookings::status.ne(BookingStatus::Withdrawn.as_str()));
         }
         let end_of = |(.., on): &SittingRow| on.checked_add_days(CHAIRING_LASTS);
         let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
@@ -95,7 +97,12 @@ pub fn chairs<'a>(
             |it: &SittingRow| all.panels.iter().any(|one| one.of == it.1 && one.person.is_some());
         let held: Vec<&SittingRow> =
             held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
-        let (booked, lists) = items(conn, code, &held, is_live).await?;
+        let (mut booked, lists) = items(conn, code, &held, is_live).await?;
+        for row @ (id, item_id, _, case_id, status, ..) in &moved {
+            for (at, _) in adjourned_at(row) {
+                booked.entry(at).or_default().push((*id, *item_id, at, *case_id, status.clone()));
+            }
+        }
         let is_closed = |it: &BookedRow| it.4 == CaseStatus::Closed.as_str();
         for row @ (id, panel, on) in held {
             let (list, agenda) = (part(&lists, id), part(&booked, id));
@@ -185,15 +192,7 @@ fn in_the_chair(
     list: &[Attendance],
     terms: &[TermRow],
 ) -> Vec<String> {
-    let chairs = |it: &&Attendance| {
-        matches!(it.capacity, Capacity::Member | Capacity::Substitute)
-            && !it.is_absent()
-            && it
-                .substitute_for
-                .iter()
-                .chain([&it.role])
-                .any(|post| posts.has(panel, post.as_str()))
-    };
+    let chairs = |it: &&Attendance| posts.seats(panel, it);
     let named = distinct(list.iter().filter(chairs).filter_map(|it| it.person_ref.clone()));
     let is_absent = |person: &String| {
         list.iter().any(|it| it.is_absent() && it.person().as_ref() == Some(person))

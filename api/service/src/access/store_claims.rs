@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use chrono::NaiveDate;
 use diesel::pg::Pg;
 use diesel::prelude::*;
+use diesel::sql_types::Bool;
 use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
@@ -23,6 +24,7 @@ use serde_json::Value;
 
 use super::claims::{Claim, SEAT_LASTS, of_named};
 use super::store::AttendanceRow;
+use super::store_adjourned::{MovedRow, adjourned_and_moved, adjourned_at};
 use super::store_cover::{Covered, cover_claims};
 use super::store_stood_down::stood_down;
 use crate::audit::kinds::CASE;
@@ -65,6 +67,7 @@ pub(super) struct OfPerson<'a> {
 struct Rows {
     naming: Vec<Naming>,
     booked: Vec<BookedRow>,
+    moved: Vec<MovedRow>,
     /// The whole lists of the sittings in `booked`.
     attending: Vec<Attendance>,
     terms: Vec<Term>,
@@ -73,7 +76,7 @@ struct Rows {
 
 /// One statement, with a condition for each table.
 macro_rules! rows {
-    ($conn:ident, $council:ident $(, among $list:ident)?; $cases:expr, $sittings:expr, $terms:expr, $people:expr) => {{
+    ($conn:ident, $council:ident $(, among $list:ident)?; $cases:expr, $sittings:expr, $moved:expr, $terms:expr, $people:expr) => {{
         let council = $council.as_str();
         load_together! { $conn $(, among $list)?;
             naming: Naming = cases::table
@@ -89,6 +92,7 @@ macro_rules! rows {
                     bookings::id, bookings::item_id, bookings::status, cases::id, cases::status,
                     sittings::id, sittings::panel, sittings::held_on, sittings::status,
                 ));
+            moved: MovedRow = adjourned_and_moved!(council, $moved);
             attending: AttendanceRow = attendance::table
                 .filter(attendance::council.eq(council))
                 .filter(attendance::sitting_id.eq_any($sittings))
@@ -105,7 +109,7 @@ macro_rules! rows {
                 .filter($people)
                 .select((people::reference, people::kind, people::left_on, people::covered_until));
         }
-        Rows { naming, booked, attending: AttendanceRow::records(attending), terms, people }
+        Rows { naming, booked, moved, attending: AttendanceRow::records(attending), terms, people }
     }};
 }
 
@@ -127,12 +131,15 @@ pub(super) async fn claims_of_person(
             .filter(held_on.nullable().ge(since).or(id.nullable().eq(sitting_id)))
             .select(id)
     };
-    let rows = rows!(conn, council;
+    let mut rows = rows!(conn, council;
         cases::people_key.is_not_null().and(cases::people_key.like(&key)),
         wanted(),
+        seats.into_sql::<Bool>(),
         panel_members::person_ref.eq(person),
         people::reference.eq(person).or(people::covered_by.eq(person))
     );
+    let is_wanted = |id, on| Some(id) == sitting_id || since.is_some_and(|since| on >= since);
+    Box::pin(rows.add_adjourned(conn, council, is_wanted)).await?;
     let covers = posts && rows.has_cover(as_of.today);
     let mut claims = rows.claims(conn, council, as_of, Some(person)).await?;
     if covers {
@@ -157,12 +164,14 @@ pub fn claims_on_cases<'a>(
                     .filter(own.field(bookings::case_id).eq_any(ids))
                     .select(own.field(bookings::sitting_id))
             };
-            let rows = rows!(conn, council, among ids;
+            let mut rows = rows!(conn, council, among ids;
                 among!(cases::id, ids),
                 wanted(),
+                among!(bookings::case_id, ids),
                 panel_members::person_ref.is_not_null(),
                 people::kind.ne(STAFF).or(people::left_on.is_not_null()).or(people::covered_by.is_not_null())
             );
+            Box::pin(rows.add_adjourned(conn, council, |_, _| true)).await?;
             if rows.has_cover(as_of.today) {
                 all.extend(
                     Box::pin(cover_claims(conn, council, Covered::Cases(ids), as_of)).await?,
@@ -273,6 +282,43 @@ pub(super) async fn of_posts(
 }
 
 impl Rows {
+    /// Puts each booking that has moved back on the agendas of the wanted sittings that adjourned it.
+    async fn add_adjourned(
+        &mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        is_wanted: impl Fn(SittingId, NaiveDate) -> bool,
+    ) -> Result<(), StoreError> {
+        let all = self.moved.iter().flat_map(adjourned_at);
+        let ids: Vec<SittingId> =
+            all.filter(|it| is_wanted(it.0, it.1)).map(|it| it.0).unique().collect();
+        if ids.is_empty() {
+            return Ok(());
+        }
+        let council = council.as_str();
+        load_together! { conn;
+            held: (SittingId, String, NaiveDate, String) = sittings::table
+                .filter(sittings::council.eq(council))
+                .filter(sittings::id.eq_any(&ids))
+                .select((sittings::id, sittings::panel, sittings::held_on, sittings::status));
+            attending: AttendanceRow = attendance::table
+                .filter(attendance::council.eq(council))
+                .filter(attendance::sitting_id.eq_any(&ids))
+                .select(<AttendanceRow as Selectable<Pg>>::construct_selection());
+        }
+        self.attending.retain(|it| !ids.contains(&it.sitting_id));
+        self.attending.extend(AttendanceRow::records(attending));
+        for row in &self.moved {
+            let earlier = adjourned_at(row);
+            for sitting in held.iter().filter(|it| earlier.iter().any(|own| own.0 == it.0)) {
+                let (id, item_id, status, case_id, case_status, ..) = row.clone();
+                let (at, panel, on, state) = sitting.clone();
+                self.booked.push((id, item_id, status, case_id, case_status, at, panel, on, state));
+            }
+        }
+        Ok(())
+    }
+
     fn has_cover(&self, today: NaiveDate) -> bool {
         self.people.iter().any(|it| it.3 >= Some(today))
     }

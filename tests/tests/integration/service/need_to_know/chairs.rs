@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{CHAIR, Derby, MATCH, appoint, heard, tasks};
+use super::{CHAIR, Derby, MATCH, appoint, attendance, heard, tasks};
 use crate::on_both_databases;
 use crate::support::{TestApp, councils, id, text};
 
@@ -45,6 +45,72 @@ on_both_databases!(
             other.get(&format!("/sittings/{sitting}")).ok().await["sitting"]["operations"],
             json!([])
         );
+    }
+
+    async fn a_chair_does_not_gain_a_past_sitting_by_their_own_entry(database: &TestDatabase) {
+        let [case, sitting, ..] = heard(database).await;
+        let day = Derby::on(database, "2026-04-04").await;
+        let (other, path) =
+            (day.user("other", Role::PanelChair), format!("/sittings/{sitting}/attendance"));
+        let entry = |role: &str, capacity: &str| {
+            attendance(&[json!({ "role": role, "capacity": capacity, "personRef": "other" })])
+        };
+        let refused = [("/present/2/personRef".into(), "post_not_held".into())];
+        let observer = entry("iro_representative", "observer");
+        assert_eq!(other.put(&path, &observer).await.faults(), refused);
+        other.get(&format!("/cases/{case}")).await.expect(404);
+
+        // The administrator can add them, and they can then correct the list, but not take the chair.
+        day.clerk.put(&path, &observer).ok().await;
+        other.put(&path, &observer).ok().await;
+        assert_eq!(other.put(&path, entry(CHAIR, "member")).await.faults(), refused);
+        day.user("chair", Role::PanelChair).put(&path, attendance(&[])).ok().await;
+        appoint(&day, "other", "2026-01-01", None).await;
+        other.put(&path, &observer).ok().await;
+    }
+
+    async fn those_who_heard_an_adjourned_item_keep_it_when_it_moves(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        appoint(&day, "next", "2026-01-01", None).await;
+        let (case, sitting) =
+            (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+        let booking = day.book(&case, &sitting, json!({})).await;
+        day.report_on_carers(&case, "Robin Heath").await;
+        let day = Derby::on(database, "2026-03-25").await;
+        day.attend(&sitting, &[]).await;
+        let path = format!("/bookings/{booking}");
+        let advice = json!({ "givenBy": "local_authority_lawyer", "advice": "The order can end." });
+        let lawyer = day.user("lawyer", Role::LegalAdviser);
+        lawyer.post(&format!("{path}/legal-advice"), advice).success().await;
+        let adjournment = json!({ "reason": "Time ran out." });
+        day.clerk.post(&format!("{path}/adjournment"), adjournment).success().await;
+        let minutes = day.minute(&sitting, &booking, "Heard in part.").await;
+        let privileged =
+            json!({ "entries": [{ "bookingId": booking, "privileged": "Seek an order." }] });
+        day.head.patch(&minutes, privileged).ok().await;
+
+        for (today, to) in [("2026-03-26", "2026-04-22"), ("2026-03-27", "2026-05-27")] {
+            let day = Derby::on(database, today).await;
+            let to =
+                json!({ "sittingId": day.clerk.sitting(to).id().await, "reason": "To go on." });
+            day.clerk.post(&format!("{path}/relocation"), to).success().await;
+            let read =
+                async |who: &str, role: Role, path: &str| day.user(who, role).get(path).await.text;
+            assert!(read("member", Role::PanelMember, &minutes).await.contains("Heard in part."));
+            assert!(!read("absent", Role::PanelMember, &minutes).await.contains("Heard in part."));
+            assert!(read("chair", Role::PanelChair, &minutes).await.contains("Seek an order."));
+            let advice = read("chair", Role::PanelChair, &format!("{path}/legal-advice")).await;
+            assert!(advice.contains("The order can end."), "{advice}");
+            assert_eq!(day.open_to(&case, "member").await, ["seat"]);
+        }
+
+        let day = Derby::on(database, "2026-06-18").await;
+        for (who, role) in [("member", Role::PanelMember), ("chair", Role::PanelChair)] {
+            let reader = day.user(who, role);
+            reader.get(&format!("/cases/{case}")).await.expect(404);
+            let text = reader.get(&minutes).await.text;
+            assert!(text.contains("Heard in part.") && !text.contains("Seek an order."), "{text}");
+        }
     }
 
     async fn a_chair_keeps_their_sitting_for_twelve_weeks(database: &TestDatabase) {
