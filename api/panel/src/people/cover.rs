@@ -3,9 +3,10 @@
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
 use permanence_cases::users::{PERSON_UNKNOWN, user_id};
-use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::access::chairs::ChairPosts;
+use permanence_service::access::store_cover::opens_a_case;
 use permanence_service::case_people::{COLUMNS, is_same_post};
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
@@ -21,6 +22,7 @@ const WITHOUT_EFFECT: &str = "cover_without_effect";
 
 const FOR_CHAIR: &str = "Cover does not pass on the work of a chair. Appoint the colleague as a deputy chair for the time of the leave, or list them as chair in a sitting's attendance.";
 const FOR_MEMBER: &str = "Cover does not pass on a seat on a panel. Appoint the colleague as a substitute, or add them to a sitting's attendance.";
+const FOR_MANAGER: &str = "Cover opens only the cases that name this person. If they manage a team, give their record the role `team_manager` and that `team`.";
 const LONGEST: Months = Months::new(12);
 
 /// `None` keeps a field, and `Some(None)` clears it.
@@ -102,12 +104,13 @@ pub(super) async fn warnings(
 ) -> Result<Vec<Finding>, ServiceError> {
     let today = context.services.today();
     let Some(cover) = person.cover().filter(|it| today <= it.until) else { return Ok(Vec::new()) };
-    let absent = cover.absent.clone();
+    let (absent, as_of) = (cover.absent.clone(), context.services.access_as_of());
     let read = context.work().list(async move |conn, caller| {
         let terms = panel_member_list_of_person(conn, &caller.council, &absent).await?;
-        Ok::<_, StoreError>((terms, roles_used(conn, &caller.council, &absent).await?))
+        let has_cases = opens_a_case(conn, &caller.council, &absent, as_of).await?;
+        Ok::<_, StoreError>((terms, roles_used(conn, &caller.council, &absent).await?, has_cases))
     });
-    let (mut terms, used) = read.await?;
+    let (mut terms, used, has_cases) = read.await?;
     terms.retain(|it| it.from_on <= cover.until && it.to_on.is_none_or(|to| today <= to));
     let policy = context.policy(today)?;
     let chairs = ChairPosts::of(policy);
@@ -129,6 +132,12 @@ pub(super) async fn warnings(
                 label(policy, post)
             ));
         }
+    }
+    let is_manager =
+        person.roles.iter().any(|it| *it == *TEAM_MANAGER) || used.contains(&Role::TeamManager);
+    let has_no_post = person.roles.is_empty() && messages.is_empty() && !has_cases;
+    if cover.team.is_none() && (is_manager || has_no_post) {
+        messages.push(FOR_MANAGER.to_owned());
     }
     let finding = |message: String| {
         Some(Finding::new(Code::new(WITHOUT_EFFECT).ok()?, Effect::Flag, message))

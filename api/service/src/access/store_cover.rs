@@ -20,7 +20,19 @@ type CoverRow = (String, Document, Option<String>, String, NaiveDate);
 #[derive(Clone, Copy)]
 pub(super) enum Covered<'a> {
     By(&'a str),
+    /// The absent person.
+    For(&'a str),
     Cases(&'a [CaseId]),
+}
+
+/// Whether the cover for an absent person opens any case today.
+pub async fn opens_a_case(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    absent: &str,
+    as_of: AsOf,
+) -> Result<bool, StoreError> {
+    Ok(!Box::pin(cover_claims(conn, council, Covered::For(absent), as_of)).await?.is_empty())
 }
 
 /// A claim for each post that cover gives today.
@@ -35,6 +47,10 @@ pub(super) async fn cover_claims(
     let only = match wanted {
         Covered::By(person) => {
             covers.retain(|it| it.by == person);
+            None
+        }
+        Covered::For(person) => {
+            covers.retain(|it| it.absent == person);
             None
         }
         Covered::Cases(ids) => Some(ids),

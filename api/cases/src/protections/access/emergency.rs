@@ -79,7 +79,7 @@ async fn hidden_case(
     Ok((case.id, None))
 }
 
-/// Whether the caller's access was revoked, and none was granted since.
+/// Whether the caller's access was revoked, and none was granted since. A loan that was ended early is only handed back.
 async fn was_revoked(unit: &mut Unit<'_>, case_id: CaseId) -> Result<bool, ServiceError> {
     let filter = AccessFilter {
         case_id: Some(case_id),
@@ -88,6 +88,8 @@ async fn was_revoked(unit: &mut Unit<'_>, case_id: CaseId) -> Result<bool, Servi
         ..AccessFilter::default()
     };
     let all = case_access_list(unit.tx, unit.council, &filter, None, i64::from(i32::MAX)).await?;
-    let latest = all.iter().max_by_key(|access| access.updated_at);
+    let is_handed_back =
+        |it: &&CaseAccess| it.loan.is_some() && !it.emergency && it.revoked_at.is_some();
+    let latest = all.iter().filter(|it| !is_handed_back(it)).max_by_key(|access| access.updated_at);
     Ok(latest.is_some_and(|access| access.revoked_at.is_some()))
 }

@@ -254,8 +254,8 @@ async fn revoke_case_access(
 /// of the case.
 ///
 /// In strict mode, emergency access allows only reading, and the response is 409 if the caller is another system or their access
-/// was revoked. With the setting `emergency_outside_scope`, a social worker or team manager can also read an unrestricted case
-/// outside their scope.
+/// was revoked. Ending a loan does not count as that. With the setting `emergency_outside_scope`, a social worker or team manager
+/// can also read an unrestricted case outside their scope.
 ///
 /// A person who is excluded from the case cannot take emergency access to it.
 #[op(post "/v1/councils/{council}/emergency-access", tag = "Cases", also(404, 409))]

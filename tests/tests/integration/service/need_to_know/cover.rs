@@ -95,6 +95,26 @@ on_both_databases!(
         day.worker("locum").post(&path, json!({})).ok().await;
     }
 
+    async fn cover_for_a_manager_without_a_post_on_record_gets_a_warning(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        day.clerk.person("locum", "Kit Harrow").create().await;
+        let case = day.child("Wren", json!({ "team": "north" })).await;
+        let without_role = day.clerk.person("tm-1", "Sam Example").set("team", "north").id().await;
+        let without_team = day.clerk.person("tm-2", "Jo Marsh").set("roles", ["team_manager"]);
+        for person in [&without_role, &without_team.id().await] {
+            let findings = cover(&day, person).await;
+            assert_eq!(findings[0]["code"], "cover_without_effect");
+            assert!(text(&findings[0]["message"]).contains("If they manage a team"), "{findings}");
+        }
+        let worker = day.clerk.person("sw-Wren", "Bo Birch").id().await;
+        let roles = json!({ "roles": ["team_manager"] });
+        day.clerk.patch(&format!("/people/{without_role}"), roles).ok().await;
+        day.user("locum", Role::TeamManager).get(&format!("/cases/{case}")).ok().await;
+        for person in [without_role, worker] {
+            assert_eq!(cover(&day, &person).await, json!([]));
+        }
+    }
+
     async fn cover_that_passes_on_no_work_says_what_to_do_instead(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         appoint(&day, "chair", "2026-01-01", None).await;

@@ -33,6 +33,26 @@ on_both_databases!(
         assert!(tasks(&Derby::on(database, "2026-06-15").await.head, CHECK).await.is_empty());
     }
 
+    async fn a_loan_that_was_handed_back_does_not_block_emergency_access(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = day.child("Wren", json!({})).await;
+        day.restrict(&case).await;
+        let loan = json!({ "person": "iro", "loan": "write", "untilAt": "2026-03-20T17:00:00Z", "reason": "Leave." });
+        let loan = day.head.post(&format!("/cases/{case}/access"), loan).created().await;
+        let revoke = async |day: &Derby, access: String| {
+            let path = format!("/case-access/{access}/revocation");
+            day.head.post(&path, json!({ "reason": "No longer needed." })).ok().await;
+        };
+        revoke(&Derby::on(database, "2026-03-09").await, id(&loan)).await;
+
+        let day = Derby::on(database, "2026-07-09").await;
+        let officer = day.user("iro", Role::IndependentReviewingOfficer);
+        let asking = json!({ "reference": "Wren", "reason": "The police ask." });
+        let taken = officer.post("/emergency-access", &asking).created().await;
+        revoke(&day, id(&taken)).await;
+        officer.post("/emergency-access", &asking).await.expect(409);
+    }
+
     async fn emergency_access_to_another_teams_case_gives_the_head_the_task(
         database: &TestDatabase,
     ) {
