@@ -292,12 +292,13 @@ impl Update<'_> {
             && (is_named || !self.records.is_empty() || refused_before != imported.refused_to())
         {
             let closed_on = self.case.closed_on;
-            self.settle(&evidence, imported);
+            self.settle(&evidence, &mut details);
             // The sync has not heard of this time in care, and must not close the case again for the earlier one.
-            if imported.has_synced_episodes() && closed_on > self.case.closed_on {
+            if details.imported.has_synced_episodes() && closed_on > self.case.closed_on {
                 details.reopened = Some(Reopening { on: self.context.today, closed_on });
             }
         }
+        let imported = &mut details.imported;
         if is_named && !imported.has_synced_episodes() {
             self.report_doubt(&evidence);
         }

@@ -9,7 +9,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::closure::is_reopened;
 use permanence_cases::facts::care::records_of_care;
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::imported::{IMPORT_UNDONE, Imported, LEFT_CARE, confirmed_end};
+use permanence_cases::imported::{CaseDetails, IMPORT_UNDONE, Imported, LEFT_CARE, confirmed_end};
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{
     ADULT_AGE, CareHistory, CareState, Doubt, Episode, Evidence, SourceState, Teller,
@@ -174,12 +174,25 @@ impl Update<'_> {
         };
         self.case.status == CaseStatus::Closed
             && left_on(sources).is_none_or(|day| day > self.context.today)
-            && sources.iter().any(is_news)
+            && (sources.iter().any(is_news) || self.takes_back_end(sources))
+    }
+
+    /// Whether the sources have the child in care, and no longer the end that was confirmed, or that the last episode had.
+    fn takes_back_end(&self, sources: &[SourceState]) -> bool {
+        let episodes =
+            self.stored.events.iter().filter(|it| it.kind == EPISODE && it.withdrawn_on.is_none());
+        let ended = episodes.max_by_key(|it| it.started_on).filter(|it| it.ended_on.is_some());
+        let changed = self.changes.changed_events.iter().rev();
+        let mut changed = changed.take_while(|it| it.case_id == self.case.id);
+        let is_open_again =
+            ended.is_some_and(|old| changed.any(|it| it.id == old.id && it.ended_on.is_none()));
+        (is_open_again || confirmed_end(&self.case).is_some())
+            && by_sources(sources) == CareState::InCare
     }
 
     /// Gives the case the status that the records ask for, unless a user has chosen the other.
-    pub fn settle(&mut self, evidence: &Evidence, imported: &mut Imported) {
-        let today = self.context.today;
+    pub fn settle(&mut self, evidence: &Evidence, details: &mut CaseDetails) {
+        let (today, imported) = (self.context.today, &mut details.imported);
         let left_on = evidence.recorded(today).0.left_on().filter(|day| *day <= today);
         let (is_open, reason) =
             (self.case.status == CaseStatus::Open, self.case.closed_reason.as_deref());
@@ -203,7 +216,10 @@ impl Update<'_> {
             }
             Some(day) if reason == Some(LEFT_CARE) => self.case.closed_on = Some(day),
             Some(day) => self.close(day, LEFT_CARE, Rule::LeftCare),
-            None if !is_open && has_reason_to_open => self.reopen(),
+            None if !is_open && has_reason_to_open => {
+                details.confirmations.retain(|it| it.left_on.is_none());
+                self.reopen();
+            }
             None => {}
         }
     }
@@ -254,9 +270,13 @@ impl Update<'_> {
 
 /// The day on which the child left care, by the episodes and lists alone.
 fn left_on(sources: &[SourceState]) -> Option<NaiveDate> {
+    by_sources(sources).left_on()
+}
+
+fn by_sources(sources: &[SourceState]) -> CareState {
     let mut evidence = Evidence::default();
     evidence.sources.extend(sources);
-    evidence.by_sources().0.left_on()
+    evidence.by_sources().0
 }
 
 /// Whether the sources have the child, and do not end their time in care.

@@ -262,7 +262,7 @@ impl Syncing<'_, '_> {
         {
             // An episode that was left out may be a later one.
             if before.status == CaseStatus::Closed || !self.given.lacks(events::EPISODE) {
-                self.update.settle(&evidence, &mut details.imported);
+                self.update.settle(&evidence, &mut details);
             }
             let case = &self.update.case;
             closed_on = case

@@ -67,6 +67,37 @@ on_both_databases!(
         assert_eq!(listed(&app, "questions").await, [CLOSE]);
     }
 
+    async fn a_case_reopens_when_the_end_for_which_it_was_closed_is_taken_back(
+        database: &TestDatabase,
+    ) {
+        let (app, set_day) = server(database).await;
+        let in_care = with([episode("1", "2025-10-01")]);
+        let left = with([ended(episode("1", "2025-10-01"), "2026-02-23", "E5")]);
+        let case = case_path(&sync(&app, &left).await);
+        let status = async || manager(&app).get(&case).ok().await["status"].take();
+        let close = async || {
+            manager(&app).put(&format!("{case}/closure"), json!({ "reason": "Left." })).ok().await
+        };
+        assert_eq!(confirm(&app, &case, END).await["status"], "closed");
+        set_day("2026-03-03");
+        sync(&app, &in_care).await;
+        assert_eq!(status().await, "open");
+
+        // The old confirmation does not undo a user's closure.
+        close().await;
+        set_day("2026-03-04");
+        sync(&app, &in_care).await;
+        assert_eq!(status().await, "closed");
+
+        let reason = json!({ "reason": "A mistake." });
+        manager(&app).post(&format!("{case}/reopening"), reason).ok().await;
+        sync(&app, &left).await;
+        close().await;
+        set_day("2026-03-05");
+        sync(&app, &in_care).await;
+        assert_eq!(status().await, "open");
+    }
+
     async fn a_confirmed_end_of_care_is_on_the_page_and_hides_no_return(database: &TestDatabase) {
         let (app, set_day) = server(database).await;
         let left = || ended(episode("1", "2025-10-01"), "2026-02-23", "E5");
