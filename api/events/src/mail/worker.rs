@@ -25,7 +25,9 @@ use crate::webhooks::sender::Outcome;
 use crate::webhooks::store::{
     webhook_create_mail_in_txn, webhook_state_in_txn, webhook_state_update_in_txn,
 };
-use crate::webhooks::store_deliveries::{delivery_list_of_mail, delivery_put_in_txn};
+use crate::webhooks::store_deliveries::{
+    delivery_list, delivery_list_of_mail, delivery_put_in_txn,
+};
 
 const LOG_TARGET: &str = "permanence_api::events::mail";
 
@@ -37,6 +39,9 @@ const RENEW_EVERY: Duration = Duration::from_secs(5);
 
 /// Time between two attempts to get a claim that another server has.
 const ASK_EVERY: Duration = Duration::from_millis(200);
+
+/// For so long an accepted message shows that the mail server is set up.
+const WORKS_FOR: TimeDelta = TimeDelta::days(30);
 
 /// What became of the messages of a council.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -185,14 +190,16 @@ impl Round {
         Ok(sent)
     }
 
-    /// Blames the addresses if the server has accepted another message, or has failed for only one person. Otherwise it is an outage.
+    /// Blames the addresses if the server has accepted another message, or works and has failed for only one person. Otherwise it is an
+    /// outage.
     async fn settle_unclear(
         &self,
         refusals: Vec<(&Message, Delivery, Failure)>,
         sent: &mut Sent,
     ) -> Result<(), ServiceError> {
         let people: HashSet<_> = refusals.iter().map(|(message, ..)| message.person_id).collect();
-        let is_address = sent.accepted > 0 || (people.len() == 1 && sent.outage.is_none());
+        let is_address = sent.accepted > 0
+            || (people.len() == 1 && sent.outage.is_none() && self.has_accepted_lately().await?);
         for (message, delivery, failure) in refusals {
             if is_address {
                 let is_for_good = failure.status >= Some(500);
@@ -211,6 +218,14 @@ impl Round {
             }
         }
         Ok(())
+    }
+
+    async fn has_accepted_lately(&self) -> Result<bool, ServiceError> {
+        let last = self.context.read(async |conn, council| {
+            delivery_list(conn, council, mail_webhook(), &[DeliveryStatus::Delivered], None, 1)
+                .await
+        });
+        Ok(last.await?.iter().any(|it| it.updated_at > Clock::System.now() - WORKS_FOR))
     }
 
     /// Gives each message its delivery, and ends the waiting deliveries whose message is no longer due.

@@ -73,8 +73,8 @@ impl Office {
     async fn appoint(&self, mailboxes: &[&str]) -> Vec<Value> {
         let post = self.get(Role::HeadOfService, "").await.json()["panels"][0]["posts"][0].clone();
         let mut ids = Vec::new();
-        for (number, mailbox) in mailboxes.iter().enumerate() {
-            let (reference, name) = (format!("member-{number}"), "Robin Testperson");
+        for mailbox in mailboxes {
+            let (reference, name) = (format!("member-{mailbox}"), "Robin Testperson");
             let email = format!("{mailbox}@anytown.example");
             let person =
                 self.by(Role::PanelAdministrator).person(&reference, name).set("email", email);
@@ -271,6 +271,27 @@ async fn an_unclear_refusal_is_judged_by_the_other_messages(database: &TestDatab
     let (is_ok, text) = send("550 No such user");
     assert!(is_ok && tasks().await.len() == 2, "{text}");
     office.deliveries(0, "status", "retrying").await;
+}
+
+#[tokio::test]
+#[ignore = "needs aiosmtpd: run ./test --all"]
+async fn a_relay_that_has_accepted_nothing_gets_no_address_blamed() {
+    let (database, mut smtp) = (TestDatabase::sqlite(), MailServer::start());
+    let off = [("PERMANENCE__MAIL__URL", "")];
+    let office = Office::open(&[&settings(&database, &smtp)[..], &off].concat());
+    office.sitting(json!({ "heldOn": "2026-03-25" })).await;
+    smtp.refuse("", "550 5.7.64 Relay access denied");
+    // Each run finds one more member.
+    for member in ["a", "b", "c"] {
+        office.appoint(&[member]).await;
+        let (is_ok, text) = run(&["jobs", "run"], &settings(&database, &smtp), &[]);
+        assert!(!is_ok, "{text}");
+    }
+    let path = "/actions?code=correct_email_address";
+    assert_eq!(office.get(Role::PanelAdministrator, path).ok().await["items"], json!([]));
+    smtp.recover();
+    assert!(run(&["jobs", "run"], &settings(&database, &smtp), &[]).0);
+    assert_eq!(mailboxes(&smtp.received()), ["a", "b", "c"]);
 }
 
 /// Runs a command, and returns whether it succeeded and all that it printed.
