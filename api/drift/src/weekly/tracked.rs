@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Finding;
+use permanence_core::care::EndReason;
 use permanence_core::weekly::{
     Assessment, Basis, Outlook, Practice, Present, Progress, Reason, Stage, Wait, WaitState, Window,
 };
@@ -23,6 +24,8 @@ pub struct Tracked {
     /// `None` unless the child is in care.
     pub progress: Option<Progress>,
     pub wait: Option<Wait>,
+    /// The order with which the child left care last time, if it gave them a permanent home.
+    pub(crate) earlier_order: Option<&'static str>,
     /// What the warnings need and no file shows.
     pub(crate) unseen: Vec<&'static str>,
     /// The last day of the oldest data on which the child's results depend.
@@ -62,6 +65,7 @@ impl Tracked {
             stage: seen.progress.as_ref().and_then(|progress| progress.reason(None)),
             progress: seen.progress.clone(),
             wait: seen.wait.clone(),
+            earlier_order: earlier_order(seen),
             unseen: seen.unseen.clone(),
             all_known_to: seen.all_known_to,
             waiting_since: open.filter_map(|it| it.since).min(),
@@ -185,4 +189,13 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
         ..it.clone()
     });
     unlisted.chain(gaps).chain(no_plan).collect()
+}
+
+fn earlier_order(seen: &Evaluated) -> Option<&'static str> {
+    match seen.timeline.times_in_care().iter().rfind(|it| it.ended_on.is_some())?.end? {
+        end if end.is_adoption() => Some("an adoption order"),
+        end if end.is_special_guardianship() => Some("a special guardianship order"),
+        EndReason::ChildArrangementsOrder => Some("a child arrangements order"),
+        _ => None,
+    }
 }

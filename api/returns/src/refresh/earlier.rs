@@ -7,12 +7,17 @@ use permanence_core::contract::fact;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::plan_history::SsdPlan;
+use super::plan_history::{SsdPlan, present_plan};
+use crate::PlanReading;
 use crate::told::{SourceFact, looked_after};
 use crate::unread::find;
 
 /// The name under which a stored row has its earlier spans.
 const EARLIER: &str = "earlier_spans";
+pub(super) const IS_ORDER_FOR_CARERS: &str = "plan_is_order_for_carers";
+/// The options that "SGO/CAO" can stand for.
+const ORDERS_FOR_CARERS: [&str; 3] =
+    ["special_guardianship", "child_arrangements", "care_order_with_move_to_sgo_or_cao"];
 
 impl SourceFact {
     /// The entry of a row that holds these spans.
@@ -54,6 +59,7 @@ impl LastRow {
             fact::MATCHED,
             fact::HAS_PERMANENCE_PLAN,
             fact::OPTION,
+            IS_ORDER_FOR_CARERS,
             EARLIER,
         ];
         let facts = facts.iter().filter(|it| read.contains(&it.name.as_ref()));
@@ -86,14 +92,14 @@ pub fn remember(
         let kind = text(old, fact::PLACEMENT_TYPE);
         spans.push(EarlierSpan::Placement { started_on, kind, is_long_term });
     }
-    let planned_on = start(old, fact::OPTION).filter(|on| *on < known_on);
-    if !differs(fact::OPTION) && planned_on > since {
-        // A plan that the list only repeats is no news.
-        date_plan(new, planned_on);
-    } else if let Some((started_on, option)) = planned_on.zip(text(old, fact::OPTION))
-        && find(new, fact::OPTION).is_some()
-    {
-        spans.push(EarlierSpan::Plan { started_on, ended_on: seen_on, option });
+    let before = present_plan(old).filter(|(_, on)| *on < known_on);
+    if let Some(((option, started_on), (now, _))) = before.zip(present_plan(new)) {
+        if option == now && option != PlanReading::OPEN && Some(started_on) > since {
+            // A plan that the list only repeats is no news.
+            date_plan(new, Some(started_on));
+        } else if ends_plan(&option, &now) {
+            spans.push(EarlierSpan::Plan { started_on, ended_on: seen_on, option });
+        }
     }
     let has_plan = |row: &[SourceFact]| find(row, fact::HAS_PERMANENCE_PLAN)?.value.as_bool();
     if seen_on < known_on && has_plan(old) == Some(false) && has_plan(new) == Some(true) {
@@ -112,6 +118,17 @@ pub fn remember(
     let spans: Vec<EarlierSpan> =
         spans.iter().enumerate().filter(is_first).map(|it| it.1.clone()).collect();
     new.extend((!spans.is_empty()).then(|| SourceFact::of_earlier_spans(&spans)));
+}
+
+/// Whether a row's plan ends the one before it. A plan without a single option does so only if it cannot be that plan.
+fn ends_plan(before: &str, now: &str) -> bool {
+    match (before, now) {
+        (PlanReading::ORDER_FOR_CARERS, other) | (other, PlanReading::ORDER_FOR_CARERS) => {
+            before != now && !ORDERS_FOR_CARERS.contains(&other)
+        }
+        (PlanReading::OPEN, _) => ORDERS_FOR_CARERS.contains(&now),
+        (_, now) => now != PlanReading::OPEN,
+    }
 }
 
 pub(super) fn date_plan(row: &mut [SourceFact], since: Option<NaiveDate>) {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::Merging;
-use super::earlier::date_plan;
+use super::earlier::{IS_ORDER_FOR_CARERS, date_plan};
 use super::missing_plans::{PLAN_DUE, PLANS, in_care_since, says_none};
 use crate::delivered::Piece;
 use crate::episodes::left_care_on;
@@ -234,13 +234,11 @@ fn is_recent(day: NaiveDate, today: NaiveDate) -> bool {
 }
 
 /// The option of a row as a care event has it, and the day from which the row applies.
-fn present_plan(row: &[SourceFact]) -> Option<(String, NaiveDate)> {
+pub(super) fn present_plan(row: &[SourceFact]) -> Option<(String, NaiveDate)> {
     let since = find(row, fact::HAS_PERMANENCE_PLAN).filter(|it| it.value == true)?.holds_from?;
     let option = match find(row, fact::OPTION) {
         Some(option) => option.value.as_str()?,
-        None if find(row, "plan_is_order_for_carers")?.value == true => {
-            PlanReading::ORDER_FOR_CARERS
-        }
+        None if find(row, IS_ORDER_FOR_CARERS)?.value == true => PlanReading::ORDER_FOR_CARERS,
         None => PlanReading::OPEN,
     };
     Some((option.to_owned(), since))

@@ -107,6 +107,7 @@ pub(super) fn add_last_rows(snapshot: &mut Snapshot) {
         let plan = then.plan.as_ref().filter(|it| !it.as_str().ends_with("_plan"));
         let mut facts =
             Vec::from_iter(plan.map(|it| since(fact::OPTION, it.as_str().into(), known_on)));
+        facts.extend(plan.map(|_| since(fact::HAS_PERMANENCE_PLAN, true.into(), known_on)));
         if let Some((started_on, kind)) = &then.lasting_home {
             let is_long_term = kind == "foster_placement" || kind == "connected_person";
             let (started_on, kind) = (*started_on, Some(kind.to_string()));

@@ -113,7 +113,12 @@ impl Plan {
             .option()
             .zip(entry.option.as_deref())
             .is_none_or(|(own, other)| is_same_plan(own, other));
-        is_same && self.ended_on.is_none_or(|end| entry.on.pred_opt() <= Some(end))
+        // A list ends a plan only for one that differs, even if that has no single option.
+        let is_replaced = entry.option.is_none()
+            && entry.source == PlanSource::Undated
+            && (self.entries.last())
+                .is_some_and(|it| it.source == PlanSource::Undated && it.ended_on.is_some());
+        is_same && !is_replaced && self.ended_on.is_none_or(|end| entry.on.pred_opt() <= Some(end))
     }
 
     fn add(&mut self, entry: PlanEntry) {

@@ -15,7 +15,12 @@ impl<'a> Comparison<'a, '_> {
     pub(super) fn of_child(&self) -> Vec<Change<'a>> {
         let Some(now) = self.child.tracked.present() else { return Vec::new() };
         if let Some(on) = self.admitted_on() {
-            return vec![self.change(ChangeKind::Admitted, format!("On {}.", long_date(on)))];
+            let on = long_date(on);
+            let lost = self.child.tracked.earlier_order.map(|order| {
+                self.change(ChangeKind::HomeLost, format!("Back in care on {on}, after {order}."))
+            });
+            let admitted = self.change(ChangeKind::Admitted, format!("On {on}."));
+            return lost.into_iter().chain([admitted]).collect();
         }
         let found_home =
             self.has_found_home().then(|| self.change(ChangeKind::Home, home(self.child)));

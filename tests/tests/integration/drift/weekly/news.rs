@@ -162,6 +162,43 @@ fn a_placement_order_beside_another_plan_is_named() {
     assert!(rows[0].starts_with("The records disagree") && rows[0].contains("revoke"), "{rows:?}");
 }
 
+#[test]
+fn a_child_who_is_back_from_guardians_has_lost_a_home() {
+    let children = "
+        BACK | 2016-05-01 | Fostering | 2023-05-01 S C2 U3, 2024-06-03 E45, 2026-03-04 S C1 U6
+        AGAIN | 2016-05-01 | Fostering | 2023-05-01 S V2 U6, 2024-06-03 E4B, 2026-03-04 S C1 U6";
+    let folder = first_week(children);
+    next(&folder, children, 9, "--since week.xlsx");
+    let lost = changes(&folder).into_iter().filter(|it| it.contains("Lost"));
+    assert_eq!(Vec::from_iter(lost), ["BACK | Lost a permanent home"]);
+    assert!(html(&folder).contains("on 4 March 2026, after a special guardianship order."));
+    assert!(!next(&folder, children, 16, "--since week.xlsx").contains("Lost"));
+}
+
+const SETTLED: &str = "K1 | 2016-05-01 | PLAN | 2023-05-01 S C2 U4";
+
+#[test]
+fn a_new_plan_counts_from_its_week_also_without_a_single_option() {
+    // Version 1.2 wrote only twelve columns for the next week.
+    for (before, columns) in [("Long-term fostering", 14), ("Other", 14), ("Fostering", 12)] {
+        let folder = first_week(&SETTLED.replace("PLAN", before));
+        let mut book = Workbook::open(&folder);
+        let sheet = book.0.iter_mut().find(|it| it.name == "For next week").unwrap();
+        sheet.head.truncate(columns);
+        sheet.rows.iter_mut().for_each(|row| row.truncate(columns));
+        book.save(&folder);
+        let changed = SETTLED.replace("PLAN", "c) SGO/CAO");
+        next(&folder, &changed, 9, "--since week.xlsx");
+        assert_eq!(changes(&folder), ["K1 | New plan"], "{before}");
+        // The name of the order is the same plan.
+        let named = SETTLED.replace("PLAN", "Special guardianship order");
+        for (children, day) in [(&changed, 16), (&named, 23)] {
+            assert!(next(&folder, children, day, "--since week.xlsx").contains("No change."));
+            assert!(Workbook::open(&folder).lines(WAITING, &["Reference"]).is_empty());
+        }
+    }
+}
+
 const WAITS: &str = "K1 | 2019-05-01 | Return home | 2023-05-01 S C2 U6";
 
 #[test]
@@ -198,6 +235,16 @@ on_both_databases!(
         assert!(served.contains("<td>was 10</td>"), "{served}");
         for row in table(&html(&folder)).split("<tr>").skip(1) {
             assert!(table(&served).contains(row.split("</tr>").next().unwrap()), "{row}");
+        }
+    }
+
+    async fn a_plan_for_guardianship_ends_that_of_yesterdays_list(database: &TestDatabase) {
+        let lists = [("2026-03-02", "Long-term fostering"), ("2026-03-03", "c) SGO/CAO")];
+        for (today, plan) in lists.into_iter().chain([("2026-03-10", "c) SGO/CAO")]) {
+            let day = on(database, today).await;
+            import(&day, &SETTLED.replace("PLAN", plan), today).await;
+            let waiting = page(&day, Role::HeadOfService, "list=waiting_longest").await;
+            assert!(references(&waiting).is_empty(), "{today}: {waiting}");
         }
     }
 
