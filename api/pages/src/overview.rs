@@ -22,11 +22,29 @@ pub fn paragraph_within(text: Text, lines: u8) -> Text {
     within(text, lines, WIDTH)
 }
 
-/// A row of a table on the first sheet, with each cell cut to this many lines.
+/// A row of a table on the first sheet, with each cell cut to this many lines. `ending` follows the middle cell, and is never cut.
 #[must_use]
-pub fn row_within(cells: [Text; 3], lines: u8) -> Vec<Text> {
-    let cut = |(cell, share): (Text, f32)| within(cell, lines, WIDTH * share - GUTTER);
-    cells.into_iter().zip(COLUMNS).map(cut).collect()
+pub fn row_within(cells: [Text; 3], ending: &str, lines: u8) -> Vec<Text> {
+    let ([first, middle, last], [left, centre, right]) =
+        (cells, COLUMNS.map(|share| WIDTH * share - GUTTER));
+    let middle = ending_with(middle, ending, lines, centre);
+    vec![within(first, lines, left), middle, within(last, lines, right)]
+}
+
+/// The last plain part of the text gives way to the ending. If that is not enough, the result has more lines.
+fn ending_with(Text(mut runs): Text, ending: &str, lines: u8, width: f32) -> Text {
+    let words = match runs.pop_if(|it| matches!(it, Run::Plain(_))) {
+        Some(Run::Plain(words)) => words,
+        _ => String::new(),
+    };
+    let with = |words: &str| {
+        let last = Run::Plain(format!("{words}{ending}"));
+        Text(runs.iter().cloned().chain([last]).collect())
+    };
+    let shorter = words.trim_end().rmatch_indices(' ').filter_map(|(at, _)| words.get(..at));
+    let shorter = shorter.map(|it| with(&format!("{it} {CUT} ")));
+    let mut all = std::iter::once(with(&words)).chain(shorter);
+    all.find(|it| within(it.clone(), lines, width) == *it).unwrap_or_else(|| with(""))
 }
 
 /// Lines break between words, and inside a word that is longer than a line.
@@ -120,5 +138,15 @@ mod tests {
         assert_eq!(cut("Ask the aunt and the uncle on Monday."), "Ask the aunt and the …");
         assert_eq!(cut("One\nTwo\nThree"), "One\nTwo…");
         assert!(cut(&"é".repeat(500)).chars().count() < 12);
+    }
+
+    #[test]
+    fn an_ending_is_never_cut() {
+        let text = Text(vec![Run::Plain("It is far too late. ".to_owned())]);
+        let cut = |ending: &str| ending_with(text.clone(), ending, 2, 60.0).plain();
+        assert_eq!(cut("Ask."), "It is far too late. Ask.");
+        assert_eq!(cut("Ask the aunt."), "It is far too … Ask the aunt.");
+        let long = "Ask the aunt and the uncle on Monday, and then the school.";
+        assert_eq!(cut(long), long);
     }
 }

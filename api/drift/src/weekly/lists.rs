@@ -163,8 +163,15 @@ impl Weekly {
 
     /// The list `waiting_longest` in [the order of the page](super::words::ORDER_OF_WAITING), with siblings together.
     pub fn waiting(&self) -> Vec<Row<'_>> {
+        self.waiting_with_lost_homes(usize::MAX)
+    }
+
+    /// The same with at most this many of the children who have lost a home.
+    pub(super) fn waiting_with_lost_homes(&self, max: usize) -> Vec<Row<'_>> {
         let (mut rows, as_of) = (self.rows(ListKind::WaitingLongest), self.window.as_of);
         rows.sort_by_key(|row| order_of_wait(row.child, row.main, as_of));
+        let lost = rows.iter().take_while(|row| row.child.tracked.has_lost_home()).count();
+        rows.drain(max.min(lost)..lost);
         self.families.together(rows, |row| row.child.case.id)
     }
 

@@ -22,6 +22,13 @@ pub struct Note {
     pub by: Option<NaiveDate>,
 }
 
+impl Note {
+    #[must_use]
+    pub fn is_late(&self, as_of: NaiveDate) -> bool {
+        self.by.is_some_and(|on| on < as_of)
+    }
+}
+
 /// By the child's reference.
 pub type Notes = BTreeMap<String, Note>;
 

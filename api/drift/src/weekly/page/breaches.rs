@@ -44,9 +44,8 @@ impl PageOne<'_> {
             let delay = self.delay(reason).map(|it| format!(", for {it}")).unwrap_or_default();
             let mut words = self.mark(child, [reason]);
             words.push(bold(format!("{}{delay}. ", breach(reason))));
-            words.push(plain(self.step(child, reason)));
             let cells = [self.child_and_team(child, above), Text(words), Text(self.agreed(child))];
-            row_within(cells, ROW_LINES)
+            row_within(cells, &self.step(child, reason), ROW_LINES)
         });
         page.heading(2, "Breaches of the law").paragraph(paragraph_within(Text(summary), 2));
         page.table(&["Gravest first", "The breach, and the next step", AGREED], rows.collect());

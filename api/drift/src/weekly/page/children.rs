@@ -131,7 +131,7 @@ impl PageOne<'_> {
         let as_of = self.lists.window.as_of;
         let day = note.by.map(|on| {
             let format = if on.year() == as_of.year() { "%-d %B" } else { "%-d %B %Y" };
-            match on < as_of {
+            match note.is_late(as_of) {
                 true => bold(format!("Late: due {}. ", on.format(format))),
                 false => plain(format!("By {}. ", on.format(format))),
             }

@@ -10,6 +10,8 @@ use crate::weekly::snapshot::FIGURES;
 use crate::weekly::words::ORDER_OF_WAITING;
 
 const WAITS: usize = 10;
+/// Lost homes come first for up to six months, so in a large council they would fill all rows.
+const LOST_HOMES: usize = 3;
 pub(super) const ROW_LINES: u8 = 3;
 pub(super) const AGREED: &str = "Agreed";
 
@@ -28,8 +30,10 @@ impl PageOne<'_> {
             .table(&FIGURES, [Some(now), earlier].into_iter().flatten().collect());
         self.news(&mut page);
         self.breaches(&mut page);
-        self.longest(&mut page);
-        self.others(&mut page, &duties);
+        let mut longest = self.lists.waiting_with_lost_homes(LOST_HOMES);
+        longest.truncate(WAITS);
+        self.longest(&mut page, &longest);
+        self.others(&mut page, &duties, &longest);
         page.blocks
     }
 
@@ -54,15 +58,14 @@ impl PageOne<'_> {
             .collect()
     }
 
-    fn longest(&self, page: &mut Document) {
-        let waiting = self.lists.waiting();
+    fn longest(&self, page: &mut Document, waiting: &[Row<'_>]) {
         page.heading(2, "Waiting longest");
         if waiting.is_empty() {
             page.paragraph("No child has a warning of drift.");
             return;
         }
         let above = std::iter::once(None).chain(waiting.iter().map(|it| Some(it.child)));
-        let rows = waiting.iter().zip(above).take(WAITS).map(|(row, above)| {
+        let rows = waiting.iter().zip(above).map(|(row, above)| {
             let child = row.child;
             let waited = child.tracked.wait.as_ref().map(|it| match it.state {
                 WaitState::HasHome if child.tracked.has_lost_home() => "In a new home. ".to_owned(),
@@ -76,16 +79,20 @@ impl PageOne<'_> {
             let why = slow.map_or_else(|| self.stage(child), |it| it.message.clone());
             let mut words = self.mark(child, row.reasons());
             words.extend(waited.map(bold));
-            words.push(plain(format!("{why} {}", self.step(child, slow.unwrap_or(row.main)))));
+            words.push(plain(format!("{why} ")));
             let cells = [self.child_and_team(child, above), Text(words), Text(self.agreed(child))];
-            row_within(cells, ROW_LINES)
+            row_within(cells, &self.step(child, slow.unwrap_or(row.main)), ROW_LINES)
         });
         page.paragraph(ORDER_OF_WAITING)
             .table(&["Child", "Why, and the next step", AGREED], rows.collect());
     }
 
-    fn others(&self, page: &mut Document, duties: &[Row<'_>]) {
+    fn others(&self, page: &mut Document, duties: &[Row<'_>], named: &[Row<'_>]) {
         let lists = self.lists;
+        let waiting = lists.rows(ListKind::WaitingLongest);
+        let lost =
+            |rows: &[Row<'_>]| rows.iter().filter(|it| it.child.tracked.has_lost_home()).count();
+        let late = self.notes.values().filter(|it| it.is_late(lists.window.as_of));
         let questions = lists.rows(ListKind::Questions);
         let asked = |about_carer: bool| {
             questions
@@ -99,11 +106,8 @@ impl PageOne<'_> {
             lists.children().filter(|it| it.tracked.state() == Some(WaitState::Independent));
         let due_by = format!("With a duty due by {}", long_date(lists.window.last_day()));
         let groups = [
-            (
-                "Also waiting too long",
-                lists.count(ListKind::WaitingLongest).saturating_sub(WAITS),
-                "teams",
-            ),
+            ("Also waiting too long", waiting.len().saturating_sub(named.len()), "teams"),
+            ("Of these, lost a home", lost(&waiting).saturating_sub(lost(named)), "teams"),
             (
                 "Overdue under the council's policy",
                 duties
@@ -128,7 +132,9 @@ impl PageOne<'_> {
         let groups = groups.into_iter().filter(|(_, count, _)| *count > 0);
         let groups =
             groups.flat_map(|(name, count, to)| [link(name, to), plain(format!(": {count}. "))]);
-        let all = [bold("On the following pages. ")].into_iter().chain(groups);
+        let late = Some(late.count()).filter(|it| *it > 0);
+        let late = late.map(|it| bold(format!("Agreed and late: {it}.")));
+        let all = [bold("On the following pages. ")].into_iter().chain(groups).chain(late);
         page.paragraph(Text(all.collect()));
     }
 }

@@ -57,7 +57,7 @@ pub(in crate::cli::report) fn accepted(report: &Report) -> Sheet {
 pub(in crate::cli::report) fn notes(report: &Report) -> Sheet {
     let row = |(reference, note): (&String, &Note)| {
         let child = report.child(reference);
-        let is_late = note.by.is_some_and(|on| on < report.lists.window.as_of);
+        let is_late = note.is_late(report.lists.window.as_of);
         vec![
             reference.as_str().into(),
             report.name_of(child),

@@ -62,6 +62,44 @@ fn in_a_council_like_england_the_sheet_has_the_gravest_drifting_children_and_the
 }
 
 #[test]
+fn lost_homes_leave_room_for_the_longest_waits_and_no_step_is_cut() {
+    let lost = (1..=10).map(|it| {
+        format!("L{it} | 2013-05-01 | Fostering | 2023-05-01 S C2 U4, 2026-02-16 P C2 U6\n")
+    });
+    let waiting = "OLD | 2015-01-10 | Long-term fostering | 2023-06-01 S E1 U6";
+    let folder = folder_of(&format!("{}{}\n{waiting}", String::from_iter(lost), CHILDREN.trim()));
+    report(&folder, "--as-of 2026-03-02 --out week.html --out week.xlsx");
+    let page = html(&folder);
+    let sheet = first_sheet(&page).split_once("Waiting longest").unwrap().1;
+    assert_eq!(sheet.matches("Lost a permanent home on").count(), 3, "{sheet}");
+    let counts = ["Also waiting too long</a>: 7.", "Of these, lost a home</a>: 7."];
+    assert!(is_in_order(sheet, &[">S1<", ">S2<", ">S3<", counts[0], counts[1]]));
+    let rows = Workbook::open(&folder).lines("Waiting longest", &["Reference", "Next step"]);
+    assert!(rows.len() == 14 && rows[..10].iter().all(|it| it.starts_with('L')), "{rows:?}");
+    for (child, step) in rows[10..].iter().filter_map(|it| it.split_once(" | ")) {
+        let row = sheet.split("<tr>").find(|it| it.contains(&format!(">{child}<"))).unwrap();
+        assert!(row.replace("&quot;", "\"").contains(&format!("{step}</td>")), "{step}: {row}");
+    }
+}
+
+#[test]
+fn late_actions_are_counted_also_for_children_whom_the_sheet_does_not_name() {
+    let child = |it| format!("W{it} | 2019-05-01 | Return home | 2023-05-01 S C2 U6\n");
+    let folder = folder_of(&(10..23).map(child).collect::<String>());
+    report(&folder, "--as-of 2026-03-02 --out week.xlsx");
+    let mut book = Workbook::open(&folder);
+    for (child, day) in [("W10", "2026-03-06"), ("W21", "2026-03-09"), ("W22", "2026-03-06")] {
+        book.set("Waiting longest", child, "Note", "Ask the aunt.");
+        book.set("Waiting longest", child, "By when", day);
+    }
+    book.save(&folder);
+    report(&folder, "--as-of 2026-03-09 --since week.xlsx --out week.html");
+    let page = html(&folder);
+    let sheet = first_sheet(&page);
+    assert!(sheet.contains("Agreed and late: 2.") && !sheet.contains(">W22<"), "{sheet}");
+}
+
+#[test]
 fn a_placement_in_doubt_is_named_but_not_called_unlawful() {
     let folder = folder_of(
         "Z1 | 2014-01-01 | Residential | 2026-01-05 S C2 Z1\nK3 | 2012-01-01 | Residential | 2026-01-05 S C2 K3",
