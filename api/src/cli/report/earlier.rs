@@ -17,6 +17,7 @@ use super::memory::{self, MEMORY};
 use super::sheets::{ABOUT, AS_OF, DATA_UP_TO, NAMED};
 use super::snapshot::{SNAPSHOT, add_last_rows, of_sheet};
 use super::typed::merge::Copy;
+use super::typed::strays::OwnTexts;
 use super::typed::{Field, Key, Typed, Value, cells};
 use crate::cli::{Failure, hints};
 
@@ -206,8 +207,14 @@ fn of_page(bytes: &[u8]) -> Option<Earlier> {
     });
     let mut written = Typed { values: data.typed.into_iter().collect(), ..Typed::default() };
     data.notes.iter().for_each(|it| written.add_delay(it));
-    let copy =
-        Copy { on: data.on, name: String::new(), written, rows: Vec::new(), is_workbook: false };
+    let copy = Copy {
+        on: data.on,
+        name: String::new(),
+        written,
+        rows: Vec::new(),
+        strays: Vec::new(),
+        is_workbook: false,
+    };
     Some(Earlier {
         snapshot,
         before: data.before,
@@ -242,20 +249,23 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
     let figure = |name: &str| usize::try_from(about(name)?.as_i64()?).ok();
     let figures: Option<Vec<usize>> = FIGURES.into_iter().map(figure).collect();
     let figures = figures.and_then(|it| it.try_into().ok());
-    let rows = sheets.iter().flat_map(|(name, sheet)| cells::rows(name, sheet, &snapshot));
-    let rows: Vec<_> = rows.collect();
-    let (written, before) = match sheet(MEMORY) {
+    let (mut written, before, own) = match sheet(MEMORY) {
         Some(sheet) => memory::read(sheet)?,
-        None => {
-            let mut written = Typed::default();
-            rows.iter().filter_map(cells::Row::earlier_delay).for_each(|it| written.add_delay(&it));
-            (written, None)
-        }
+        None => (Typed::default(), None, OwnTexts::default()),
     };
+    let (mut rows, mut strays) = (Vec::new(), Vec::new());
+    for (name, sheet) in &sheets {
+        let read = cells::rows(name, sheet, &snapshot);
+        strays.extend(own.strays(name, sheet, &read));
+        rows.extend(read);
+    }
+    if sheet(MEMORY).is_none() {
+        rows.iter().filter_map(cells::Row::earlier_delay).for_each(|it| written.add_delay(&it));
+    }
     Some(Earlier {
         snapshot: Snapshot { figures, known_to, ..snapshot },
         before,
-        copies: vec![Copy { on, name: String::new(), written, rows, is_workbook: true }],
+        copies: vec![Copy { on, name: String::new(), written, rows, strays, is_workbook: true }],
         files: Vec::new(),
         unread: Vec::new(),
         withheld: 0,

@@ -8,9 +8,11 @@ use permanence_drift::weekly::snapshot::{Listed, Snapshot};
 use permanence_pages::{Cell, Sheet};
 use serde::{Deserialize, Serialize};
 
+use super::typed::strays::OwnTexts;
 use super::typed::{Dropped, Key, Typed, Value};
 
 pub(super) const MEMORY: &str = "Remembered";
+pub(super) const MEMORY_HEAD: &str = "Do not edit: --since reads it";
 
 /// The number of digests that fit a cell with room to spare.
 const DIGESTS: usize = 500;
@@ -25,9 +27,15 @@ enum Line {
     /// The report that this one was compared with, without its children, and whether it has all of them.
     Before(Snapshot, bool),
     ChildBefore(String, Box<Listed>),
+    OwnTexts(Vec<String>),
 }
 
-pub(super) fn sheet(typed: &Typed, before: Option<&Snapshot>) -> serde_json::Result<Sheet> {
+/// `others` are all other sheets of the workbook.
+pub(super) fn sheet(
+    typed: &Typed,
+    before: Option<&Snapshot>,
+    others: &[Sheet],
+) -> serde_json::Result<Sheet> {
     let mut lines = Vec::new();
     lines.extend(typed.values.clone().into_iter().map(|(key, value)| Line::Typed(key, value)));
     lines.extend(typed.dropped.iter().cloned().map(Line::Dropped));
@@ -42,16 +50,19 @@ pub(super) fn sheet(typed: &Typed, before: Option<&Snapshot>) -> serde_json::Res
         lines
             .extend(children.into_iter().map(|(child, it)| Line::ChildBefore(child, Box::new(it))));
     }
+    let own = Vec::from_iter(OwnTexts::of(others).0);
+    lines.extend(own.chunks(DIGESTS).map(|some| Line::OwnTexts(some.to_vec())));
     let rows = lines.iter().map(|it| Ok(vec![Cell::Text(serde_json::to_string(it)?)]));
     Ok(Sheet {
         name: MEMORY,
-        head: vec!["Do not edit: --since reads it"],
+        head: vec![MEMORY_HEAD],
         rows: rows.collect::<serde_json::Result<_>>()?,
     })
 }
 
 /// `None` if someone has changed a row.
-pub(super) fn read(sheet: &Range<Data>) -> Option<(Typed, Option<Snapshot>)> {
+pub(super) fn read(sheet: &Range<Data>) -> Option<(Typed, Option<Snapshot>, OwnTexts)> {
+    let mut own = OwnTexts::default();
     let (mut typed, mut before, mut children) = (Typed::default(), None, Vec::new());
     for cell in sheet.rows().skip(1).filter_map(<[Data]>::first).filter(|it| **it != Data::Empty) {
         match serde_json::from_str(&cell.to_string()).ok()? {
@@ -61,7 +72,8 @@ pub(super) fn read(sheet: &Range<Data>) -> Option<(Typed, Option<Snapshot>)> {
             Line::Overtaken(it) => typed.overtaken.push(it),
             Line::Before(it, has_all) => before = Some(Snapshot { has_all, ..it }),
             Line::ChildBefore(child, it) => children.push((child, *it)),
+            Line::OwnTexts(digests) => own.0.extend(digests),
         }
     }
-    Some((typed, before.map(|it| Snapshot { children: children.into_iter().collect(), ..it })))
+    Some((typed, before.map(|it| Snapshot { children: children.into_iter().collect(), ..it }), own))
 }

@@ -139,8 +139,8 @@ pub(super) fn all(report: &Report, page: &PageOne<'_>) -> serde_json::Result<Vec
         snapshot::sheet(&lists.snapshot()),
         typed::notes(report),
         typed::not_carried(report),
-        memory::sheet(&report.typed, report.earlier.as_ref())?,
     ]);
+    sheets.push(memory::sheet(&report.typed, report.earlier.as_ref(), &sheets)?);
     Ok(sheets)
 }
 

@@ -16,10 +16,15 @@ use crate::cli::report::sheets::{EXPECTED_FORM, headings};
 const PAIRS: [[&str; 2]; 5] =
     [[NOTE, MATTER], [NOTE, WHO], [WHO, BY], [FACT, VALUE], [EXPECTED_FORM, REFERENCE]];
 
+/// The columns of such a sheet that are not the report's findings.
+pub(super) const TYPED: [&str; 9] =
+    [NOTE, UNTIL, MATTER, WHO, BY, VALUE, NOTED_ON, FORMER_DATE, LATE];
+
 /// A row of a sheet that takes notes or answers. A cell is `None` if the sheet lacks its column.
 pub(in crate::cli::report) struct Row {
     /// Its sheet and number.
     pub(super) place: String,
+    pub(super) number: u32,
     pub reference: String,
     pub(super) matters: Vec<Code>,
     /// Those that were late in law, if its workbook says so.
@@ -75,8 +80,7 @@ pub(in crate::cli::report) fn rows(
         return Vec::new();
     };
     // Of two columns with one heading, only the first is read.
-    let typed = [NOTE, UNTIL, MATTER, WHO, BY, VALUE, NOTED_ON, FORMER_DATE, LATE];
-    let known: Vec<usize> = headings().chain(typed).filter_map(|it| place(head, it)).collect();
+    let known: Vec<usize> = headings().chain(TYPED).filter_map(|it| place(head, it)).collect();
     let added: Vec<usize> = (0..head.len()).filter(|at| !known.contains(at)).collect();
     let read = |(row, number): (&[Data], u32)| {
         let cell = |heading| row.get(place(head, heading)?);
@@ -85,6 +89,7 @@ pub(in crate::cli::report) fn rows(
         let matters = matters.split(',').filter_map(|it| Code::new(it.trim()).ok()).collect_vec();
         Row {
             place: format!("sheet {name}, row {number}"),
+            number,
             of_law: snapshot.of_law(&reference, &matters),
             reference,
             matters,
@@ -107,7 +112,7 @@ pub(in crate::cli::report) fn rows(
 }
 
 /// Spreadsheets differ in how they save line breaks and spaces.
-fn text(cell: &Data) -> String {
+pub(super) fn text(cell: &Data) -> String {
     let whole = match cell.as_date().filter(|_| is_date(cell)) {
         Some(day) => day.format("%d/%m/%Y").to_string(),
         None => cell.to_string().replace("_x000D_", ""),

@@ -61,6 +61,17 @@ pub(super) fn of(copy: &Copy, as_of: NaiveDate) -> Vec<Edit> {
             }
         }
     }
+    all.extend(copy.strays.iter().map(|it| Edit {
+        key: (it.reference.clone(), Field::Note),
+        text: it.text.clone(),
+        was: String::new(),
+        on: copy.on,
+        of_law: None,
+        place: format!("{}{}", copy.name, it.place),
+        fault: Some(
+            "The report does not read this cell. Type the text under Note, in the child's row.",
+        ),
+    }));
     all
 }
 

@@ -7,6 +7,7 @@ use permanence_returns::reference_key;
 
 use super::cells::Row;
 use super::edits::{self, Edit};
+use super::strays::Stray;
 use super::{Field, Key, Typed, Value, all_lines};
 
 /// An earlier report as someone has handed it back.
@@ -17,6 +18,7 @@ pub(in crate::cli::report) struct Copy {
     pub written: Typed,
     /// None for a page.
     pub rows: Vec<Row>,
+    pub strays: Vec<Stray>,
     pub is_workbook: bool,
 }
 
@@ -27,6 +29,7 @@ impl Copy {
         let typed = self.rows.iter().flat_map(|row| row.texts().map(|it| (&row.reference, it)));
         written
             .chain(typed)
+            .chain(self.strays.iter().map(|it| (&it.reference, &it.text)))
             .flat_map(|(child, text)| text.lines().map(|it| (reference_key(child), it)))
     }
 

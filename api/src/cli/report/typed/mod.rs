@@ -8,6 +8,7 @@ mod edits;
 pub(super) mod merge;
 pub(super) mod settle;
 pub(super) mod sheets;
+pub(super) mod strays;
 
 use std::collections::{BTreeMap, BTreeSet};
 

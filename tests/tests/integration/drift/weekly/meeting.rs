@@ -250,6 +250,47 @@ fn text_in_a_renamed_or_inserted_column_is_named() {
 }
 
 #[test]
+fn text_is_named_on_every_sheet_and_in_any_place() {
+    let folder = first_week();
+    let mut book = Workbook::open(&folder);
+    book.set("Tracker", "K1", "Next step", "Ask the aunt.");
+    book.set(WAITING, "K2", "Further reasons", "Ring the court.");
+    let mut typed = vec!["Ask the aunt.".to_owned(), "Ring the court.".to_owned()];
+    for sheet in &mut book.0 {
+        let [beside, below] = ["Beside", "Below"].map(|it| format!("{it} {}", sheet.name));
+        let empty = vec!["".into(); sheet.head.len()];
+        if sheet.rows.is_empty() {
+            sheet.rows.push(empty);
+        }
+        sheet.head.push("Comments");
+        sheet.rows[0].push(beside.as_str().into());
+        typed.push(beside);
+        if !["For next week", "Remembered"].contains(&sheet.name) {
+            sheet.rows.push(vec![below.as_str().into()]);
+            typed.push(below);
+        }
+    }
+    book.0.push(permanence_pages::Sheet { name: "Mine", head: vec!["Agenda"], rows: Vec::new() });
+    typed.push("Agenda".to_owned());
+    book.save(&folder);
+
+    let refused = report(&folder, "--as-of 2026-03-03 --out week.xlsx");
+    assert!(refused.contains("has notes that would be lost"), "{refused}");
+    let printed = report(&folder, "--as-of 2026-03-03 --since week.xlsx --out week.xlsx");
+    assert!(printed.contains("sheet Tracker, row 2") && !printed.contains("aunt"), "{printed}");
+    let book = Workbook::open(&folder);
+    let mut dropped = book.lines("Not carried on", &["What was typed"]);
+    dropped.sort();
+    typed.sort();
+    assert_eq!(dropped, typed);
+    let children = book.lines("Not carried on", &["Child", "What was typed"]);
+    assert!(children.contains(&"K1 | Ask the aunt.".to_owned()), "{children:?}");
+
+    report(&folder, "--as-of 2026-03-04 --since week.xlsx --out week.xlsx");
+    assert!(Workbook::open(&folder).lines("Not carried on", &["Where"]).is_empty());
+}
+
+#[test]
 fn the_workbook_can_lie_among_the_files() {
     let folder = folder_of(CHILDREN);
     report(&folder, "--as-of 2026-03-02 --out week.xlsx");
