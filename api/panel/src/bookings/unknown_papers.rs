@@ -7,6 +7,9 @@ use serde_json::{Map, json};
 
 use crate::papers::record::Paper;
 
+/// The type of a further paper that is meant to count for no required one.
+const OTHER: &str = "other";
+
 /// Whether the list `documents` has a type, or a checklist of the policy names it.
 pub(crate) fn is_known(policy: &Policy, document: &Code) -> bool {
     let dictionary = policy.dictionary();
@@ -19,7 +22,7 @@ pub(crate) fn is_known(policy: &Policy, document: &Code) -> bool {
 /// A warning about the papers of a booking whose type is not known.
 pub(crate) fn warning(policy: &Policy, papers: &[Paper]) -> Option<Finding> {
     let types = papers.iter().map(|paper| &paper.document);
-    let unknown: Vec<&Code> = types.filter(|document| !is_known(policy, document)).collect();
+    let unknown: Vec<&Code> = types.filter(|it| **it != *OTHER && !is_known(policy, it)).collect();
     if unknown.is_empty() {
         return None;
     }

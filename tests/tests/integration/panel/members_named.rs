@@ -184,3 +184,16 @@ async fn a_hearing_names_the_outcomes_that_are_not_the_chairs() {
     assert!(of_head.contains(&json!("supported")), "{of_head:?}");
     assert!(!of_head.contains(&json!("recommend_support")), "{of_head:?}");
 }
+
+#[tokio::test]
+async fn another_paper_raises_no_warning_but_a_misspelt_type_does() {
+    let day = Day::at(&TestDatabase::sqlite(), "somerset", "2026-03-02T09:30:00Z").await;
+    let (case, clerk) = (case(&day, "CH-1").await, day.by(Role::PanelAdministrator));
+    let sitting = clerk.sitting("2026-04-02").id().await;
+    let booking = clerk.booking(&case, &sitting, "permanent_fostering_match").id().await;
+    for (document, warns) in [("other", false), ("care_plann", true)] {
+        submit(&day, &booking, &[document]).await;
+        let findings = clerk.get(&format!("/bookings/{booking}")).ok().await["findings"].take();
+        assert_eq!(findings.to_string().contains("unknown_document"), warns, "{document}");
+    }
+}
