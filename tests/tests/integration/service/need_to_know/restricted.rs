@@ -42,6 +42,16 @@ on_both_databases!(
             day.user("aunt", Role::IntegrationClient).post("/external/lcs/cases", sent).ok().await;
         assert_eq!(result["results"][0]["status"], "refused");
 
+        day.clerk
+            .person("officer", "Lee Rush")
+            .set("roles", ["independent_reviewing_officer"])
+            .create()
+            .await;
+        day.sync("Wren", json!({ "socialWorker": "third", "reviewingOfficer": "officer" })).await;
+        day.user("officer", Role::IndependentReviewingOfficer)
+            .get(&format!("/cases/{case}"))
+            .ok()
+            .await;
         assert_eq!(tasks(&day.head, "oversee_restricted_child").await.len(), 1);
         day.head
             .post(&access, json!({ "person": "test-head_of_service", "reason": "Overdue." }))

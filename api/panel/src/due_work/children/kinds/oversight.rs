@@ -15,9 +15,9 @@ use crate::posts::holders::{Fit, holders};
 
 pub(super) const KIND: Kind = Kind { codes: &[CHECK_ACCESS, OVERSEE_CHILD], wanted };
 
-/// The roles that act on the weekly list of another person's children.
-const OVERSEEING: [Role; 3] =
-    [Role::TeamManager, Role::HeadOfService, Role::IndependentReviewingOfficer];
+/// The roles that act on the weekly list of another person's children. A reviewing officer is not among them: a feed names one for
+/// every child, and the late step can be their own.
+const OVERSEEING: [Role; 2] = [Role::TeamManager, Role::HeadOfService];
 
 /// The field of a task's details with the readers to check.
 const READERS: &str = "readers";
@@ -45,7 +45,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
         }));
     }
     if file.answers.is_overdue && !is_overseen(file, guard) {
-        let text = "This restricted child is overdue, and is on no manager's weekly list. Give access to their manager, their reviewing officer or yourself.";
+        let text = "This restricted child is overdue, and is on no manager's weekly list. Give access to their manager or yourself.";
         wanted.extend(task(OVERSEE_CHILD, "grantCaseAccess", text.to_owned(), Returns::AfterAWeek));
     }
     wanted
@@ -57,7 +57,7 @@ fn was_checked(tasks: &[Task], person: &str) -> bool {
     closed.filter_map(|it| it.details.get(READERS)?.as_array()).flatten().any(|it| it == person)
 }
 
-/// Whether a known person other than the social worker has the child on their weekly list.
+/// Whether a known manager has the child on their weekly list.
 fn is_overseen(file: &ChildFile<'_>, guard: &Guard) -> bool {
     let others =
         guard.readers().into_iter().filter(|it| Some(*it) != file.case.social_worker.as_ref());
