@@ -191,9 +191,7 @@ impl ExceptionSummary {
         let (by_clause, set_aside) = (self.by_clause.iter_mut(), self.set_aside.iter_mut());
         let counts = by_clause
             .flat_map(|one| [&mut one.certain, &mut one.at_least, &mut one.cannot_be_known])
-            .chain(
-                set_aside.flat_map(|one| [&mut one.accepted, &mut one.dropped, &mut one.overdue]),
-            )
+            .chain(set_aside.flat_map(SetAsideClause::counts_mut))
             .chain([&mut self.cases, &mut self.cases_with_findings])
             .chain(self.children.counts_mut());
         for count in counts {
@@ -261,17 +259,20 @@ async fn get_exception_summary(
         false => who.if_permitted::<scope::ExceptionsRead>().await?,
     };
     let context = reader.as_ref().map_or_else(|| who.context(), Authz::context)?;
-    let CouncilContext { services, caller, .. } = &context;
+    let CouncilContext { services, caller, council } = &context;
     let as_of = query.as_of.unwrap_or_else(|| services.today());
-    let cases = service::select_all(&context, as_of).await?;
-    let counts = service::count_findings(&cases).await?;
-    let set_aside = SetAsideClause::all(&cases, &context, as_of).await?;
+    let is_rounded = reader.is_none()
+        && (!caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await?);
+    let counts = service::count_exceptions(services, council, caller, as_of).await?;
+    // An exact number must not show what staff have done for a child who is hidden from the caller.
+    let reading = who.if_permitted::<scope::ExceptionsRead>().await?.filter(|_| !is_rounded);
+    let seen = reading.map_or_else(|| Ok(context.clone()), |it| it.context())?;
+    let cases = service::select(&seen, as_of, &ExceptionFilter::default()).await?;
+    let set_aside = SetAsideClause::all(&cases, &seen, as_of).await?;
     drop(cases);
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, set_aside, OverdueSummary::from(&lists), as_of);
-    if reader.is_none()
-        && (!caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await?)
-    {
+    if is_rounded {
         summary.round(services.access.strict);
     }
     SetAsideClause::sort(&mut summary.set_aside);

@@ -122,19 +122,8 @@ pub async fn count_exceptions(
 ) -> Result<ExceptionCounts, ServiceError> {
     let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
     let context = CouncilContext { services, caller, council };
-    count_findings(&select_all(&context, as_of).await?).await
-}
-
-/// All cases within the caller's scope, with their due work done.
-pub(super) async fn select_all(
-    context: &CouncilContext,
-    as_of: NaiveDate,
-) -> Result<Selection<'_>, ServiceError> {
-    catch_up(context, About::Council, Extent::Status).await?;
-    select(context, as_of, &ExceptionFilter::default()).await
-}
-
-pub(super) async fn count_findings(cases: &Selection<'_>) -> Result<ExceptionCounts, ServiceError> {
+    catch_up(&context, About::Council, Extent::Status).await?;
+    let cases = select(&context, as_of, &ExceptionFilter::default()).await?;
     let mut all = ExceptionCounts::default();
     for some in cases.sums(|sums| &sums.counts, count).await? {
         all.cases += some.cases;

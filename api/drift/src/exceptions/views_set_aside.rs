@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
-use permanence_core::{ClauseId, statute};
+use permanence_core::{ClauseId, Code, statute};
 use permanence_http::values::number;
+use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
 use crate::weekly::caseload::Selection;
@@ -34,6 +35,25 @@ pub struct SetAsideClause {
     /// Number of delays under it that are not accepted, for comparison.
     #[schema(example = 2)]
     pub overdue: u32,
+    /// Which tasks were dropped, because a clause can have several.
+    #[rule(items(0, 200))]
+    pub tasks: Vec<DroppedTaskCount>,
+}
+
+/// How often one task of a clause was dropped.
+#[dto]
+pub struct DroppedTaskCount {
+    /// Code of the task.
+    #[rule(len(1, 80))]
+    #[schema(example = "visit_child")]
+    pub code: String,
+    /// Its label.
+    #[rule(len(1, 500))]
+    #[schema(example = "Visit the child")]
+    pub label: String,
+    /// Number of times.
+    #[schema(example = 3)]
+    pub dropped: u32,
 }
 
 impl SetAsideClause {
@@ -48,13 +68,21 @@ impl SetAsideClause {
             for (clause, counts) in some.iter() {
                 let total = all.entry(clause.clone()).or_default();
                 total.accepted += counts.accepted;
-                total.dropped += counts.dropped;
+                for (code, count) in &counts.dropped {
+                    *total.dropped.entry(code.clone()).or_default() += count;
+                }
                 total.overdue += counts.overdue;
             }
         }
         // A task can be older than the present edition.
         let editions = context.council.policy().editions().iter().rev();
-        let editions = [context.policy(as_of)?].into_iter().chain(editions);
+        let policy = context.policy(as_of)?;
+        let editions = [policy].into_iter().chain(editions);
+        let task = |(code, count): (&Code, &usize)| DroppedTaskCount {
+            code: code.to_string(),
+            label: label(policy, code.as_str()),
+            dropped: number(*count),
+        };
         let view = |(clause, counts): (ClauseId, SetAsideCounts)| {
             let of_law = statute::on(as_of).and_then(|it| it.clause(&clause));
             let found = of_law.or_else(|| editions.clone().find_map(|it| it.clause(&clause)));
@@ -63,11 +91,22 @@ impl SetAsideClause {
                 says: found.map(|it| it.says.clone()),
                 is_law: of_law.is_some(),
                 accepted: number(counts.accepted),
-                dropped: number(counts.dropped),
+                dropped: number(counts.dropped.values().sum::<usize>()),
                 overdue: number(counts.overdue),
+                tasks: counts.dropped.iter().map(task).collect(),
             }
         };
-        Ok(all.into_iter().filter(|(_, it)| it.accepted + it.dropped > 0).map(view).collect())
+        Ok(all
+            .into_iter()
+            .filter(|(_, it)| it.accepted > 0 || !it.dropped.is_empty())
+            .map(view)
+            .collect())
+    }
+
+    /// All its numbers.
+    pub(super) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
+        let of_tasks = self.tasks.iter_mut().map(|it| &mut it.dropped);
+        [&mut self.accepted, &mut self.dropped, &mut self.overdue].into_iter().chain(of_tasks)
     }
 
     /// The most often set aside first. It follows any rounding, or the order would give the exact numbers away.
@@ -85,8 +124,11 @@ fn count(group: &Group) -> BTreeMap<ClauseId, SetAsideCounts> {
         for clause in entry.now.overdue.iter().flat_map(|it| &it.clauses) {
             all.entry(clause.clone()).or_default().overdue += 1;
         }
-        for clause in entry.dropped.iter().flat_map(|it| &it.clauses) {
-            all.entry(clause.clone()).or_default().dropped += 1;
+        for task in &entry.dropped {
+            for clause in &task.clauses {
+                let dropped = &mut all.entry(clause.clone()).or_default().dropped;
+                *dropped.entry(task.code.clone()).or_default() += 1;
+            }
         }
     }
     all

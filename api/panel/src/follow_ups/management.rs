@@ -19,6 +19,7 @@ use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
 use super::record::{ESCALATED, FollowUp, FollowUpKind, ON_MINUTES};
+use super::stand_ins::LetterActions;
 use super::store::NO_DAY;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
@@ -141,8 +142,9 @@ pub async fn cancel(
     admits: Admits,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
-    check_closing(context, &load_any(context, id).await?, context.services.today()).await?;
-    let work = context.work();
+    let today = context.services.today();
+    check_closing(context, &load_any(context, id).await?, today).await?;
+    let (work, letters) = (context.work(), LetterActions::of(context.policy(today)?));
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
         cancellable(&follow_up)?;
@@ -153,6 +155,7 @@ pub async fn cancel(
             details.cancelled_because = Some(reason);
             details.cancelled_by = Some(by);
         });
+        letters.follow_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, why).await
     })
     .await

@@ -10,6 +10,7 @@ use super::for_post::check_change;
 use super::judgement::load_any;
 use super::minutes_steps::Step;
 use super::record::{FollowUp, FollowUpState};
+use super::stand_ins::LetterActions;
 use crate::decisions::store::decision_get;
 
 /// Opens a follow-up of any kind again that is completed, or that a person has cancelled.
@@ -27,6 +28,7 @@ pub async fn reopen(
     check_change(context, &found).await?;
     refuse_if_withdrawn(context, &found).await?;
     let (work, today) = (context.work(), context.services.today());
+    let letters = LetterActions::of(context.policy(today)?);
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
         reopenable(&follow_up)?;
@@ -36,6 +38,7 @@ pub async fn reopen(
             details.retain(|name, _| !["cancelledBy", "cancelledBecause"].contains(&name.as_str()));
         }
         follow_up.set_details(|details| details.reopened_on = Some(today));
+        letters.follow_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, Some(reason)).await
     })
     .await

@@ -7,15 +7,16 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
 use permanence_service::Caller;
 use permanence_service::access::chairs::Chairing;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::FollowUpId;
 use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 use serde_json::Value;
 
+use super::engine::apply_in_txn;
 use super::minutes_steps::{Step, revision_of};
 use super::record::FollowUpKind;
-use super::record::{FollowUp, FollowUpState, ON_MINUTES};
+use super::record::{FollowUp, FollowUpState, ON_MINUTES, Verdict};
 use super::store::{
     follow_up_list_of_booking, follow_up_list_of_decision, follow_up_list_of_sittings,
 };
@@ -107,7 +108,7 @@ pub(crate) async fn reviews_once(
 }
 
 /// The actions that another follow-up completes, each with the code of that one. An open letter stands for such an action.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct LetterActions(Vec<(Code, Value)>);
 
 impl LetterActions {
@@ -119,7 +120,33 @@ impl LetterActions {
         }
         Self(all)
     }
+
+    /// After a letter was dropped or reopened: does the same to the actions for which it stands, or they would take its place.
+    pub(super) async fn follow_in_txn(
+        &self,
+        unit: &mut Unit<'_>,
+        letter: &FollowUp,
+    ) -> Result<(), ServiceError> {
+        let Some(id) = letter.decision_id.filter(|_| letter.kind == FollowUpKind::Letter) else {
+            return Ok(());
+        };
+        let mut all = follow_up_list_of_decision(unit.tx, unit.council, id).await?;
+        all.retain(|it| {
+            self.0.iter().any(|(action, of)| *action == it.code && *of == letter.code.as_str())
+        });
+        let verdict = match letter.status {
+            FollowUpState::Cancelled => Verdict::cancel(LETTER_DROPPED),
+            _ => {
+                all.retain(|it| it.details().cancelled_because.as_deref() == Some(LETTER_DROPPED));
+                Verdict::Reopen
+            }
+        };
+        apply_in_txn(unit, all, verdict, None).await
+    }
 }
+
+/// Why an action was cancelled whose letter a person has dropped.
+const LETTER_DROPPED: &str = "letter_dropped";
 
 /// Leaves out each action for which a letter of its decision stands.
 pub(crate) async fn letters_once(

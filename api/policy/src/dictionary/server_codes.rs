@@ -98,7 +98,7 @@ const LISTS: &[List] = &[
             file_not_used files flag follow_up follow_up_closed for_and_against form form_submission free_text
             glossary grant guidance header held held_back history history_edited hold import import_undone in_force
             information inserted kept_as_it_stands later_value_kept latest_date law legal_advice legal_obligation
-            legal_status letter letter_template liberty_order liberty_orders listed loan log_entries_waiting
+            legal_status letter letter_dropped letter_template liberty_order liberty_orders listed loan log_entries_waiting
             log_failing log_lost long_term_placement lost_in_recovery male matches member minutes minutes_approval
             missing moves name national_measures no_longer_overdue no_quorum_rule no_response no_signature_rule
             not_quorate not_ratified not_reached not_recorded notice observer oc2 oc3 ok open operation other

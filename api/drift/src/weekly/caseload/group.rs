@@ -53,10 +53,11 @@ pub struct ExceptionCounts {
 }
 
 /// How staff have dealt with one clause.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct SetAsideCounts {
     pub accepted: usize,
-    pub dropped: usize,
+    /// By the code of the task.
+    pub dropped: BTreeMap<Code, usize>,
     /// The delays that no one has accepted.
     pub overdue: usize,
 }

@@ -15,6 +15,7 @@ const MENU: [address: string, name: string, isShown: boolean][] = [
   ["/sittings", "Sittings", can("panel.read")],
   ["/members", "Panel members", can("panel.read")],
   ["/reports", "Reports", can("reports.read")],
+  ["/set-aside", "Rules set aside", can("exceptions.count") && !can("exceptions.read")],
   ["/cover", "Cover for leave", can("cases.write")],
   ["/access", "Access to cases", can("access.manage")],
 ];

@@ -144,6 +144,12 @@ on_both_databases!(
         let head = day.by(HeadOfService).any_version();
         head.put(&format!("/cases/{}/restriction", cases[2]), restriction).ok().await;
         assert_eq!(counts(TeamManager).await[0], json!(["DUD-ROUTE-06", 0, 2]));
+        let route = set_aside(&day, HeadOfService).await.remove(0);
+        let tasks = route["tasks"].as_array().unwrap().iter();
+        assert_eq!(
+            json!(tasks.map(|it| [&it["code"], &it["dropped"]]).collect::<Vec<_>>()),
+            json!([["explore_sgo_and_transfer_with_carer", 1], [FEE_TASK, 2]])
+        );
     }
 );
 
@@ -191,6 +197,14 @@ async fn only_the_head_of_service_drops_a_letter_and_a_withdrawn_decision_keeps_
     assert!(offers(HeadOfService, "cancelFollowUp").await);
     act(&day, HeadOfService, &letter, "cancellation").await.expect(200);
     assert!(offers(PanelAdministrator, "reopenFollowUp").await);
+    // The letter stands for the policy's action to send it.
+    let action = tasks.iter().find(|it| it["code"] == "send_decision_letter").unwrap();
+    let status =
+        async || head.get(&format!("/follow-ups/{}", id(action))).ok().await["status"].take();
+    assert_eq!(status().await, "cancelled");
+    act(&day, PanelAdministrator, &letter, "reopening").await.expect(200);
+    assert_eq!(status().await, "open");
+    act(&day, HeadOfService, &letter, "cancellation").await.expect(200);
     for minutes in tasks.iter().filter(|it| it["code"] == "minutes") {
         act(&day, HeadOfService, &id(minutes), "cancellation").await.expect(409);
     }

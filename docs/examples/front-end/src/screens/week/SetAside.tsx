@@ -12,8 +12,10 @@ export function SetAside(): ReactElement {
     <Page title="Rules that are set aside" caption={day(asOf)}>
       <p className="narrow">
         Staff set a rule aside when they accept a delay or drop a task. If that happens often, the rule may not fit your
-        children. The numbers are for the open cases that you may see.
-        {rounded && " They are rounded up, so that no child can be recognised."}
+        children.{" "}
+        {rounded
+          ? "The numbers are rounded up, so that no child can be recognised."
+          : "The numbers are for the open cases that you may see."}
       </p>
       <Table
         rows={setAside}
@@ -26,7 +28,16 @@ export function SetAside(): ReactElement {
             </>
           ),
           "Delays accepted": ({ accepted }) => accepted,
-          "Tasks dropped": ({ dropped }) => dropped,
+          "Tasks dropped": ({ dropped, tasks }) => (
+            <>
+              {dropped}
+              {tasks.map((task) => (
+                <span className="quiet" key={task.code}>
+                  {task.label}: {task.dropped}
+                </span>
+              ))}
+            </>
+          ),
           "Overdue and not accepted": ({ overdue }) => overdue,
         }}
       />

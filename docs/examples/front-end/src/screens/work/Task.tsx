@@ -77,7 +77,7 @@ export function Task(): ReactElement {
           </Download>
         </p>
       )}
-      {isUnwritten ? (
+      {facts.status === "cancelled" ? null : isUnwritten ? (
         <p>Write the letter first. You can then download it, and mark it as sent.</p>
       ) : isToDo && task.nextOperation !== "completeTask" ? (
         <OtherStep task={task} />
