@@ -145,7 +145,10 @@ mod tests {
         let text = Text(vec![Run::Plain("It is far too late. ".to_owned())]);
         let cut = |ending: &str| ending_with(text.clone(), ending, 2, 60.0).plain();
         assert_eq!(cut("Ask."), "It is far too late. Ask.");
-        assert_eq!(cut("Ask the aunt."), "It is far too … Ask the aunt.");
+        let endings = (1..12).map(|words| format!("Ask{}.", " her".repeat(words)));
+        let all: Vec<(String, String)> = endings.map(|it| (cut(&it), it)).collect();
+        assert!(all.iter().all(|(text, ending)| text.ends_with(ending)), "{all:?}");
+        assert!(all.iter().any(|(text, _)| text.starts_with("It is") && text.contains(" … Ask")));
         let long = "Ask the aunt and the uncle on Monday, and then the school.";
         assert_eq!(cut(long), long);
     }

@@ -211,6 +211,8 @@ clauses:
                   any:
                     - {fact: [business_case_sent_on, sent_to_head_of_service_lac], yes: true}
                     - {fact: steps_done, has: sent_to_head_of_service_lac}
+                    # Otherwise the signatures that follow would be out of order, and the match could not be booked.
+                    - {fact: tasks_dropped, has: complete_and_send_arp_referral}
               - step: arp_sign_off
                 by: [head_of_service_lac, chief_officer]
                 needs: {step: complete_and_send_arp_referral, error: arp_referral_missing}
@@ -350,7 +352,10 @@ clauses:
                   all:
                     - {any: [{fact: internal_search_result, is: [no_internal_resource, internal_carer_found]}, {fact: no_internal_resource, yes: true}]}
                     - {not: {fact: internal_search_result_on, after: as_of}}
-              - {step: obtain_external_search_permission, by: [social_worker], responsible: social_worker, or_when: {fact: permission_on, yes: true}}
+              - step: obtain_external_search_permission
+                by: [social_worker]
+                responsible: social_worker
+                or_when: {any: [{fact: permission_on, yes: true}, {fact: tasks_dropped, has: obtain_external_search_permission}]}
               - {step: send_permission_to_placements_team, by: [social_worker], responsible: social_worker, or_when: {fact: permission_emailed_to_placements_on, yes: true}}
               - step: external_search_and_collate_responses
                 by: [placements_team]
