@@ -39,6 +39,16 @@ pub(super) const RESIDENTIAL: [&str; 3] =
     ["residential", "residential_school", "care_establishment"];
 
 /// How far a child in care is on the way to a permanent home.
+///
+/// - `no_plan`: the child has no plan for permanence.
+/// - `plan_not_known`: the records do not show what the plan is.
+/// - `waiting_for_court`: proceedings are running, or adoption has no authority yet.
+/// - `looking_for_family`: the child does not live where the plan says.
+/// - `matched`: the permanent home is chosen, and the child has not yet settled there.
+/// - `waiting_for_order`: the child lives with adopters or future guardians.
+/// - `going_home`: the plan is to go home, or the child lives with a parent.
+/// - `preparing_for_independence`: the young person is 16 or older, and is to live independently.
+/// - `settled`: the child has settled with long-term foster carers, or in the planned residential care.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]

@@ -70,7 +70,8 @@ pub(super) fn reopenable(follow_up: &FollowUp) -> Result<(), ServiceError> {
         let reason = "The panel's decision completed this. Withdraw that decision instead.";
         return Err(ServiceError::Conflict(reason.into()));
     }
-    if matches!(Step::of(follow_up), Some(Step::Approve | Step::Distribute)) {
+    let is_done = follow_up.status != FollowUpState::Cancelled;
+    if is_done && matches!(Step::of(follow_up), Some(Step::Approve | Step::Distribute)) {
         let reason = "This follows the minutes. Draft a corrected revision instead.";
         return Err(ServiceError::Conflict(reason.into()));
     }

@@ -59,4 +59,14 @@ impl Shown {
         self.unsent.retain(|one| one.case_id == Some(id));
         Ok(self)
     }
+
+    /// The children whose text a reader gets with these: a minute also names those who came for a sibling who is not restricted.
+    pub(super) fn with_siblings(&self, cases: &[CaseId]) -> Vec<CaseId> {
+        let items = &self.minutes.content.items;
+        let own = items.iter().filter(|it| cases.contains(&it.case_id));
+        let siblings = items.iter().filter(|it| {
+            !self.restricted.contains(&it.case_id) && own.clone().any(|own| own.is_heard_with(it))
+        });
+        cases.iter().copied().chain(siblings.map(|it| it.case_id)).collect()
+    }
 }

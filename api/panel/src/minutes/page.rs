@@ -70,6 +70,11 @@ pub(crate) fn minutes(
     }
     let all: Vec<&MinutesItem> = items(shown, restricted).collect();
     let is_restricted = |item: &MinutesItem| shown.restricted.contains(&item.case_id);
+    // Someone who came for a restricted child is not named under an open sibling.
+    let mut open = content.clone();
+    open.retain_present(|id, _| {
+        !content.items.iter().any(|it| it.booking_id == id && is_restricted(it))
+    });
     let is_one_item = |one: &&MinutesItem, next: &&MinutesItem| {
         one.is_heard_with(next)
             && !restricted
@@ -89,7 +94,7 @@ pub(crate) fn minutes(
         }
         if is_restricted(first) || !restricted {
             let cases: Vec<MinutesItem> = together.iter().copied().cloned().collect();
-            let visitors = if restricted { Vec::new() } else { content.visitors(&cases) };
+            let visitors = if restricted { Vec::new() } else { open.visitors(&cases) };
             heard(&mut document, policy, together, !has_one_chair, &visitors);
         }
         for text in together.iter().filter_map(|item| item.privileged.clone()) {

@@ -127,7 +127,7 @@ pub struct MinutesItemUpdate {
     pub privileged: Patch<String>,
     /// Whether `discussion` is also for the siblings who are heard together with the child. A sibling's own text is never replaced.
     /// Default: it is for those who have no text yet.
-    #[schema(example = json!(null))]
+    #[schema(example = true)]
     pub for_siblings: Option<bool>,
 }
 
@@ -221,12 +221,14 @@ async fn get_minutes(
     who: Authz<scope::PanelRead>,
     path: Path<MinutesPath>,
     query: Query<GetMinutes>,
-) -> Reply<Tagged<MinutesView>> {
+) -> Reply<About<Tagged<MinutesView>>> {
     let privileged = privileged(&who).await?;
     let id = path.minutes_id.into();
     let mut found = service::get_for_caller(&who.context()?, id, privileged).await?;
+    let all = || found.shown.minutes.content.items.iter().map(|it| it.case_id).collect();
+    let cases = found.shown.with_siblings(&query.case_id.map_or_else(all, |id| vec![id.into()]));
     found.shown = found.shown.only(query.case_id.map(Into::into))?;
-    Ok(tagged(&who.context()?, &found).await)
+    Ok(About::cases(cases, tagged(&who.context()?, &found).await))
 }
 
 /// Update minutes
@@ -292,6 +294,7 @@ async fn get_minutes_page(
     let privileged = privileged(&who).await?.filter(|_| restricted);
     let found =
         service::get_for_caller(&context, path.minutes_id.into(), privileged.clone()).await?;
+    let whole = found.shown.clone();
     let mut shown = found.shown.only(query.case_id.map(Into::into))?;
     let is_extract = query.case_id.is_some();
     if is_extract && !restricted {
@@ -305,6 +308,6 @@ async fn get_minutes_page(
     let name = format!("minutes-{}{part}{extract}", sitting.held_on);
     let document =
         page::minutes(&context, &sitting, &shown, found.is_complete, restricted, is_extract)?;
-    let cases = page::items(&shown, restricted).map(|item| item.case_id);
-    Ok(About::cases(cases, Printed::new(name, document)))
+    let cases: Vec<_> = page::items(&shown, restricted).map(|item| item.case_id).collect();
+    Ok(About::cases(whole.with_siblings(&cases), Printed::new(name, document)))
 }

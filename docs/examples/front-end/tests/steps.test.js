@@ -55,6 +55,7 @@ test("each kind of step leads to its screen, whatever its sentence says", async 
     correct_case_system: [{}, /case system's next update/],
     send_data: [{}, /Ask your IT service/],
     as_the_rule_says: [{}, /Ends when the child's records/],
+    reopen_task: [{ operation: "reopenFollowUp", followUpId: (await first("/tasks")).id }, "Task"],
   };
   const { components } = await stage.description();
   assert.deepEqual(Object.keys(kinds), components.schemas.NextStep.properties.kind["x-extensible-enum"]);
