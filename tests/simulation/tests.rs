@@ -49,7 +49,9 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
             scope
                 .spawn(move || crate::pilot::run(Council::named(council).unwrap(), 1, weeks, false))
         };
-        [("bradford", 5), ("somerset", 4), ("anytown", 3)].map(run).map(|it| it.join().unwrap())
+        [("bradford", 5), ("somerset", 4), ("anytown", 3), ("dudley", 4)]
+            .map(run)
+            .map(|it| it.join().unwrap())
     });
     for report in &reports {
         assert!(report.is_clean(), "{report}");
@@ -68,8 +70,7 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let kinds: BTreeSet<&str> = items(&kinds["x-extensible-enum"]).iter().map(text).collect();
     let taken = reports.iter().flat_map(|it| &it.kinds).map(String::as_str);
     // Staff do their tasks before their rows, so a short pilot may not meet these kinds as a row.
-    let by_task =
-        ["complete_task", "record_decision", "record_recommendation", "reopen_task", "sign_report"];
+    let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
     assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
 }
 
