@@ -25,7 +25,7 @@ test("a visitor opens the weekly list, changes their role and moves the clock", 
 
   await user.page.getByLabel("Today is").fill("2026-04-20");
   await user.press("Move the clock");
-  await user.main.getByText("20 April 2026", { exact: true }).waitFor();
+  await user.main.getByText(/^20 April 2026 · data up to /).waitFor();
   await user.page.getByLabel("You are").selectOption("social_worker");
   await user.page.getByRole("banner").getByText("social worker").waitFor();
   await user.press("Sign out");
