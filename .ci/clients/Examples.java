@@ -33,6 +33,8 @@ public class Examples {
         var given = call.get("arguments");
         var method = Arrays.stream(api.getClass().getMethods())
                 .filter(one -> one.getName().equals(call.get("id").asText()) && one.getParameterCount() == given.size())
+                // Each operation also has a method that takes one request builder's result.
+                .filter(one -> Arrays.stream(one.getParameterTypes()).noneMatch(type -> type.getSimpleName().startsWith("API")))
                 .findFirst()
                 .orElseThrow();
         var arguments = new Object[given.size()];
