@@ -8,6 +8,7 @@ mod query_plans;
 mod reads;
 mod released;
 mod released_pilot;
+mod released_responses;
 mod roles;
 mod schema;
 pub(crate) mod statement_counts;

@@ -1,0 +1,117 @@
+//! Compares a response of a released version with that of this version.
+
+use serde_json::{Value, json};
+
+use crate::support::text;
+
+/// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
+pub(super) fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
+    match (then, now) {
+        (Value::Object(then), Value::Object(now)) => {
+            // The policy may have been corrected since, so its findings may differ. The records may not.
+            // A fact that was entered through the API is current, and no longer has the last day of the returns.
+            let is_current = then.get("source").is_some_and(|source| source == "api");
+            let is_computed = |name: &str| name == "findings" || (is_current && name == "knownOn");
+            for (name, value) in then.iter().filter(|(name, _)| !is_computed(name)) {
+                let at = format!("{at}/{name}");
+                lost(value, now.get(name).unwrap_or(&Value::Null), &at, found);
+            }
+        }
+        // A distribution offered the approval of minutes, which returned 404 there.
+        (Value::Array(then), _)
+            if at.starts_with("/distribution/") && then.contains(&json!("approveMinutes")) =>
+        {
+            let offered = then.iter().filter(|name| *name != "approveMinutes").cloned().collect();
+            lost(&Value::Array(offered), now, at, found);
+        }
+        // Form libraries could not read this keyword. A sitting now gives the reason of the operation itself.
+        _ if at.ends_with("/schema/$schema")
+            || (then == "The sitting is held." && now.is_string()) => {}
+        _ if is_reworded(then, now, at) => {}
+        // A decided booking now takes papers.
+        (Value::Array(then), Value::Array(now)) if at.ends_with("/notOffered") => {
+            let others = |all: &[Value]| {
+                all.iter().filter(|it| it["operation"] != "submitPaperwork").cloned().collect()
+            };
+            lost(&others(then), &others(now), &format!("{at}/others"), found);
+        }
+        // A record can offer further operations.
+        (Value::Array(then), Value::Array(now)) if at.ends_with("/operations") => {
+            let gone = then.iter().filter(|one| !now.contains(one));
+            gone.for_each(|one| lost(one, &Value::Null, at, found));
+        }
+        // The list now has the role of a chair too, if that gives the child's papers.
+        (Value::Array(then), Value::Array(now))
+            if at.ends_with("/openTo") && now.len() > then.len() =>
+        {
+            let others =
+                now.iter().filter(|it| it["basis"] != "role" || it["post"] != "panel_chair");
+            lost(&json!(then), &others.cloned().collect(), &format!("{at}/others"), found);
+        }
+        // A form can offer more choices than before.
+        (Value::Array(then), Value::Array(now))
+            if at.ends_with("/oneOf") && now.len() > then.len() =>
+        {
+            let gone = then.iter().filter(|it| !now.contains(it));
+            gone.for_each(|one| lost(one, &Value::Null, at, found));
+        }
+        // More facts follow from the records than before; those that were listed must still be there.
+        (Value::Array(then), Value::Array(now)) if at.ends_with("/facts/items") => {
+            // Derby worked out the start of a plan itself, which the timeline does now.
+            for one in then.iter().filter(|it| it["name"] != "fosteringPlanCountsFrom") {
+                let same = now.iter().find(|other| other["name"] == one["name"]);
+                lost(one, same.unwrap_or(&Value::Null), &format!("{at}/{}", one["name"]), found);
+            }
+        }
+        (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
+            for (place, (then, now)) in then.iter().zip(now).enumerate() {
+                lost(then, now, &format!("{at}/{place}"), found);
+            }
+        }
+        _ if then == now => {}
+        _ => found.push(format!("{at}: {then} is now {now}")),
+    }
+}
+
+/// Whether it is a text for people that is worded differently now, or the form of an action, which needs no code any more.
+fn is_reworded(then: &Value, now: &Value, at: &str) -> bool {
+    let (Some(then), Some(now)) = (then.as_str(), now.as_str()) else { return false };
+    let ratify = "Bring the urgent decision to the panel for ratification";
+    (at.starts_with("/tasks") && at.ends_with("/title") && !now.is_empty())
+        || (then == "The booking is no longer on its sitting." && now.starts_with("The booking is"))
+        || then.replace("Ratify urgent decision", ratify) == now
+        || then.replace("Childs ", "Child's ") == now
+        || then.replace("Use deferBooking.", "Defer the booking instead.") == now
+        || (at.ends_with("/properties/actions/items/required/0") && now == "description")
+        || at.ends_with("/properties/actions/items/properties/action/description")
+}
+
+/// A history without what its undone merge had of the other child.
+pub(super) fn without_other_child(history: &mut Vec<Value>) {
+    let undo = history.iter().find(|it| it["operation"] == "undoCaseMerge");
+    let undone_at = undo.and_then(|it| it["seq"].as_i64());
+    let is_undone = |it: &Value| {
+        it["seq"].as_i64() <= undone_at
+            && (it["operation"] == "mergeCases" || it["operation"] == "undoCaseMerge")
+    };
+    history.retain(|it| !is_undone(it) || it["subjectKind"] == "case");
+    history.iter_mut().filter(|it| is_undone(it)).for_each(|it| it["differences"] = json!([]));
+}
+
+/// Takes out of a list what the server has done since the upgrade. Returns the list's name and the code of each such entry.
+pub(super) fn take_later_work(path: &str, then: &Value, now: &mut Value) -> Vec<String> {
+    let (Some(then), Some(now)) =
+        (then["items"].as_array(), now.get_mut("items").and_then(Value::as_array_mut))
+    else {
+        return Vec::new();
+    };
+    let (list, key, code) = match path.trim_end_matches("?limit=200").rsplit_once('/') {
+        Some((_, "history")) => ("history", "/seq", "/operation"),
+        Some(("", "tasks")) => ("tasks", "/followUp/id", "/followUp/code"),
+        Some(("", list @ ("actions" | "records"))) => (list, "/id", "/code"),
+        _ => return Vec::new(),
+    };
+    let value = |entry: &Value, at: &str| entry.pointer(at).cloned().expect(at);
+    let is_new = |it: &mut Value| then.iter().all(|old| value(old, key) != value(it, key));
+    now.extract_if(.., is_new).map(|it| format!("{list} {}", text(&value(&it, code)))).collect()
+}
