@@ -105,20 +105,26 @@ pub(crate) fn ticked<'a>(
     Ok(all.iter().filter(|it| people.contains(&it.person)).collect())
 }
 
-/// The field `workersPresent` with these workers, none of them ticked; `None` if there are none.
+/// The field `workersPresent` with those of these workers who have not left before the sitting; `None` if there are none.
 pub(crate) async fn ticks(
     context: &CouncilContext,
     policy: &Policy,
+    sitting: &Sitting,
     workers: &[Worker],
 ) -> Result<Option<Value>, ServiceError> {
     if workers.is_empty() {
         return Ok(None);
     }
     let names = Names::load(context, [], [], workers.iter().map(|it| it.person.clone())).await?;
-    let choices = workers.iter().unique_by(|it| &it.person).map(|it| {
+    let current = workers.iter().filter(|it| !names.has_left(&it.person, sitting.held_on));
+    let choices = current.unique_by(|it| &it.person).map(|it| {
         let name = names.by_reference(&it.person).unwrap_or(&it.person);
         json!({ "const": it.person, "title": format!("{name}, {}", label(policy, it.role.as_str())) })
     });
-    let items = json!({ "type": "string", "oneOf": choices.collect_vec() });
+    let choices = choices.collect_vec();
+    if choices.is_empty() {
+        return Ok(None);
+    }
+    let items = json!({ "type": "string", "oneOf": choices });
     Ok(Some(json!({ "type": "array", "items": items, "uniqueItems": true, "default": [] })))
 }

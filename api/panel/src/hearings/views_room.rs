@@ -41,7 +41,7 @@ pub(super) async fn schema(context: &CouncilContext, room: &Room) -> Result<Valu
         object([("name", "Name", text(200)), ("role", "Attends as", role)], &["name", "role"]);
     let mut expected = room.workers.clone();
     expected.retain(|it| !it.is_on(&room.attended.attendance));
-    let expected = workers::ticks(context, policy, &expected).await?;
+    let expected = workers::ticks(context, policy, sitting, &expected).await?;
     let has_people = room.offered().next().is_some();
     let fields = [
         has_people.then_some(("present", "In the room", present)),

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_service::pages::cases_of;
@@ -22,6 +23,8 @@ pub struct Names {
     references: HashMap<String, (PersonId, String)>,
     /// The names of panel members who have no record as a person, by their references.
     appointed: HashMap<String, String>,
+    /// The last days of those who leave or have left, by their references.
+    leavers: HashMap<String, NaiveDate>,
 }
 
 impl Names {
@@ -51,7 +54,9 @@ impl Names {
             .await?;
         let by_reference =
             |person: &Person| Some((person.reference.clone()?, (person.id, person.name.clone())));
+        let leaver = |person: &Person| person.reference.clone().zip(person.left_on);
         Ok(Self {
+            leavers: people.iter().filter_map(leaver).collect(),
             appointed: appointed.into_iter().collect(),
             references: people.iter().filter_map(by_reference).collect(),
             people: people.into_iter().map(|person| (person.id, person.name)).collect(),
@@ -87,6 +92,11 @@ impl Names {
     pub fn is_called(&self, reference: &str, name: &str) -> bool {
         is_same_name(reference, name)
             || self.by_reference(reference).is_some_and(|own| is_same_name(own, name))
+    }
+
+    /// Whether the last day of the person with this reference was before that day.
+    pub(crate) fn has_left(&self, reference: &str, on: NaiveDate) -> bool {
+        self.leavers.get(reference).is_some_and(|last| *last < on)
     }
 
     #[must_use]

@@ -55,7 +55,7 @@ pub(super) async fn of_sitting(
         let members = all_terms(context).await?;
         let mut workers = Worker::all(context, sitting, &attended.visible).await?;
         workers.retain(|it| !it.is_on(&attended.attendance));
-        let workers = workers::ticks(context, policy, &workers).await?;
+        let workers = workers::ticks(context, policy, sitting, &workers).await?;
         forms.push(form(ATTENDS, attendance(policy, panel, (sitting, view), &members, workers)));
     }
     Ok(forms)

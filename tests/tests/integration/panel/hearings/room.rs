@@ -167,6 +167,21 @@ async fn the_list_of_a_sitting_has_workers_for_their_own_children_and_named_apol
 }
 
 #[tokio::test]
+async fn a_worker_who_has_left_is_not_offered_as_a_presenter() {
+    let panel = Panel::new(&TestDatabase::sqlite()).await;
+    let worker = panel.clerk().get("/people?reference=test-social_worker").items().await.remove(0);
+    let offered_after = async |last_day: &str| {
+        let path = format!("/people/{}", id(&worker));
+        panel.clerk().patch(&path, json!({ "leftOn": last_day })).ok().await;
+        let sitting = panel.clerk().get(&format!("/sittings/{}", panel.sitting)).ok().await;
+        [sitting, panel.hearing(0).await]
+            .map(|it| it["forms"].to_string().contains("Rowan Ashdown"))
+    };
+    assert_eq!(offered_after("2026-03-01").await, [false, false]);
+    assert_eq!(offered_after("2026-03-02").await, [true, true], "the sitting is on their last day");
+}
+
+#[tokio::test]
 async fn a_hearing_says_beforehand_what_the_policy_would_refuse() {
     let mut panel = Panel::new(&TestDatabase::sqlite()).await;
     let (case, sitting) = (&panel.cases[0], &panel.sitting);
