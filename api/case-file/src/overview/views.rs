@@ -91,4 +91,9 @@ pub struct CaseOverview {
     pub last_review_on: Option<NaiveDate>,
     /// The last day in law for the next one; null without `stage`, and if the records do not show it.
     pub next_review_due_on: Option<NaiveDate>,
+    /// The day of the overview.
+    pub as_of: NaiveDate,
+    /// The last day of the imported or synced data about the child; null if staff keep the records here. What happened later
+    /// is not known.
+    pub known_to: Option<NaiveDate>,
 }

@@ -122,6 +122,8 @@ pub(super) async fn overview(
         waiting_for: drift.waiting_for,
         last_review_on: progress.and_then(|it| it.last_review_on),
         next_review_due_on: progress.and(drift.next_review_due_on),
+        as_of: today,
+        known_to: sheet.complete.episodes.to,
         steps: drift.steps,
         bookings: panel.bookings,
         decisions: panel.decisions,

@@ -26,6 +26,9 @@ test("a visitor opens the weekly list, changes their role and moves the clock", 
   await user.page.getByLabel("Today is").fill("2026-04-20");
   await user.press("Move the clock");
   await user.main.getByText(/^20 April 2026 · data up to /).waitFor();
+  await user.main.getByRole("table").getByRole("link").first().click();
+  await user.main.getByRole("heading", { name: "What needs action" }).waitFor();
+  await user.main.getByText(/^The case system's data goes up to .* Later changes are not shown\.$/).waitFor();
   await user.page.getByLabel("You are").selectOption("social_worker");
   await user.page.getByRole("banner").getByText("social worker").waitFor();
   await user.press("Sign out");

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::{CHILDREN, PLAN, first_week, import, on, page, references};
 use crate::on_both_databases;
-use crate::support::{Callers, Day};
+use crate::support::{Callers, Day, id};
 
 on_both_databases!(
     async fn new_and_resolved_compare_with_the_list_that_people_saw(database: &TestDatabase) {
@@ -38,6 +38,24 @@ on_both_databases!(
         assert_eq!(summary(&day).await["oldDataEndsOn"], "2026-02-27");
         import(&day, "2026-03-13", &CHILDREN).await;
         assert_eq!(summary(&day).await["oldDataEndsOn"], json!(null));
+    }
+
+    async fn a_childs_overview_has_the_last_day_of_their_data(database: &TestDatabase) {
+        drop(first_week(database).await);
+        let day = on(database, "2026-03-14").await;
+        let worker = day.by(Role::SocialWorker);
+        let days = async |case: &str| {
+            let overview = worker.get(&format!("/cases/{case}/overview")).ok().await;
+            json!([overview["asOf"], overview["knownTo"]])
+        };
+        let imported = id(&worker.get("/cases?reference=0071").items().await[0]);
+        assert_eq!(days(&imported).await, json!(["2026-03-14", "2026-02-27"]));
+        import(&day, "2026-03-13", &CHILDREN).await;
+        assert_eq!(days(&imported).await, json!(["2026-03-14", "2026-03-13"]));
+
+        let own = json!({ "socialWorker": "test-social_worker" });
+        let entered = worker.case("CH-Wren").with(own).id().await;
+        assert_eq!(days(&entered).await, json!(["2026-03-14", null]));
     }
 
     async fn before_the_first_import_the_dates_in_the_files_say_what_is_new(

@@ -4,6 +4,7 @@ import { all, api } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useId, useOverview, usePolicy } from "../../api/read";
 import type { Api } from "../../api/types";
+import { DataDay } from "../../components/DataDay";
 import { Findings } from "../../components/Findings";
 import { Folded } from "../../components/Folded";
 import { Page } from "../../components/Page";
@@ -34,6 +35,7 @@ export function Child(): ReactElement {
     <Page title="Child" heading={nameOf(child)} caption={joined(caption, " · ")} back={listOfRow(caseId)}>
       <div className="with-side">
         <div>
+          {child.status !== "closed" && <DataDay asOf={overview.asOf} knownTo={overview.knownTo} />}
           <Story overview={overview} />
           {steps && <Steps overview={overview} steps={steps} />}
         </div>
