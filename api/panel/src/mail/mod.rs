@@ -5,6 +5,7 @@
 
 mod access;
 mod addresses;
+mod decisions;
 mod invitations;
 mod news;
 pub mod outage;

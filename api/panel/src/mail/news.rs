@@ -10,13 +10,13 @@ use permanence_service::access::chairs::means_the_chair;
 use permanence_service::case_people::needs_naming;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
-use permanence_store::ids::{BookingId, FollowUpId};
+use permanence_store::ids::{BookingId, FollowUpId, SittingId};
 use permanence_store::of_cases::distinct;
 
 use super::invitations::Offer;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
-use super::{access, undated};
+use super::{access, decisions, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
@@ -39,7 +39,7 @@ const ATTENDEES: &str = "panel_attendees";
 
 const A_WEEK: Days = Days::new(7);
 
-/// For this time after a change of minutes, or after the day of a notice about no upcoming sitting, they are news.
+/// For this time after a change of minutes, a decision, or the day of a notice about no upcoming sitting, they are news.
 pub(super) const FRESH: Days = Days::new(14);
 
 /// What a person learns. The first one of a message gives its subject.
@@ -63,6 +63,8 @@ pub(super) enum Topic {
     PapersReady,
     MinutesToApprove,
     MinutesReady,
+    /// A recommendation of this sitting has been decided on.
+    Decided(SittingId),
     CaseToPresent(FollowUpId),
     Escalated(Task),
     Overdue(Task),
@@ -109,6 +111,7 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     }
     all.extend(state.undated.iter().flat_map(|task| of_undated(state, task)));
     all.extend(state.about_access.iter().flat_map(|task| access::news(state, task)));
+    all.extend(state.decided.iter().flat_map(|it| decisions::news(state, it)));
     for day in &state.days {
         match &day.minutes {
             Some((minutes, progress)) => all.extend(of_minutes(state, day, minutes, progress)),

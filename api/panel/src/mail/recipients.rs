@@ -7,7 +7,7 @@ use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::readers::{Access, Ways};
 use permanence_service::case_people::{self, CasePerson, needs_naming};
-use permanence_store::ids::{CaseId, PersonId};
+use permanence_store::ids::{AnyId, CaseId, PersonId};
 
 use super::state::{Day, State};
 use crate::attendance::record::Attendance;
@@ -104,12 +104,21 @@ impl State<'_> {
             && guard.is_none_or(|it| it.admits(&person.key, Ways::ALL))
     }
 
-    /// Whether a person may know of a task's case, and the task is not among the records that are sealed for them.
     pub(super) fn may_read(&self, person: &Recipient, task: &FollowUp) -> bool {
-        let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
+        self.may_read_record(person, task.case_id, task.id.untyped())
+    }
+
+    /// Whether a person may know of a record's case, and the record is not among those that are sealed for them.
+    pub(super) fn may_read_record(
+        &self,
+        person: &Recipient,
+        case: Option<CaseId>,
+        record: AnyId,
+    ) -> bool {
+        let guard = case.and_then(|id| self.file.guards.get(&id));
         let access = guard.map(|it| it.access(&person.key, Ways::ALL));
-        self.may_know(person, task.case_id)
-            && !matches!(access, Some(Access::Without(it)) if it.covers(task.id.untyped()))
+        self.may_know(person, case)
+            && !matches!(access, Some(Access::Without(it)) if it.covers(record))
     }
 
     pub(super) fn person(&self, key: Option<&String>) -> Option<&Recipient> {

@@ -13,9 +13,10 @@ use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::news::INVITE_TO_PANEL;
 use super::recipients::Recipient;
-use super::{access, undated};
+use super::{access, decisions, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
+use crate::decisions::record::Decision;
 use crate::follow_ups::minutes_steps::Progress;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
 use crate::follow_ups::store::{follow_up_get, follow_up_list};
@@ -78,6 +79,8 @@ pub(super) struct State<'a> {
     pub(super) undated: Vec<FollowUp>,
     /// The overdue tasks to give access to a case.
     pub(super) about_access: Vec<FollowUp>,
+    /// The recent decisions on recommendations.
+    pub(super) decided: Vec<Decision>,
     /// Without those who have left.
     pub(super) people: Vec<Recipient>,
 }
@@ -97,12 +100,14 @@ impl<'a> State<'a> {
             let (file, days) = days(conn, &caller.council, london::local(now), &of_tasks).await?;
             let about_access = access::load(conn, &caller.council, today).await?;
             cases.extend(about_access.iter().filter_map(|it| it.case_id));
+            let decided = decisions::load(conn, &caller.council, today).await?;
+            cases.extend(decided.iter().map(|it| it.case_id));
             cases.extend(to_send.iter().filter_map(|it| it.case_id));
             let about = (days.as_slice(), cases);
             let file = with_cases(conn, &caller.council, file, about, (now, as_of)).await?;
-            Ok::<_, StoreError>((file, days, to_send, chased, undated, about_access))
+            Ok::<_, StoreError>((file, days, to_send, chased, undated, about_access, decided))
         });
-        let (file, days, to_send, chased, undated, about_access) = read.await?;
+        let (file, days, to_send, chased, undated, about_access, decided) = read.await?;
         let people = Recipient::all(&file, &days, today);
         Ok(Self {
             context,
@@ -114,6 +119,7 @@ impl<'a> State<'a> {
             chased,
             undated,
             about_access,
+            decided,
             people,
         })
     }

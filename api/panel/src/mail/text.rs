@@ -63,6 +63,12 @@ pub(super) fn write(
                 let link = link(context, sender, &format!("follow-ups/{id}"));
                 parts.push(format!("{line}\n{link}"));
             }
+            (Topic::Decided(id), _) => {
+                let part = format!("{line}\n{}", link(context, sender, &format!("sittings/{id}")));
+                if !parts.contains(&part) {
+                    parts.push(part);
+                }
+            }
             (_, Some((known, count))) if *known == line => *count += 1,
             _ => tasks.push((line, 1)),
         }
@@ -148,6 +154,7 @@ fn heading(topic: &Topic) -> (&'static str, &'static str) {
         Topic::PapersReady => ("papers_ready", "Papers ready"),
         Topic::MinutesToApprove => ("minutes_to_approve", "Minutes to approve"),
         Topic::MinutesReady => ("minutes_ready", "Minutes"),
+        Topic::Decided(_) => ("decision_made", "Decision made"),
         Topic::Escalated(_) => ("escalated", "A panel task needs your attention"),
         Topic::Overdue(_) => ("overdue", "Overdue panel tasks"),
         Topic::Reminder(_) | Topic::Undated(..) => ("task_reminder", "Reminder of panel tasks"),
@@ -180,6 +187,9 @@ fn sentence(topic: &Topic, today: NaiveDate) -> String {
         Topic::PapersReady => "The agenda and the papers that have arrived are ready to read.",
         Topic::MinutesToApprove => "The minutes are ready. Please read and approve them.",
         Topic::MinutesReady => "The chair has approved the minutes, and you can now read them.",
+        Topic::Decided(_) => {
+            "A decision has been made on the panel's recommendation for at least one of your cases. Please read it."
+        }
         Topic::CaseToPresent(_) => {
             "You are invited to present one of your cases to the panel. You will get the date when the case is booked."
         }

@@ -52,9 +52,10 @@ const SERVER: Named =
     ("server", "Codes of the server's own fields, such as status, kind and certainty");
 
 /// What follows `permanence.mail.` in the type of an email's delivery.
-const MAIL: &str = "case_listed escalated invitation invitation_cancelled item_taken_off minutes_ready
-    minutes_to_approve notice overdue papers_ready papers_reminder removed_from_list sitting_cancelled
-    sitting_changed sitting_moved summary task_reminder";
+const MAIL: &str =
+    "case_listed decision_made escalated invitation invitation_cancelled item_taken_off
+    minutes_ready minutes_to_approve notice overdue papers_ready papers_reminder removed_from_list
+    sitting_cancelled sitting_changed sitting_moved summary task_reminder";
 
 /// The name and the title of a list.
 type Named = (&'static str, &'static str);

@@ -2,6 +2,7 @@
 
 mod access;
 mod cover;
+mod decisions;
 mod month;
 mod people;
 mod posts;

@@ -1,0 +1,36 @@
+//! A decision on a panel's recommendation is made after the social worker has left the room, so they are told of it.
+
+use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
+
+use super::news::{FRESH, News, Topic};
+use super::recipients::Place;
+use super::state::State;
+use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
+use crate::decisions::store_list::decision_list;
+
+/// The recent decisions in force that followed a recommendation.
+pub(super) async fn load(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    today: NaiveDate,
+) -> Result<Vec<Decision>, StoreError> {
+    let recent =
+        DecisionFilter { from: today.checked_sub_days(FRESH), ..DecisionFilter::default() };
+    let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
+    let mut found = decision_list(conn, council, &CaseScope::all(), &recent, page).await?;
+    found.retain(|it| it.details().recommendation_id.flatten().is_some());
+    Ok(found)
+}
+
+pub(super) fn news<'a>(state: &'a State<'_>, decision: &Decision) -> Vec<News<'a>> {
+    let Some(sitting) = decision.sitting_id else { return Vec::new() };
+    let (case, about) = (Some(decision.case_id), format!("decision:{}", decision.id));
+    let workers = state.in_role(SOCIAL_WORKER, Place { case, ..Place::default() }).into_iter();
+    workers
+        .filter(|it| state.may_read_record(it, case, decision.id.untyped()))
+        .map(|to| News::new(to, &about, Topic::Decided(sitting), None))
+        .collect()
+}
