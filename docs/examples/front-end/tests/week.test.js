@@ -106,7 +106,9 @@ test("an action reaches the person who is named, and the manager is back at the 
   await rowOf(user, caseId).waitFor();
   assert.equal(await placeOf(user), caseId);
   await user.follow("My work");
-  await user.follow(user.main.getByRole("row", { name: /^Ask the aunt/ }).getByRole("link"));
+  const task = user.main.getByRole("row", { name: /^Ask the aunt/ });
+  assert.match(await task.innerText(), new RegExp(`For ${manager}`));
+  await user.follow(task.getByRole("link"));
   await user.main.getByLabel("Note").fill("She will apply.");
   await user.save("Mark as done");
   await user.follow("Overview");

@@ -29,7 +29,7 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
       empty={empty}
       idOf={({ id }) => id}
       columns={{
-        Task: title,
+        Task: (task) => title(task, filter.mine ? task.followUp.assigneeName : null),
         ...(!filter.caseId && { Child: child }),
         ...(!filter.mine && {
           For: ({ followUp }: Api["TaskView"]) => followUp.assigneeName ?? label("roles", followUp.responsibleRole),
@@ -40,12 +40,14 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
   );
 }
 
-function title(task: Api["TaskView"]): ReactElement {
+/** A task that was given to a colleague can stay on its post's list too, so that list names the assignee. */
+function title(task: Api["TaskView"], assignee?: string | null): ReactElement {
   const page = `/follow-ups/${task.id}`;
   const way = isOpen(task.followUp) ? wayOfTask(task) : undefined;
   return (
     <>
       <WayLink way={{ to: page, ...way, name: prose(task.title) }} />
+      {assignee && <span className="quiet">For {assignee}</span>}
       {task.followUp.note && <span className="quiet typed">{task.followUp.note}</span>}
       {way && (
         <span className="quiet">

@@ -63,7 +63,8 @@ export function Item(): ReactElement {
 }
 
 function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactElement {
-  const { caseId, child, about, status } = view.booking;
+  const { caseId, child, about, status, operations } = view.booking;
+  const isOnlyRecommended = status === "decided" && operations.includes("recordDecision");
   const overview = useRead("overview", () =>
     body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } }))
       .catch(nullOn(403))
@@ -87,7 +88,10 @@ function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactE
         ["Stage", stage && joined([stage, overview.stageSince && `since ${day(overview.stageSince)}`])],
         ["Social worker", agenda.find(({ bookingId }) => bookingId === view.id)?.socialWorkerName],
         ["About", label("options", about)],
-        ["Status", status !== "listed" && <Tag key="status" status={status} />],
+        [
+          "Status",
+          isOnlyRecommended ? "Waiting for the decision" : status !== "listed" && <Tag key="status" status={status} />,
+        ],
         ["Chair", hearing.chairName],
         ["Quorum", hearing.quorum && <Tag key="quorum" status={hearing.quorum.state} />],
       ]}
