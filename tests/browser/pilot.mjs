@@ -144,7 +144,7 @@ const STEPS = {
     await manager.save("Save the action");
     const worker = await signIn("WORKER_ID");
     await worker.follow(used("My work"));
-    assert.match(await worker.main.innerText(), /My tasks.*Ask the aunt\.\s+Ash Sample/s);
+    assert.match(await worker.main.innerText(), /My tasks.*Ask the aunt\.\s+For Sam Birch\s+Ash Sample/s);
   },
 
   async "missing-facts"(user) {
