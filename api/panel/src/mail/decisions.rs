@@ -1,4 +1,4 @@
-//! A decision on a panel's recommendation is made after the social worker has left the room, so they are told of it.
+//! Emails the social worker about a decision on a panel's recommendation, because it is usually made after the sitting.
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;

@@ -4,7 +4,7 @@ use super::*;
 
 #[tokio::test]
 #[ignore = "needs aiosmtpd: run ./test --all"]
-async fn a_worker_is_told_once_of_a_decision_on_a_recommendation_and_again_of_its_correction() {
+async fn a_worker_gets_one_email_for_a_decision_on_a_recommendation_and_one_for_its_correction() {
     const HEAD: Who = ("head", Role::HeadOfService);
     let mut office = Office::open(&TestDatabase::sqlite(), "east-riding", 1).await;
     office.staff().await;
@@ -18,7 +18,7 @@ async fn a_worker_is_told_once_of_a_decision_on_a_recommendation_and_again_of_it
         paths.push(format!("/bookings/{booking}/decision"));
     }
     let decision = |outcome: &str| json!({ "outcome": outcome, "rationale": "As discussed." });
-    let told = async |office: &mut Office| {
+    let mailed = async |office: &mut Office| {
         let mut arrived = office.deliver().await;
         arrived.retain(|it| it.body.contains("recommendation"));
         arrived
@@ -31,20 +31,20 @@ async fn a_worker_is_told_once_of_a_decision_on_a_recommendation_and_again_of_it
     for path in &paths {
         office.create(CHAIR, path, decision("recommend_support"), "/id").await;
     }
-    assert!(told(&mut office).await.is_empty(), "the workers heard the recommendations");
+    assert!(mailed(&mut office).await.is_empty(), "the workers heard the recommendations");
 
     office.on(12);
     let first = office.create(HEAD, &paths[0], decision("not_supported"), "/id").await;
     office.create(HEAD, &paths[1], decision("supported"), "/id").await;
-    let arrived = told(&mut office).await;
+    let arrived = mailed(&mut office).await;
     assert_eq!(headings(&arrived), ["alex: Decision made"]);
     let body = &arrived[0].body;
     assert_eq!(body.matches(&format!("/east-riding/sittings/{sitting}")).count(), 1, "{body}");
     assert!(!body.to_lowercase().contains("support"), "{body}");
 
     office.on(13);
-    assert!(told(&mut office).await.is_empty());
+    assert!(mailed(&mut office).await.is_empty());
     let correction = json!({ "reason": "A slip.", "decision": decision("supported") });
     office.call(HEAD, &format!("POST /decisions/{first}/correction"), correction).await;
-    assert_eq!(headings(&told(&mut office).await), ["alex: Decision made"]);
+    assert_eq!(headings(&mailed(&mut office).await), ["alex: Decision made"]);
 }
