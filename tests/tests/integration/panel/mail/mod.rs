@@ -74,7 +74,8 @@ impl Office {
 
     async fn create(&self, who: Who, path: &str, body: Value, id: &str) -> String {
         let made = self.call(who, &format!("POST {path}"), body).await;
-        made.pointer(id).and_then(Value::as_str).expect("an id").to_owned()
+        let id = made.pointer(id).and_then(Value::as_str);
+        id.unwrap_or_else(|| panic!("no id in {made}")).to_owned()
     }
 
     async fn person(&self, user: &str, role: &str, team: &str) -> String {
