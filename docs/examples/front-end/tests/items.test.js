@@ -187,6 +187,15 @@ for (const [council, request] of [
       await user.main.innerText(),
       /Recommendation\s.*The child is at home there\..*Decision\s+Not made yet/s,
     );
+    const worker = await stage.signIn("social_worker");
+    /** @type {(expected: RegExp) => Promise<void>} */
+    const checkStatus = async (expected) => {
+      for (const end of ["", "/decision"]) {
+        await worker.open(`/bookings/${children[0].bookingId}${end}`);
+        assert.match(await worker.main.innerText(), expected);
+      }
+    };
+    await checkStatus(/Status\s+Waiting for the decision/);
 
     if (isStatutory) {
       const minutes = `/minutes/${(await stage.call(ADMINISTRATOR, "GET", `${path}/minutes`)).items[0].id}`;
@@ -216,6 +225,8 @@ for (const [council, request] of [
       await head.main.innerText(),
       /The panel's recommendation.*at home there\..*Decision\s.*I agree with the panel\./s,
     );
+    await checkStatus(/Status\s+Decided/);
+    await worker.leave();
     // Approved minutes do not change.
     if (isStatutory) return head.leave();
     await user.open(`${path}/minutes`);

@@ -6,13 +6,12 @@ import { Button } from "../../components/Button";
 import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
 import { Summary } from "../../components/Summary";
-import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { day, joined, nameOf, prose } from "../../format";
 import { useHearing } from "../item/reads";
 import { LegalAdvice } from "./LegalAdvice";
 import { Papers } from "./Papers";
-import { Recorded } from "./Recorded";
+import { BookingStatus, Recorded } from "./Recorded";
 
 export function Booking(): ReactElement {
   const view = useBooking();
@@ -36,7 +35,7 @@ export function Booking(): ReactElement {
                 {joined([day(view.heldOn), booking.slotStartTime])}
               </Link>,
             ],
-            ["Status", <Tag key="status" status={booking.status} />],
+            ["Status", <BookingStatus key="status" view={view} recommendationId={recommendationId} />],
             ["Reason", !booking.decisionId && label("server", booking.statusReason)],
             ["Papers due", day(dates.find(({ name }) => name === "paperworkDueOn")?.on)],
           ]}

@@ -1,27 +1,39 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { Link } from "react-router";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Findings } from "../../components/Findings";
 import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
+import { Tag } from "../../components/Tag";
 import { day, joined, prose } from "../../format";
 import { useDecision } from "../item/reads";
 
-/** The panel's recommendation on a booking, and beside it the decision. */
-export function Recorded({
-  view: { id, booking },
-  recommendationId,
-}: {
+interface Heard {
   view: Api["BookingView"];
   recommendationId: string | null;
-}): ReactElement {
-  // A policy can take what was sent as the decision for a recommendation.
-  const decisionId = booking.decisionId === recommendationId ? null : booking.decisionId;
+}
+
+/** A policy can take what was sent as the decision for a recommendation. */
+function decisionOf({ view: { booking }, recommendationId }: Heard): string | null {
+  return booking.decisionId === recommendationId ? null : booking.decisionId;
+}
+
+/** A booking with only a recommendation is `listed` or `decided`, depending on the panel. */
+export function BookingStatus(heard: Heard): ReactNode {
+  const { status } = heard.view.booking;
+  const isWaiting = heard.recommendationId && !decisionOf(heard) && ["listed", "decided"].includes(status);
+  return isWaiting ? "Waiting for the decision" : <Tag status={status} />;
+}
+
+/** The panel's recommendation on a booking, and beside it the decision. */
+export function Recorded(heard: Heard): ReactElement {
+  const { view, recommendationId } = heard;
+  const decisionId = decisionOf(heard);
   return (
     <>
-      {recommendationId && <One what="recommendation" decisionId={recommendationId} bookingId={id} />}
-      {decisionId && <One what="decision" decisionId={decisionId} bookingId={id} />}
+      {recommendationId && <One what="recommendation" decisionId={recommendationId} bookingId={view.id} />}
+      {decisionId && <One what="decision" decisionId={decisionId} bookingId={view.id} />}
     </>
   );
 }

@@ -11,7 +11,7 @@ import { Tag } from "../../components/Tag";
 import { day, joined, nameOf, prose } from "../../format";
 import { LegalAdvice } from "../bookings/LegalAdvice";
 import { PapersInBrief } from "../bookings/Papers";
-import { Recorded } from "../bookings/Recorded";
+import { BookingStatus, Recorded } from "../bookings/Recorded";
 import { ItemForm } from "./ItemForm";
 import { attendanceForm, takesNotes } from "./questions";
 import { type Item as Records, useItem } from "./reads";
@@ -63,8 +63,8 @@ export function Item(): ReactElement {
 }
 
 function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactElement {
-  const { caseId, child, about, status, operations } = view.booking;
-  const isOnlyRecommended = status === "decided" && operations.includes("recordDecision");
+  const { caseId, child, about, status } = view.booking;
+  const { recommendationId } = hearing;
   const overview = useRead("overview", () =>
     body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } }))
       .catch(nullOn(403))
@@ -90,7 +90,9 @@ function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactE
         ["About", label("options", about)],
         [
           "Status",
-          isOnlyRecommended ? "Waiting for the decision" : status !== "listed" && <Tag key="status" status={status} />,
+          (status !== "listed" || recommendationId) && (
+            <BookingStatus key="status" view={view} recommendationId={recommendationId} />
+          ),
         ],
         ["Chair", hearing.chairName],
         ["Quorum", hearing.quorum && <Tag key="quorum" status={hearing.quorum.state} />],
