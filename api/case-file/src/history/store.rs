@@ -8,6 +8,7 @@ use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
 use permanence_core::contract::record::HISTORY;
+use permanence_panel::decisions::record::DecisionKind;
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::{AnyId, CaseId};
@@ -76,11 +77,12 @@ pub async fn case_timeline(
         .filter(decisions::council.eq(council.as_str()))
         .filter(decisions::case_id.eq(case_id))
         .filter(decisions::withdrawn_on.is_null());
-    let rows: Vec<(AnyId, NaiveDate, String, String, Document)> = {
-        use decisions::{decided_on, details, id, kind, outcome};
-        load!(conn, decided.select((id, decided_on, outcome, kind, details)))?
+    let rows: Vec<(AnyId, NaiveDate, String, String, bool, Document)> = {
+        use decisions::{decided_on, details, id, kind, outcome, recommends};
+        load!(conn, decided.select((id, decided_on, outcome, kind, recommends, details)))?
     };
-    for (id, on, outcome, kind, Document(details)) in rows {
+    for (id, on, outcome, kind, recommends, Document(details)) in rows {
+        let kind = if recommends { DecisionKind::Recommendation.as_str().to_owned() } else { kind };
         let status = if details.get(HISTORY).is_some() { HISTORY.to_owned() } else { kind };
         add(TimelineKind::Decision, id, Some(on), None, outcome, Some(status));
     }

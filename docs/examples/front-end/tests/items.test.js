@@ -196,6 +196,10 @@ for (const [council, request] of [
       }
     };
     await checkStatus(/Status\s+Waiting for the decision/);
+    await worker.open(`/children/${children[0].caseId}/history`);
+    // In East Riding the recommendation is the panel's own outcome.
+    const entry = council === "east-riding" ? /Decision: Recommend/ : /Recommendation: /;
+    assert.match(await worker.main.innerText(), entry);
 
     if (isStatutory) {
       const minutes = `/minutes/${(await stage.call(ADMINISTRATOR, "GET", `${path}/minutes`)).items[0].id}`;

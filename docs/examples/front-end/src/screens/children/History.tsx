@@ -27,10 +27,11 @@ export function History(): ReactElement {
     ]),
   );
 
-  function describe({ kind, code, subjectId }: Entry): string {
+  function describe({ kind, code, status, subjectId }: Entry): string {
     if (kind === "import") return "Records imported";
     if (kind === "booking") return `Booked for a panel: ${label("request_types", code)}`;
-    if (kind === "decision") return `Decision: ${label("outcomes", code)}`;
+    if (kind === "decision")
+      return `${status === "recommendation" ? "Recommendation" : "Decision"}: ${label("outcomes", code)}`;
     if (kind === "follow_up")
       return `Task: ${prose(tasks.find(({ id }) => id === subjectId)?.title ?? label("actions", code))}`;
     const { legalStatus, placement, option } = events.find(({ id }) => id === subjectId)?.details ?? {};
