@@ -10,7 +10,7 @@ use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
-use super::released_responses::{lost, take_later_work, without_other_child};
+use super::released_responses::{lost, mark_recommendations, take_later_work, without_other_child};
 use crate::databases::TestDatabase;
 use crate::support::moving::moved;
 use crate::support::{TestApp, councils, id, released, text};
@@ -142,6 +142,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
     };
     let mut answers = released::responses(&format!("{}.{kind}", release.commit));
+    mark_recommendations(&mut answers);
     let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;

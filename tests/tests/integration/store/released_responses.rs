@@ -86,6 +86,19 @@ fn is_reworded(then: &Value, now: &Value, at: &str) -> bool {
         || at.ends_with("/properties/actions/items/properties/action/description")
 }
 
+/// A timeline gave the status `panel` to what the release itself listed as a recommendation.
+pub(super) fn mark_recommendations(answers: &mut Value) {
+    let listed = answers["/decisions?kind=recommendation"]["items"].as_array().cloned();
+    let answers = answers.as_object_mut().unwrap().iter_mut();
+    for (_, timeline) in answers.filter(|(path, _)| path.contains("/timeline")) {
+        for entry in timeline["items"].as_array_mut().unwrap() {
+            if listed.iter().flatten().any(|it| it["id"] == entry["subjectId"]) {
+                entry["status"] = json!("recommendation");
+            }
+        }
+    }
+}
+
 /// A history without what its undone merge had of the other child.
 pub(super) fn without_other_child(history: &mut Vec<Value>) {
     let undo = history.iter().find(|it| it["operation"] == "undoCaseMerge");
