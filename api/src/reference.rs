@@ -70,29 +70,6 @@ pub const REFERENCE: Reference = Reference {
         "long-form",
         "plugin-reference"
     ],
-    moved: &[
-        ("api-design", "api"),
-        ("identity-providers", "deployment"),
-        ("sync", "integration"),
-        ("events", "integration"),
-        ("tasks", "panels"),
-        ("to-do-list", "panels"),
-        ("panel-documents", "panels"),
-        ("minutes-and-letters", "panels"),
-        ("tour", "first-panel"),
-        ("development", "README"),
-        ("first-day", "imports"),
-        ("conflicts", "integration"),
-        ("missing-data", "weekly-list"),
-        ("rulebook-developers", "rulebook-guide"),
-        ("container", "install"),
-        ("glossary", "how-it-works"),
-        ("special-cases", "README"),
-        ("clients/typescript", "clients"),
-        ("clients/python", "clients"),
-        ("clients/java", "clients"),
-        ("clients/csharp", "clients"),
-    ],
 };
 
 const GROUPS: &[Group] = &[
@@ -205,11 +182,5 @@ const GROUPS: &[Group] = &[
         name: "Service",
         about: "Health of the server, and its API description.",
         operations: "getLiveness getReadiness getGroupedOpenApi getOpenApi getCoreOpenApi getOpenApi30 getSwagger",
-    },
-    Group {
-        name: "Deprecated",
-        about: "These keep working. Each names the operation to use instead.",
-        operations: "listActions listLetters listRecords listDistribution listNotices completeAction completeActions
-            issueLetter completeRecord completeDistribution completeNotice submitPapers recordAttendanceLists",
     },
 ];

@@ -185,15 +185,14 @@ function mendLinks() {
 
 window.onload = async () => {
   const address = "{description}";
-  /** @type {[any, { groups: Group[], guides: Guides, moved: Record<string, string> }]} */
-  const [spec, { groups, guides, moved }] = await Promise.all([read(address), read("reference.json")]);
+  /** @type {[any, { groups: Group[], guides: Guides }]} */
+  const [spec, { groups, guides }] = await Promise.all([read(address), read("reference.json")]);
   const { SwaggerUIBundle } = /** @type {any} */ (window);
   // Without `validatorUrl`, the page would send the address of this server to a validator on the internet.
   const common = { dom_id: "#swagger-ui", validatorUrl: null };
   document.head.append(Object.assign(document.createElement("style"), { textContent: STYLE }));
   new MutationObserver(mendLinks).observe(document.body, { childList: true, subtree: true });
-  const asked = new URLSearchParams(location.search).get("guide") ?? "";
-  const guide = Object.hasOwn(moved, asked) ? moved[asked] : asked;
+  const guide = new URLSearchParams(location.search).get("guide") ?? "";
   if (Object.hasOwn(guides, guide)) {
     const plugins = [() => ({ components: { operations: () => null } })];
     SwaggerUIBundle({ ...common, spec: guideOf(guides, guide), plugins });

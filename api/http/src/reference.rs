@@ -19,8 +19,6 @@ pub struct Reference {
     pub groups: &'static [Group],
     /// The name of each guide below `docs/`, and its Markdown.
     pub guides: &'static [(&'static str, &'static str)],
-    /// Names under which a release served a guide, each with the guide that has its text now.
-    pub moved: &'static [(&'static str, &'static str)],
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -59,10 +57,9 @@ impl Reference {
         });
         let groups: Vec<Value> =
             groups.filter(|group| group.pointer("/operations/0").is_some()).collect();
-        let object = |pairs: &[(&str, &str)]| -> Map<String, Value> {
-            pairs.iter().map(|(name, text)| ((*name).to_owned(), json!(text))).collect()
-        };
-        json!({ "groups": groups, "guides": object(self.guides), "moved": object(self.moved) })
+        let guides: Map<String, Value> =
+            self.guides.iter().map(|(name, text)| ((*name).to_owned(), json!(text))).collect();
+        json!({ "groups": groups, "guides": guides })
     }
 
     /// The first group with an operation whose path begins most like that of this one.

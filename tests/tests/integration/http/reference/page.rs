@@ -41,12 +41,6 @@ async fn eleven_calls_come_first_and_every_operation_is_in_one_small_group() {
         assert!(text(guide).starts_with("# "), "{name} has no title for its link");
     }
     assert!(text(&reference["guides"]["integration"]).contains("putExternalCase"));
-    let released = "first-day first-panel api-design permissions identity-providers integration sync imports events
-        front-ends tasks panel-documents clients/typescript clients/python clients/java clients/csharp";
-    for name in released.split_whitespace() {
-        let now = reference["moved"][name].as_str().unwrap_or(name);
-        assert!(reference["guides"][now].is_string(), "the address of {name} leads to no guide");
-    }
 }
 
 #[tokio::test]
@@ -57,8 +51,7 @@ async fn every_page_of_the_manual_is_served() {
     let pages: Vec<String> = files.filter_map(|it| Some(it.strip_suffix(".md")?.into())).collect();
     assert!(pages.len() > 20, "the pages were not read");
     for page in pages {
-        let now = reference["moved"][&page].as_str().unwrap_or(&page);
-        assert!(reference["guides"][now].is_string(), "add {page} to api/src/reference.rs");
+        assert!(reference["guides"][&page].is_string(), "add {page} to api/src/reference.rs");
     }
 }
 
