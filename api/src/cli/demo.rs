@@ -120,7 +120,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
             let panel = Panel::open(&remote, &council.code, as_of).await?;
             panel.fill().await?;
             messages += send_due(&services, &council.code.parse()?).await?.accepted;
-            filled.push(panel.examples().await?);
+            filled.push(panel.examples());
             children::print_overdue(&remote, council, out).await?;
         }
         examples.replace_with(filled);

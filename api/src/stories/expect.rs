@@ -134,11 +134,6 @@ fn status(call: &Call, response: &Response) -> Result<(), String> {
     if !holds {
         return Err(format!("expected {expected}, but the response is {}", problem(response)));
     }
-    // An operation on several records succeeds even if it refuses some of them.
-    let refused = response.json.get("refused").and_then(Value::as_u64).unwrap_or_default();
-    if refused > 0 && call.has.as_ref().is_none_or(|part| part.get("refused").is_none()) {
-        return Err(format!("{refused} entries were refused: {}", short(&response.text)));
-    }
     Ok(())
 }
 

@@ -43,8 +43,6 @@ pub struct Book {
     pub files: BTreeMap<String, String>,
     /// The only story to run; the other files can still be included.
     pub only: Option<String>,
-    /// Whether the servers are in strict mode.
-    pub strict: bool,
 }
 
 /// What the stories of one council have shown.
@@ -89,7 +87,7 @@ impl Book {
     /// The stories that the council's plugin contains.
     pub fn of(council: &Arc<Council>) -> Self {
         let files = council.policy().stories.files.clone();
-        Self { council: Arc::clone(council), files, only: None, strict: false }
+        Self { council: Arc::clone(council), files, only: None }
     }
 
     /// The stories of a folder, or the one story of a file.
@@ -108,7 +106,7 @@ impl Book {
         if files.is_empty() || (!is_folder && only.is_none()) {
             return Err(io::Error::other("no file whose name ends in .yaml"));
         }
-        Ok(Self { council: Arc::clone(council), files, only, strict: false })
+        Ok(Self { council: Arc::clone(council), files, only })
     }
 }
 

@@ -115,12 +115,6 @@ impl Api {
             self.operations.values().any(|it| it.method == Method::GET && it.path == *path)
         })
     }
-
-    /// The operations that list the council's records of one schema.
-    pub fn lists_of(&self, schema: &str) -> Vec<&Operation> {
-        let lists = self.operations.values().filter(|it| !it.writes() && it.in_path.is_empty());
-        lists.filter(|it| it.returns.strip_suffix("Page") == Some(schema)).collect()
-    }
 }
 
 impl Operation {

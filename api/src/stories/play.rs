@@ -22,6 +22,9 @@ use super::{Outcome, fair};
 /// Sent if the person cannot read the version of a record; the server then says what is wrong.
 const UNKNOWN_VERSION: &str = "\"unknown\"";
 
+const TASK_KINDS: [&str; 5] = ["action", "letter", "record", "distribution", "notice"];
+const TASK_STATUSES: [&str; 3] = ["open", "completed", "cancelled"];
+
 /// How a story is played.
 #[derive(Clone, Copy)]
 pub(super) enum Run<'a> {
@@ -91,7 +94,7 @@ impl Player<'_> {
     async fn call(&mut self, call: &Call, place: &str) -> Result<(), String> {
         let operation = call.operation;
         if operation.returns == FOLLOW_UP || self.records.fill_members(&call.members).is_err() {
-            self.list_follow_ups(call).await?;
+            self.list_tasks(call).await?;
         }
         let mut members = self.completed(call)?;
         self.varied.before(self.stage, call, &mut members).await?;
@@ -182,14 +185,15 @@ impl Player<'_> {
         Ok(members)
     }
 
-    /// Reads the follow-ups that the person sees. Their lists are the only place that has their versions.
-    async fn list_follow_ups(&mut self, call: &Call) -> Result<(), String> {
-        let mut lists = API.lists_of(FOLLOW_UP);
-        if lists.iter().any(|list| call.operation.path.starts_with(&list.path)) {
-            lists.retain(|list| call.operation.path.starts_with(&list.path));
-        }
-        for list in lists {
+    /// Reads the tasks that the person sees, open or not, so that the step can name one by its code.
+    async fn list_tasks(&mut self, call: &Call) -> Result<(), String> {
+        let list = API.operations.get("listTasks").ok_or("an operation is missing")?;
+        // Each kind has a page of its own, so that many notices do not push an action out.
+        for kind in TASK_KINDS {
             let mut url = self.stage.url(&list.path, &Map::new());
+            url.query_pairs_mut()
+                .append_pair("kind", kind)
+                .extend_pairs(TASK_STATUSES.map(|status| ("status", status)));
             widen(&mut url, list);
             let mut response =
                 Response::to(self.stage.request(&call.person, Method::GET, url)?).await?;

@@ -19,6 +19,9 @@ const MIDDAY: &str = "T12:00";
 /// Keeps files that include each other many times from filling the memory.
 const MAX_STEPS: usize = 5_000;
 
+const IF_STRICT: &str = "`if_strict` no longer exists, because the server is always strict: delete each step with \
+    `if_strict: false`, and remove the line `if_strict: true` from the others";
+
 pub(super) struct Story {
     pub name: String,
     /// The steps, or why they cannot be read.
@@ -68,7 +71,6 @@ pub(super) fn read(book: &Book) -> Vec<Story> {
                 let mut reader = Reader {
                     files: &files,
                     policy,
-                    strict: book.strict,
                     open: Vec::new(),
                     now: None,
                     steps: Vec::new(),
@@ -102,7 +104,6 @@ type Included<'a> = (&'a str, &'a File);
 struct Reader<'a> {
     files: &'a Files<'a>,
     policy: &'a CouncilPolicy,
-    strict: bool,
     /// The files that are being read, the story first.
     open: Vec<String>,
     now: Option<DateTime<Utc>>,
@@ -115,13 +116,7 @@ impl<'a> Reader<'a> {
         for step in &file.steps {
             let place = format!("{within}{name}.yaml:{}", step.referenced.line());
             let here = |cause: String| format!("{place}: {cause}");
-            let mut step = step.value.clone();
-            match step.as_object_mut().and_then(|keys| keys.shift_remove("if_strict")) {
-                Some(Value::Bool(strict)) if strict != self.strict => continue,
-                Some(Value::Bool(_)) | None => {}
-                Some(_) => return Err(here("`if_strict` takes true or false".to_owned())),
-            }
-            let (act, included) = self.step(&step).map_err(here)?;
+            let (act, included) = self.step(&step.value).map_err(here)?;
             self.steps.push(Step { place: place.clone(), act });
             if let Some((name, file)) = included {
                 self.file(name, file, &format!("{place}, in "))?;
@@ -139,6 +134,9 @@ impl<'a> Reader<'a> {
         let Some(keys) = step.as_object() else {
             return Err("a step is `day: ...`, `include: ...` or `ROLE OPERATION:`".to_owned());
         };
+        if keys.contains_key("if_strict") {
+            return Err(IF_STRICT.to_owned());
+        }
         if let Some(day) = keys.get("day") {
             only(keys, &["day"])?;
             return Ok((Act::Day(self.day(&plain(day))?), None));

@@ -61,9 +61,6 @@ impl Stage {
         now: &'static AtomicI64,
     ) -> Result<Self, Failure> {
         let mut config = Config::load(None, std::iter::empty())?;
-        if book.strict {
-            config.make_strict();
-        }
         config.database.reads = folder.join("reads").display().to_string();
         config.server.workers = 1;
         config.server.metrics_port = 0;

@@ -62,7 +62,7 @@ impl Call {
         let (label, (person, operation), given) =
             heading.ok_or("a step needs a role and an operation: `social_worker createCase:`")?;
         let Some(operation) = API.operations.get(operation.trim()) else {
-            return Err(unknown("operation", operation, API.operations.keys().map(String::as_str)));
+            return Err(unknown_operation(operation.trim()));
         };
         fair::operation(operation)?;
         let clears = several(keys.get("clears"));
@@ -108,6 +108,25 @@ impl Person {
         };
         Ok(Self { role, subject: subject.to_owned(), team: team.to_owned() })
     }
+}
+
+/// Says what to call in place of an operation that the API does not have.
+fn unknown_operation(id: &str) -> String {
+    let instead = match id {
+        "listActions" | "listLetters" | "listRecords" | "listDistribution" | "listNotices" => {
+            "`listTasks` with `kind`, and with `status` for closed tasks; each item has its record under `followUp`"
+        }
+        "completeAction"
+        | "completeActions"
+        | "issueLetter"
+        | "completeRecord"
+        | "completeDistribution"
+        | "completeNotice" => "`completeTask` with `followUpId`",
+        "submitPapers" => "`submitPaperwork` for each paper",
+        "recordAttendanceLists" => "`recordAttendance` for each sitting",
+        _ => return unknown("operation", id, API.operations.keys().map(String::as_str)),
+    };
+    format!("the operation `{id}` no longer exists: use {instead}")
 }
 
 fn given_members(operation: &Operation, given: &Value) -> Result<Map<String, Value>, String> {

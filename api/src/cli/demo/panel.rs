@@ -53,13 +53,11 @@ const DATES: [(&str, i64); 13] = [
 ];
 
 /// Lists whose first entry gives the examples of parameters: the path, the member, and the names of the parameters.
-const LISTS: [(&str, &str, &[&str]); 17] = [
+const LISTS: [(&str, &str, &[&str]); 15] = [
     ("people", "id", &["personId"]),
-    ("actions", "id", &["actionId", "followUpId"]),
-    ("letters", "id", &["letterId"]),
-    ("records", "id", &["recordId"]),
-    ("notices", "id", &["noticeId"]),
-    ("distribution", "id", &["distributionId"]),
+    ("tasks?kind=action", "id", &["followUpId"]),
+    ("tasks?kind=letter", "id", &["letterId"]),
+    ("tasks?kind=record", "id", &["recordId"]),
     ("tracker-entries", "id", &["entryId"]),
     ("exception-reports", "id", &["reportId"]),
     ("members", "id", &["memberId"]),
@@ -134,6 +132,7 @@ impl<'a> Panel<'a> {
         self.import().await?;
         let webhook = self.webhooks().await?;
         self.person().await?;
+        self.appoint_chairs().await?;
         let overdue = self.overdue().await?;
         self.access().await?;
         if let [(first, finding), (second, _), others @ ..] = overdue.as_slice() {
@@ -152,13 +151,9 @@ impl<'a> Panel<'a> {
         Ok(())
     }
 
-    /// The examples that the council's policy accepts. That of a notice is one that no e-mail has completed.
-    pub(super) async fn examples(self) -> Result<CouncilExamples, Failure> {
-        let notices = self.page("notices").await?;
-        if let Some(notice) = notices.iter().rev().find(|one| offers(one, "completeNotice")) {
-            self.own("completeNotice", "noticeId", &notice["id"]);
-        }
-        Ok(self.examples.into_inner())
+    /// The examples that the council's policy accepts.
+    pub(super) fn examples(self) -> CouncilExamples {
+        self.examples.into_inner()
     }
 
     fn day(&self, days: i64) -> NaiveDate {
@@ -249,8 +244,12 @@ impl<'a> Panel<'a> {
     }
 
     async fn page(&self, path: &str) -> Result<Vec<Value>, Failure> {
+        self.items(path, 200).await
+    }
+
+    async fn items(&self, path: &str, limit: u8) -> Result<Vec<Value>, Failure> {
         let mark = if path.contains('?') { '&' } else { '?' };
-        let mut page = self.remote.get(&format!("{}/{path}{mark}limit=200", self.base)).await?;
+        let mut page = self.remote.get(&format!("{}/{path}{mark}limit={limit}", self.base)).await?;
         match page.get_mut("items").map(Value::take) {
             Some(Value::Array(items)) => Ok(items),
             _ => Ok(Vec::new()),
@@ -268,8 +267,7 @@ impl<'a> Panel<'a> {
             (&facts, "name", &["fact"]),
         ];
         for (path, member, names) in own.iter().chain(&LISTS) {
-            let page = self.remote.get(&format!("{}/{path}?limit=1", self.base)).await?;
-            if let Some(value) = page.pointer(&format!("/items/0/{member}")) {
+            if let Some(value) = self.items(path, 1).await?.first().and_then(|it| it.get(member)) {
                 for name in *names {
                     self.value(name, value);
                 }

@@ -11,7 +11,7 @@ use crate::stories::stage::Stage;
 use crate::stories::step::Call;
 
 /// The steps that follow another person's, and so are often taken on a later day.
-pub(super) const LATER: [&str; 16] = [
+pub(super) const LATER: [&str; 13] = [
     "signOffExceptionReport",
     "submitPaperwork",
     "recordLegalAdvice",
@@ -24,9 +24,6 @@ pub(super) const LATER: [&str; 16] = [
     "draftMinutes",
     "approveSittingMinutes",
     "distributeMinutes",
-    "issueLetter",
-    "completeAction",
-    "completeDistribution",
     "completeTask",
 ];
 

@@ -25,16 +25,15 @@ const OTHER_OUTCOMES: [&str; 7] = [
 pub(super) const CORRECTED: [&str; 4] = [EVENT, BOOK, "submitPaperwork", DECIDE];
 
 /// The operations that are sent twice.
-pub(super) const DOUBLED: [&str; 9] = [
+pub(super) const DOUBLED: [&str; 8] = [
     EVENT,
     BOOK,
     DECIDE,
     "submitForm",
     "submitPaperwork",
-    "submitPapers",
     "recordLegalAdvice",
     "recordAttendance",
-    "completeAction",
+    "completeTask",
 ];
 
 /// Makes a wrong entry of the step's kind, and withdraws it. Returns the id of such a booking.

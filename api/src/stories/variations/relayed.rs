@@ -12,7 +12,7 @@ const RATIFY: &str = "ratifyUrgentDecision";
 const SIGN: &str = "signOffExceptionReport";
 
 /// The steps of a post.
-pub(super) const RELAYED: [&str; 12] = [
+pub(super) const RELAYED: [&str; 11] = [
     DECIDE,
     URGENT,
     RATIFY,
@@ -23,8 +23,7 @@ pub(super) const RELAYED: [&str; 12] = [
     "submitPaperwork",
     "approveSittingMinutes",
     "recordTrackerFeedback",
-    "issueLetter",
-    "completeAction",
+    "completeTask",
 ];
 
 /// Whether the step is its person's to take. Someone who signs for another post tests a guard, and is not replaced.

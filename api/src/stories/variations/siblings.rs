@@ -12,7 +12,7 @@ use crate::stories::stage::{Response, Stage};
 use crate::stories::step::Call;
 
 /// What a story does for its children, and this run for their siblings as well.
-const REPEATED: [&str; 15] = [
+const REPEATED: [&str; 14] = [
     "createCase",
     "closeCase",
     "createCareEvent",
@@ -20,7 +20,6 @@ const REPEATED: [&str; 15] = [
     "submitForm",
     BOOK,
     "submitPaperwork",
-    "submitPapers",
     "recordLegalAdvice",
     "moveBooking",
     "deferBooking",

@@ -83,12 +83,6 @@ impl Panel<'_> {
         if let Some(sitting) = self.sitting(-7).await? {
             self.own("draftMinutes", "sittingId", at(&sitting, "/id"));
         }
-        if let (Some(sitting), Some(attendance)) =
-            (self.sitting(-35).await?, self.body_of("recordAttendance"))
-        {
-            let list = json!({ "sittingId": at(&sitting, "/id"), "etag": "\"v1\"", "attendance": attendance });
-            self.body("recordAttendanceLists", json!({ "sittings": [list] }));
-        }
         let day = self.as_of;
         self.body(
             "updateMinutes",
@@ -182,8 +176,7 @@ impl Panel<'_> {
         self.first("recordLegalAdvice", Method::POST, &path, advice).await?;
         if let Some(mut paper) = self.body_of("submitPaperwork") {
             set(&mut paper, "bookingId", at(&made, "/booking/id").clone());
-            self.body("putExternalPaper", paper.clone());
-            self.body("submitPapers", json!({ "papers": [paper] }));
+            self.body("putExternalPaper", paper);
         }
         Ok(Some(made))
     }

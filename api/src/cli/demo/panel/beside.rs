@@ -3,8 +3,10 @@
 use std::time::Duration;
 
 use permanence_core::care::CollectionYear;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_http::openapi::list;
 use reqwest::Method;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{EXTERNAL, Panel, USER, at, text};
 use crate::cli::Failure;
@@ -16,7 +18,27 @@ const NEVER: i64 = 9_007_199_254_740_991;
 /// Number of looks for a delivery, and the time between them.
 const LOOKS: (usize, Duration) = (200, Duration::from_millis(100));
 
+/// The user id and the name of the person who chairs every panel.
+const CHAIR: (&str, &str) = ("demo-chair", "Morgan Thistledown");
+
 impl Panel<'_> {
+    /// Appoints a chair to each panel, for a term that includes the past sittings.
+    pub(super) async fn appoint_chairs(&self) -> Result<(), Failure> {
+        let council = self.remote.get(&self.base).await?;
+        for panel in list(council.get("panels")) {
+            let posts = list(panel.get("chair")).filter_map(Value::as_str);
+            for post in posts.chain([PANEL_CHAIR]) {
+                let term = json!({
+                    "panel": panel["code"], "role": post, "personRef": CHAIR.0, "name": CHAIR.1, "fromOn": self.day(-90),
+                });
+                if self.post("/members", term).await?.is_some() {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
     pub(super) async fn beside(&self, case: &str) -> Result<(), Failure> {
         let posts = self.codes("roles").into_iter();
         let posts =

@@ -8,12 +8,10 @@ use super::{Panel, at, offers, text};
 use crate::cli::Failure;
 
 /// Operations on one thing that follows from a decision, with its kind, if it matters, and the parameter that names it.
-const OPERATIONS: [(&str, Option<&str>, &str); 8] = [
-    ("completeAction", None, "actionId"),
+const OPERATIONS: [(&str, Option<&str>, &str); 6] = [
     ("completeTask", Some("action"), "followUpId"),
     ("draftLetter", None, "letterId"),
     ("approveMinutes", Some("record"), "recordId"),
-    ("completeRecord", None, "recordId"),
     ("updateFollowUp", None, "followUpId"),
     ("escalateFollowUp", None, "followUpId"),
     ("cancelFollowUp", None, "followUpId"),
@@ -51,7 +49,6 @@ impl Panel<'_> {
         let follow_ups =
             |decision: &Value| decision.get("followUps").and_then(Value::as_array).cloned();
         let mut open = Open(decided.filter_map(follow_ups).flatten().collect());
-        self.distribution(&mut open).await?;
         self.letter(&mut open).await?;
         self.reopening(&mut open).await?;
         for (operation, kind, parameter) in OPERATIONS {
@@ -59,31 +56,12 @@ impl Panel<'_> {
                 self.own(operation, parameter, at(&one, "/id"));
             }
         }
-        if let Some(one) = open.take("completeAction", None) {
-            let action = json!({ "actionId": at(&one, "/id"), "etag": at(&one, "/etag"), "completedOn": self.as_of });
-            self.body("completeActions", json!({ "actions": [action] }));
-        }
         Ok(())
     }
 
-    /// Minutes can be distributed after the chair has approved them.
-    async fn distribution(&self, open: &mut Open) -> Result<(), Failure> {
-        let Some(minutes) = open.take("approveMinutes", Some("record")) else { return Ok(()) };
-        let path = format!("/records/{}/approval", text(&minutes, "/id"));
-        self.post(&path, json!({ "approvedOn": self.as_of })).await?;
-        let is_next = |one: &Value| {
-            one["decisionId"] == *at(&minutes, "/decisionId") && one["kind"] == "distribution"
-        };
-        if let Some(index) = open.0.iter().position(is_next) {
-            let distribution = open.0.remove(index);
-            self.own("completeDistribution", "distributionId", at(&distribution, "/id"));
-        }
-        Ok(())
-    }
-
-    /// A letter can be issued once its draft has everything that the policy requires.
+    /// A letter to read, whose draft has everything that the policy requires.
     async fn letter(&self, open: &mut Open) -> Result<(), Failure> {
-        let Some(letter) = open.take("issueLetter", None) else { return Ok(()) };
+        let Some(letter) = open.take("draftLetter", None) else { return Ok(()) };
         let path = format!("{}/letters/{}/draft", self.base, text(&letter, "/id"));
         let missing = at(&letter, "/details/missingFields").as_array().into_iter().flatten();
         let facts = missing.filter_map(Value::as_str).map(|name| {
@@ -94,14 +72,14 @@ impl Panel<'_> {
         });
         let body = json!({ "facts": facts.collect::<Map<_, _>>() });
         if self.remote.attempt(Method::PUT, &path, &body).await?.is_some() {
-            self.own("issueLetter", "letterId", at(&letter, "/id"));
+            self.own("getLetterPage", "letterId", at(&letter, "/id"));
         }
         Ok(())
     }
 
     async fn reopening(&self, open: &mut Open) -> Result<(), Failure> {
-        let Some(action) = open.take("completeAction", None) else { return Ok(()) };
-        let path = format!("/actions/{}/completion", text(&action, "/id"));
+        let Some(action) = open.take("completeTask", Some("action")) else { return Ok(()) };
+        let path = format!("/follow-ups/{}/completion", text(&action, "/id"));
         if self.post(&path, json!({ "completedOn": self.as_of })).await?.is_some() {
             self.own("reopenFollowUp", "followUpId", at(&action, "/id"));
         }
