@@ -15,8 +15,6 @@ mod layers;
 mod log_targets;
 mod manifests;
 mod operations;
-mod released_paths;
-mod scripts;
 mod systems;
 mod tables;
 mod tasks;

@@ -74,10 +74,7 @@ fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
         "permanence-host" => &["permanence-core", "permanence-os", "permanence-plugin-abi"],
         "permanence-store" => &["permanence-core", "permanence-os"],
         "permanence-returns" | "permanence-same-features" => &["permanence-core"],
-        council
-            if council.starts_with("permanence-council-")
-                || council.starts_with("permanence-released-plugin") =>
-        {
+        council if council.starts_with("permanence-council-") => {
             &["permanence-core", "permanence-plugin"]
         }
         _ => return None,

@@ -6,8 +6,6 @@ mod export;
 mod following;
 mod guards;
 mod links;
-#[cfg(unix)]
-mod nightly;
 mod numbers;
 mod officers;
 mod options;
