@@ -1,5 +1,6 @@
 //! The records that many tests need.
 
+use permanence_api::auth::Role;
 use reqwest::Method;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -60,6 +61,12 @@ impl Client {
     pub fn person(&self, reference: &str, name: &str) -> Builder {
         let body = json!({ "reference": reference, "name": name, "kind": "staff" });
         self.builder("/people", body, "")
+    }
+
+    /// Records the user `test-<role>` as a member of staff who holds this post of the policy.
+    pub async fn give_post(&self, user: Role, post: &str) {
+        let person = self.person(&format!("test-{}", user.as_str()), "Hollis Invented");
+        person.set("roles", [post]).create().await;
     }
 
     /// A new sitting on this day.

@@ -20,6 +20,7 @@ mod request;
 mod sandbox;
 pub mod smtp;
 mod spec;
+mod tasks;
 mod wait;
 
 pub use app::{NOW, TestApp};

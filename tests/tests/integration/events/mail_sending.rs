@@ -241,8 +241,14 @@ async fn an_unclear_refusal_is_judged_by_the_other_messages(database: &TestDatab
         run(&["jobs", "run"], &settings(database, &smtp), &[])
     };
     let tasks = async || {
-        let path = "/actions?code=correct_email_address&status=open";
-        office.get(Role::PanelAdministrator, path).ok().await["items"].as_array().unwrap().clone()
+        let path = "/tasks?code=correct_email_address";
+        let tasks = office.get(Role::PanelAdministrator, path).ok().await;
+        tasks["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|it| it["followUp"].clone())
+            .collect::<Vec<_>>()
     };
     let people = office.appoint(&["a", "b", "c"]).await;
     let correct = async |person: &Value, email: &str| {
@@ -287,7 +293,7 @@ async fn a_relay_that_has_accepted_nothing_gets_no_address_blamed() {
         let (is_ok, text) = run(&["jobs", "run"], &settings(&database, &smtp), &[]);
         assert!(!is_ok, "{text}");
     }
-    let path = "/actions?code=correct_email_address";
+    let path = "/tasks?code=correct_email_address&status=open&status=completed&status=cancelled";
     assert_eq!(office.get(Role::PanelAdministrator, path).ok().await["items"], json!([]));
     smtp.recover();
     assert!(run(&["jobs", "run"], &settings(&database, &smtp), &[]).0);

@@ -46,7 +46,7 @@ on_both_databases!(
         let (day, made) = decided(database).await;
         let letter = id(follow_ups(&made, "letter")[0]);
         let (draft, issue) =
-            (format!("/letters/{letter}/draft"), format!("/letters/{letter}/issue"));
+            (format!("/letters/{letter}/draft"), format!("/follow-ups/{letter}/completion"));
         let sending = json!({ "sentTo": ["foster_carer"], "note": "By secure mail." });
         let early = act(&day, reqwest::Method::POST, &issue, 1, &sending).await;
         refused(&early, "letter_field_missing", "DER-LETTER-02");
@@ -88,7 +88,7 @@ on_both_databases!(
         let (day, made) = decided(database).await;
         let records = follow_ups(&made, "record");
         let minutes = records.iter().find(|one| one["code"] == "minutes").expect("minutes");
-        let path = format!("/records/{}/completion", id(minutes));
+        let path = format!("/follow-ups/{}/completion", id(minutes));
         let ahead = json!({ "completedOn": "2026-03-26" });
         let refused = act(&day, reqwest::Method::POST, &path, 1, &ahead).await;
         assert_eq!(refused.faults(), [("/completedOn".to_owned(), "in_the_future".to_owned())]);
@@ -104,7 +104,7 @@ on_both_databases!(
         let approval = format!("/records/{}/approval", id(minutes));
         act(&day, reqwest::Method::POST, &approval, 2, &json!({})).await.expect(200);
         let round = id(follow_ups(&made, "distribution")[0]);
-        let path = format!("/distribution/{round}/completion");
+        let path = format!("/follow-ups/{round}/completion");
         let nobody = json!({ "sentTo": ["no_such_role"] });
         let refused = act(&day, reqwest::Method::POST, &path, 1, &nobody).await;
         assert_eq!(
@@ -116,11 +116,15 @@ on_both_databases!(
         let sent = json!({ "sentTo": ["team_manager", "social_worker"] });
         let view = act(&day, reqwest::Method::POST, &path, 1, &sent).await.expect(200).json();
         assert_eq!(view["details"]["sentTo"], json!(["team_manager", "social_worker"]));
-        // The id of a distribution is not accepted as an action.
-        let path = format!("/actions/{round}/completion");
+        // The id of a decision is not that of a task.
+        let path = format!("/follow-ups/{}/completion", id(&made));
         act(&day, reqwest::Method::POST, &path, 2, &json!({})).await.problem(404, "not_found");
         let path = format!("/cases/{}/history?limit=200", made["caseId"].as_str().unwrap());
-        let history = day.get(Role::HeadOfService, &path).await.expect(200).text;
-        assert!(history.contains("completeRecord") && history.contains("completeDistribution"));
+        let history = day.by(Role::HeadOfService).all(&path).await;
+        for task in [id(minutes), round] {
+            let completes =
+                |it: &Value| it["operation"] == "completeTask" && it.to_string().contains(&task);
+            assert!(history.iter().any(completes), "{task} is not in {history:?}");
+        }
     }
 );

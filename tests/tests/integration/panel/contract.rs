@@ -128,9 +128,8 @@ on_both_databases!(
         hearing.decide("approved").await.expect(201);
 
         assert_eq!(hearing.attended_by(&THREE[..2]).await, "not_quorate");
-        let actions =
-            hearing.day.get(Role::PanelChair, "/actions?code=confirm_decision").ok().await;
-        assert_eq!(actions["items"][0]["clauses"], json!(["ANY-RULE-02"]), "{actions}");
+        let actions = hearing.day.by(Role::PanelChair).tasks("code=confirm_decision").await;
+        assert_eq!(actions[0]["clauses"], json!(["ANY-RULE-02"]), "{actions:?}");
     }
 
     async fn the_checklist_works_under_names_of_the_councils_own(database: &TestDatabase) {

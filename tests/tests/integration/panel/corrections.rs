@@ -42,7 +42,7 @@ on_both_databases!(
     async fn a_withdrawn_decision_leaves_its_booking_to_be_decided_again(database: &TestDatabase) {
         let (day, made) = decided(database).await;
         let action = follow_ups(&made, "action")[0].clone();
-        let place = format!("/actions/{}/completion", id(&action));
+        let place = format!("/follow-ups/{}/completion", id(&action));
         let body = json!({});
         day.post(Role::PanelAdministrator, &place, body).if_match("\"v1\"").await.expect(200);
 
@@ -141,7 +141,7 @@ on_both_databases!(
         let reopen = format!("/follow-ups/{}/reopening", id(&letter));
         let reason = json!({ "reason": "It was another child's." });
         act(reopen.clone(), 1, &reason).await.problem(409, "conflict");
-        let complete = format!("/actions/{}/completion", id(&letter));
+        let complete = format!("/follow-ups/{}/completion", id(&letter));
         act(complete.clone(), 1, &json!({ "note": "Told at home." })).await.expect(200);
         let open = act(reopen.clone(), 2, &reason).await.expect(200).json();
         assert_eq!(

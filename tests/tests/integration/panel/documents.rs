@@ -114,7 +114,8 @@ on_both_databases!(
         };
         act(reqwest::Method::PUT, &format!("{path}/draft"), "\"v1\"", &draft).await.expect(200);
         let sent = json!({ "sentTo": ["foster_carer"] });
-        act(reqwest::Method::POST, &format!("{path}/issue"), "\"v2\"", &sent).await.expect(200);
+        let completion = format!("/follow-ups/{}/completion", id(&letter));
+        act(reqwest::Method::POST, &completion, "\"v2\"", &sent).await.expect(200);
         let page_path = format!("{path}/page");
         let first = page(&day, Role::PanelChair, &page_path, "text/html").await.expect(200).text;
         for part in [

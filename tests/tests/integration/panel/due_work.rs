@@ -29,9 +29,9 @@ async fn answers(day: &Day, item: &str, sitting: &str) -> Vec<(String, Value)> {
         format!("/sittings/{sitting}/agenda"),
         format!("/sittings/{sitting}"),
         format!("/bookings/{item}"),
-        "/notices".to_owned(),
-        "/notices?overdue=true".to_owned(),
-        "/actions?overdue=true".to_owned(),
+        "/tasks?kind=notice&status=open&status=completed&status=cancelled".to_owned(),
+        "/tasks?kind=notice&overdue=true".to_owned(),
+        "/tasks?kind=action&overdue=true".to_owned(),
     ] {
         let answer = day.get(Role::PanelAdministrator, &path).await.expect(200);
         all.push((path, answer.json()));
@@ -77,10 +77,8 @@ on_both_databases!(
     async fn a_notice_appears_as_soon_as_a_change_makes_it_due(database: &TestDatabase) {
         let (sitting, item) = booked(database).await;
         let day = Day::at(database, "derby", "2026-03-02T10:00:00Z").await;
-        let notices = async || {
-            let page = day.get(Role::PanelAdministrator, "/notices?status=open").ok().await;
-            page["items"].as_array().expect("notices").len()
-        };
+        let notices =
+            async || day.by(Role::PanelAdministrator).tasks("kind=notice&status=open").await.len();
         // Asked twice, because the answer is kept until something changes.
         assert_eq!((notices().await, notices().await), (0, 0));
         let path = format!("/sittings/{sitting}");

@@ -9,10 +9,8 @@ use crate::support::{Callers, Day};
 
 /// The due dates of the weekly checks of admissions.
 async fn due(day: &Day) -> Vec<String> {
-    let path = "/actions?code=check_weekly_admissions&limit=200";
-    let page = day.get(Role::PanelAdministrator, path).ok().await;
-    let actions = page["items"].as_array().expect("actions").iter();
-    actions.map(|action| action["dueOn"].as_str().expect("a date").to_owned()).collect()
+    let actions = day.by(Role::PanelAdministrator).tasks("code=check_weekly_admissions").await;
+    actions.iter().map(|action| action["dueOn"].as_str().expect("a date").to_owned()).collect()
 }
 
 on_both_databases!(

@@ -96,11 +96,8 @@ on_both_databases!(
         .await;
         let path = format!("/decisions/{}", id(&made));
         let seen = async || day.get(Role::PanelChair, &path).ok().await;
-        let open = async || {
-            let page =
-                day.get(Role::PanelChair, "/actions?code=confirm_decision&status=open").ok().await;
-            page["items"].as_array().expect("actions").clone()
-        };
+        let open =
+            async || day.by(Role::PanelChair).tasks("code=confirm_decision&status=open").await;
         assert_eq!(seen().await["quorum"], "not_quorate");
         let actions = open().await;
         assert_eq!(actions.len(), 1, "a postponement needs no quorum: {actions:?}");

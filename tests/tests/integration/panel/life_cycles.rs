@@ -207,7 +207,7 @@ on_both_databases!(
                     json!({ "remindOn": "2026-03-27" }),
                 ),
                 FollowUpMove::Complete => {
-                    ((Method::POST, format!("/actions/{id}/completion")), json!({}))
+                    ((Method::POST, format!("/follow-ups/{id}/completion")), json!({}))
                 }
                 FollowUpMove::Cancel => {
                     ((Method::POST, format!("/follow-ups/{id}/cancellation")), reason.clone())

@@ -37,7 +37,7 @@ on_both_databases!(
         let early = patch("\"v2\"", json!({ "toOn": "2026-03-01" })).await;
         assert_eq!(early.faults(), [("/toOn".to_owned(), "before_its_start".to_owned())]);
         let nobody = patch("\"v2\"", json!({ "name": null })).await;
-        assert_eq!(nobody.faults(), [("/name".to_owned(), "required".to_owned())]);
+        assert_eq!(nobody.faults(), [("/name".to_owned(), "invalid_value".to_owned())]);
         assert_eq!(caller.get(&place).ok().await, left.json());
     }
 

@@ -52,12 +52,12 @@ on_both_databases!(
         // The list of actions includes the `etag` that is needed to complete them.
         let action = follow_ups(&made, "action")[0].clone();
         let first = format!(
-            "/actions?limit=1&decisionId={}",
+            "/tasks?kind=action&limit=1&decisionId={}",
             action["decisionId"].as_str().expect("an id")
         );
         let listed = day.get(Role::PanelAdministrator, &first).ok().await;
         assert_eq!(listed["items"][0]["etag"], action["etag"]);
-        let path = format!("/actions/{}/completion", id(&action));
+        let path = format!("/follow-ups/{}/completion", id(&action));
         let body = json!({});
         let request = day.post(Role::SocialWorker, &path, body);
         let done = request.if_match(action["etag"].as_str().expect("a version")).await.expect(200);
@@ -71,7 +71,7 @@ on_both_databases!(
             "caseId": case, "requestType": "placement_move", "decidedBy": "head_of_service", "outcome": "approved",
             "rationale": "The child needs a bed tonight."
         });
-        let wrong = day.post(Role::PanelChair, "/urgent-decisions", &body).await;
+        let wrong = day.post(Role::HeadOfService, "/urgent-decisions", &body).await;
         named(&wrong, "/decidedBy", "decision_maker_not_authorised");
         named(&wrong, "/outcome", "outcome_not_allowed");
     }
@@ -84,7 +84,7 @@ on_both_databases!(
             "outcome": "ratified", "rationale": "A good match."
         });
         let wrong = day
-            .post(Role::PanelChair, "/urgent-decisions", &body)
+            .post(Role::HeadOfService, "/urgent-decisions", &body)
             .await
             .problem(422, "rule_refused");
         let errors = wrong["errors"].as_array().expect("errors");

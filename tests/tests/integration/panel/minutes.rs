@@ -83,7 +83,7 @@ on_both_databases!(
         let (day, made) = decided(database, decisions()[0].clone()).await;
         let copies = follow_ups(&made, "distribution")[0].clone();
         let (send, sent) = (
-            format!("/distribution/{}/completion", id(&copies)),
+            format!("/follow-ups/{}/completion", id(&copies)),
             json!({ "sentTo": ["social_worker"] }),
         );
         let early = act(&day, &send, &copies, &sent).await;
@@ -117,27 +117,28 @@ on_both_databases!(
 
     async fn somersets_notes_are_filed_once_the_chair_approved_them(database: &TestDatabase) {
         let (day, made) = decided(database, decisions()[4].clone()).await;
-        let files = "/records?code=add_minutes_to_child_file";
-        let none = day.get(Role::PanelAdministrator, files).ok().await;
-        assert_eq!(none["items"], json!([]));
+        let files = async || {
+            json!(
+                day.by(Role::PanelAdministrator)
+                    .tasks("kind=record&code=add_minutes_to_child_file")
+                    .await
+            )
+        };
+        assert_eq!(files().await, json!([]));
         let minutes = minutes(&made);
         act(&day, &format!("/records/{}/approval", id(&minutes)), &minutes, &json!({}))
             .await
             .expect(200);
-        let found = day.get(Role::PanelAdministrator, files).ok().await;
-        assert_eq!(codes(&found["items"]), ["add_minutes_to_child_file"], "{found}");
-        let record = &found["items"][0];
+        let found = files().await;
+        assert_eq!(codes(&found), ["add_minutes_to_child_file"], "{found}");
+        let record = &found[0];
         assert_eq!((&record["status"], &record["decisionId"]), (&json!("open"), &made["id"]));
         assert_eq!(record["clauses"], json!(["SOM-RECORD-01"]));
         assert_eq!(record["responsibleRole"], "panel_administrator");
-        act(
-            &day,
-            &format!("/records/{}/completion", id(record)),
-            record,
-            &json!({ "reference": "LCS-7" }),
-        )
-        .await
-        .expect(200);
+        day.by(Role::PanelAdministrator)
+            .complete(record, json!({ "reference": "LCS-7" }))
+            .await
+            .expect(200);
     }
 
     async fn every_follow_up_can_be_completed_after_the_approval(database: &TestDatabase) {
@@ -152,17 +153,14 @@ on_both_databases!(
                 }
             }
             let read = day.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).ok().await;
-            for (kind, place) in
-                [("action", "actions"), ("record", "records"), ("distribution", "distribution")]
-            {
+            for kind in ["action", "record", "distribution"] {
                 for one in follow_ups(&read, kind) {
                     let body = if kind == "distribution" {
                         json!({ "sentTo": ["social_worker"] })
                     } else {
                         json!({})
                     };
-                    let done =
-                        act(&day, &format!("/{place}/{}/completion", id(one)), one, &body).await;
+                    let done = day.by(Role::PanelAdministrator).complete(one, &body).await;
                     assert_eq!(done.status, 200, "{council} {one}: {}", done.text);
                 }
             }

@@ -54,15 +54,15 @@ async fn act(day: &Day, role: Role, record: &str, what: &str, body: Value) -> Va
     answer.json()
 }
 
-/// The same for a follow-up, which has no path of its own to read.
-async fn act_on(day: &Day, one: &Value, place: &str, what: &str, body: Value) -> Value {
-    let path = format!("/{place}/{}/{what}", id(one));
-    let request = day.post(ADMINISTRATOR, &path, &body);
+/// The same for a task, at the version that its record has.
+async fn act_on(day: &Day, one: &Value, what: &str, body: Value) -> Value {
+    let request = day.post(ADMINISTRATOR, &format!("/follow-ups/{}/{what}", id(one)), &body);
     request.if_match(one["etag"].as_str().expect("a tag")).ok().await
 }
 
-async fn first(day: &Day, list: &str) -> Value {
-    day.get(ADMINISTRATOR, list).ok().await["items"][0].clone()
+/// The first task that matches these filters, or null.
+async fn first(day: &Day, filters: &str) -> Value {
+    day.by(ADMINISTRATOR).tasks(filters).await.into_iter().next().unwrap_or_default()
 }
 
 async fn decide(day: &Day, it: &Listed, outcome: &str) -> Value {
@@ -78,13 +78,13 @@ async fn approve_minutes(day: &Day, it: &Listed, body: Value) {
 }
 
 async fn issue_letter(day: &Day) -> Value {
-    let letter = first(day, "/letters?status=open").await;
+    let letter = first(day, "kind=letter&status=open").await;
     let facts = json!({ "childName": "Wren", "addresseeNames": ["Ash"], "panelChairName": "Rowan Ashdown" });
     let put = day
         .put(ADMINISTRATOR, &format!("/letters/{}/draft", id(&letter)), json!({ "facts": facts }))
         .if_match("*");
     let letter = put.ok().await;
-    act_on(day, &letter, "letters", "issue", json!({ "sentTo": ["foster_carer"] })).await
+    act_on(day, &letter, "completion", json!({ "sentTo": ["foster_carer"] })).await
 }
 
 fn why() -> Value {
@@ -104,7 +104,7 @@ on_both_databases!(
             let to = json!({ "sittingId": it.later, "reason": "There was no time." });
             act(&day, ADMINISTRATOR, &it.item, "relocation", to).await;
             assert_eq!(
-                first(&day, "/actions?code=move_item_not_reached&status=open").await,
+                first(&day, "kind=action&code=move_item_not_reached&status=open").await,
                 Value::Null
             );
             assert_eq!(own(&day, ADMINISTRATOR, "overdue").await, Vec::<Value>::new(), "{council}");
@@ -116,8 +116,8 @@ on_both_databases!(
         let day = Day::at(database, "somerset", "2026-03-20T09:00:00Z").await;
         assert!(own(&day, Role::SocialWorker, "booking_email").await.is_empty());
         let mails = own(&day, ADMINISTRATOR, "booking_email").await;
-        act_on(&day, &mails[0]["followUp"], "notices", "completion", json!({})).await;
-        act_on(&day, &mails[1]["followUp"], "follow-ups", "cancellation", why()).await;
+        act_on(&day, &mails[0]["followUp"], "completion", json!({})).await;
+        act_on(&day, &mails[1]["followUp"], "cancellation", why()).await;
         assert!(own(&day, ADMINISTRATOR, "booking_email").await.is_empty(), "it stays cancelled");
 
         let sitting = format!("/sittings/{}", it.sitting);
@@ -154,21 +154,21 @@ on_both_databases!(
         // The letter stands for the action to send it.
         let to_send = async || {
             assert!(own(&day, Role::PanelChair, "send_decision_letter").await.is_empty());
-            let open = day.get(ADMINISTRATOR, "/actions?code=send_decision_letter&status=open");
+            let open = day.by(ADMINISTRATOR).tasks("code=send_decision_letter&status=open").await;
             let letters = own(&day, Role::PanelChair, "decision_letter").await.len();
-            assert_eq!(open.items().await.len(), letters);
+            assert_eq!(open.len(), letters);
             letters
         };
         assert!(own(&day, ADMINISTRATOR, "reminder").await.is_empty(), "it comes too late");
         let letter = issue_letter(&day).await;
-        let action = first(&day, "/actions?code=send_decision_letter").await;
+        let action = first(&day, "kind=action&code=send_decision_letter").await;
         assert_eq!(action["completedOn"], "2026-03-26", "{action}");
-        act_on(&day, &letter, "follow-ups", "reopening", why()).await;
+        act_on(&day, &letter, "reopening", why()).await;
         assert_eq!(to_send().await, 1);
         issue_letter(&day).await;
         assert_eq!(to_send().await, 0);
         approve_minutes(&day, &it, json!({})).await;
-        assert_eq!(first(&day, "/records?code=minutes").await["status"], "completed_on_time");
+        assert_eq!(first(&day, "kind=record&code=minutes").await["status"], "completed_on_time");
 
         act(&day, Role::PanelChair, &format!("/decisions/{}", id(&made)), "withdrawal", why())
             .await;
@@ -191,7 +191,7 @@ on_both_databases!(
             people.push(id(&day.post(ADMINISTRATOR, "/people", &body).created().await));
         }
         decide(&day, &it, "approved").await;
-        let visit = async || first(&day, "/actions?code=visit_child").await;
+        let visit = async || first(&day, "kind=action&code=visit_child").await;
         let given = json!({ "assigneeId": people[0] });
         day.patch(ADMINISTRATOR, &format!("/follow-ups/{}", id(&visit().await)), given)
             .if_match("*")

@@ -17,16 +17,12 @@ async fn booked(database: &TestDatabase) -> String {
     id(&book(&day, &booking(&case, &sittings[0].1, "permanent_fostering_match")).await)
 }
 
-async fn notices(day: &Day, query: &str) -> Vec<Value> {
-    let path = format!("/notices{query}");
-    let page = day.get(Role::PanelAdministrator, &path).ok().await;
-    page["items"].as_array().expect("notices").clone()
+async fn notices(day: &Day, filters: &str) -> Vec<Value> {
+    day.by(Role::PanelAdministrator).tasks(&format!("kind=notice&{filters}")).await
 }
 
 async fn send(day: &Day, notice: &Value, role: Role, body: &Value) -> Answered {
-    let path = day.path(&format!("/notices/{}/completion", id(notice)));
-    let request = day.post(role, &path, body);
-    request.if_match(notice["etag"].as_str().expect("a version")).await
+    day.by(role).complete(notice, body).await
 }
 
 on_both_databases!(
@@ -37,7 +33,7 @@ on_both_databases!(
         drop(before);
 
         let day = Day::at(database, "derby", "2026-03-12T09:00:00Z").await;
-        let open = notices(&day, "?status=open&role=social_worker").await;
+        let open = notices(&day, "status=open&role=social_worker").await;
         assert_eq!(open.len(), 1, "{open:?}");
         let reminder = &open[0];
         assert_eq!(
@@ -52,7 +48,7 @@ on_both_databases!(
             (&reminder["bookingId"], &reminder["responsibleRole"]),
             (&json!(item), &json!("social_worker"))
         );
-        assert_eq!(notices(&day, "?overdue=true").await.len(), 1);
+        assert_eq!(notices(&day, "overdue=true").await.len(), 1);
 
         let ahead =
             send(&day, reminder, Role::PanelAdministrator, &json!({ "completedOn": "2026-03-13" }))
@@ -81,7 +77,7 @@ on_both_databases!(
         send(&day, reminder, Role::PanelAdministrator, &json!({}))
             .await
             .problem(412, "version_conflict");
-        assert_eq!(notices(&day, "?status=open").await, Vec::<Value>::new());
+        assert_eq!(notices(&day, "status=open").await, Vec::<Value>::new());
         let view = day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).ok().await;
         assert_eq!(view["notices"][0]["status"], "completed_late", "{view}");
     }
@@ -149,7 +145,7 @@ on_both_databases!(
         let reason = json!({ "reason": "The plan changed." });
         let put_off = format!("{path}/deferral");
         day.change(Role::PanelChair, &path, &put_off, &reason).await.expect(200);
-        assert_eq!(notices(&day, "?status=open").await, Vec::<Value>::new());
+        assert_eq!(notices(&day, "status=open").await, Vec::<Value>::new());
         let cancelled = notices(&day, "").await;
         assert_eq!(cancelled[0]["status"], "cancelled", "{cancelled:?}");
         assert_eq!(cancelled[0]["details"]["cancelledBecause"], "booking_deferred");
@@ -164,7 +160,7 @@ on_both_databases!(
         book(&day, &booking(&child, &id(&made["made"][0]), "placement_move")).await;
         drop(day);
         let day = Day::at(database, "somerset", "2026-03-17T09:30:00Z").await;
-        let open = notices(&day, "?status=open").await;
+        let open = notices(&day, "status=open").await;
         let to: Vec<&Value> = open.iter().map(|one| &one["responsibleRole"]).collect();
         assert_eq!(to, [&json!("social_worker"), &json!("team_manager")], "{open:?}");
         assert!(
@@ -206,7 +202,7 @@ on_both_databases!(
         assert!(said.contains(" 0 overdue"), "{said}");
 
         let record = shown[0]["details"]["followUpId"].as_str().expect("an id").to_owned();
-        let path = format!("/records/{record}/completion");
+        let path = format!("/follow-ups/{record}/completion");
         let body = json!({});
         let request = late.post(Role::PanelAdministrator, &path, body);
         let done = request.if_match("\"v1\"").ok().await;

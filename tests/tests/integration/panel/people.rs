@@ -68,10 +68,7 @@ on_both_databases!(
         drop(day);
 
         let later = Day::at(database, "derby", "2026-03-04T09:30:00Z").await;
-        let notices = async || {
-            let page = later.get(Role::PanelAdministrator, "/notices?limit=200").ok().await;
-            page["items"].as_array().expect("notices").clone()
-        };
+        let notices = async || later.by(Role::PanelAdministrator).tasks("kind=notice").await;
         let reminders =
             |all: &[Value]| all.iter().filter(|one| one["code"] == "follow_up_reminder").count();
         assert_eq!((reminders(&notices().await), reminders(&notices().await)), (1, 1), "once");

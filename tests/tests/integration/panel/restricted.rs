@@ -34,9 +34,9 @@ on_both_databases!(
             day.get(role, &format!("/bookings/{item}")).await.problem(404, "not_found");
             for list in [
                 "/bookings?limit=200",
-                "/actions?limit=200",
+                "/tasks?limit=200&kind=action&status=open&status=completed&status=cancelled",
                 "/tasks?limit=200&role=social_worker&role=panel_administrator",
-                "/notices?limit=200",
+                "/tasks?limit=200&kind=notice&status=open&status=completed&status=cancelled",
                 "/decisions",
                 &agenda,
             ] {

@@ -165,7 +165,7 @@ on_both_databases!(
 );
 
 on_both_databases!(
-    async fn a_released_fact_that_no_rule_reads_follows_the_records(database: &TestDatabase) {
+    async fn an_older_fact_that_no_rule_reads_follows_the_records(database: &TestDatabase) {
         let day = Day::at(database, "east-riding", "2026-03-02T09:30:00Z").await;
         let case = in_care(&day, "CH-1").await;
         let name = "adoptionCountsFrom";
@@ -198,7 +198,7 @@ on_both_databases!(
         let view = day.get(Role::HeadOfService, &path).ok().await;
         assert!(!codes(&view["findings"]).contains(&"legal_advice_missing"), "{view}");
         let paper = json!({ "document": "discharge_care_order_referral_form", "approvals": ["team_manager"] });
-        let view = day.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
+        let view = day.post(Role::TeamManager, &format!("{path}/papers"), &paper).created().await;
         let lacking = view["findings"]
             .as_array()
             .unwrap()

@@ -45,31 +45,32 @@ on_both_databases!(
             list(Role::HeadOfService, &format!("&role={}", named.as_str().unwrap())).await;
         assert!(!of_role.is_empty() && of_role.iter().all(|it| role(it) == named));
 
-        let task = all.iter().find(|it| it["operation"] == "completeAction").unwrap();
-        let path = format!("/actions/{}/completion", task["followUp"]["id"].as_str().unwrap());
-        let body = json!({});
-        let request = day.post(Role::HeadOfService, &path, body);
-        request.if_match(task["followUp"]["etag"].as_str().unwrap()).await.expect(200);
+        let is_plain_action = |it: &&Value| {
+            it["followUp"]["kind"] == "action" && it["nextOperation"] == "completeTask"
+        };
+        let task = all.iter().find(is_plain_action).unwrap();
+        let evidence = json!([{ "title": "Visit", "reference": "DOC-1" }]);
+        day.by(Role::HeadOfService)
+            .complete(&task["followUp"], json!({ "evidence": evidence }))
+            .ok()
+            .await;
         let rest = list(Role::HeadOfService, "").await;
         assert_eq!(rest.len(), all.len() - 1);
         assert!(list(Role::HeadOfService, "&overdue=true").await.is_empty());
 
         let done = list(Role::HeadOfService, "&status=completed&kind=action").await;
-        assert!(done.iter().any(|it| it["followUp"]["id"] == task["followUp"]["id"]));
-        let every = "status=open&status=completed&status=cancelled";
-        let mut filters = vec![every.to_owned(), "status=completed".to_owned()];
+        let done = done.iter().find(|it| it["id"] == task["id"]).expect("the completed task");
+        assert_eq!(done["followUp"]["details"]["evidence"], evidence);
+
+        let head = day.by(Role::HeadOfService);
+        let every = head.tasks("").await;
         for name in ["code", "caseId", "bookingId", "sittingId", "decisionId"] {
-            let value = all.iter().find_map(|it| it["followUp"][name].as_str());
-            filters.push(format!("{every}&{name}={}", value.unwrap_or(&sitting)));
-        }
-        for path in ["actions", "letters", "records", "distribution", "notices"] {
-            for filter in &filters {
-                let query = format!("/{path}?limit=200&{filter}");
-                let old = day.get(Role::HeadOfService, &query).ok().await;
-                let kind = path.trim_end_matches('s');
-                let new = list(Role::HeadOfService, &format!("&kind={kind}&{filter}")).await;
-                let new: Value = new.iter().map(|it| it["followUp"].clone()).collect();
-                assert_eq!(new, old["items"], "{query}");
+            let value = every.iter().find_map(|it| it[name].as_str()).unwrap_or(&sitting);
+            for kind in ["action", "letter", "record", "distribution", "notice"] {
+                let filters = format!("kind={kind}&{name}={value}");
+                let mut expected = every.clone();
+                expected.retain(|it| it["kind"] == kind && it[name] == value);
+                assert_eq!(head.tasks(&filters).await, expected, "{filters}");
             }
         }
     }

@@ -183,11 +183,12 @@ on_both_databases!(
         assert_eq!(view["ratification"]["status"], "awaited", "{view}");
         assert_eq!(view["ratification"]["dueOn"], "2026-03-12");
         assert_eq!(view["ratification"]["clauses"], json!(["ANY-RETROSPECTIVE-01"]));
-        let todo = "/actions?code=ratify_urgent_decision&status=open";
-        let open = day.get(Role::PanelAdministrator, todo).ok().await;
-        assert_eq!(open["items"][0]["decisionId"], decision.as_str(), "{open}");
-        assert_eq!(open["items"][0]["dueOn"], "2026-03-12");
-        assert_eq!(open["items"][0]["responsibleRole"], "panel_administrator");
+        let (clerk, todo) =
+            (day.by(Role::PanelAdministrator), "code=ratify_urgent_decision&status=open");
+        let open = clerk.tasks(todo).await;
+        assert_eq!(open[0]["decisionId"], decision.as_str(), "{open:?}");
+        assert_eq!(open[0]["dueOn"], "2026-03-12");
+        assert_eq!(open[0]["responsibleRole"], "panel_administrator");
 
         let made = ratify(&day, &decision, &item, "ratified").await.expect(201).json();
         assert_eq!(made["ratifies"], decision.as_str(), "{made}");
@@ -197,8 +198,7 @@ on_both_databases!(
         assert_eq!(ratification["status"], "ratified", "{view}");
         assert_eq!(ratification["ratifiedOn"], "2026-03-02");
         assert_eq!(ratification["decisionId"], made["id"]);
-        let open = day.get(Role::PanelAdministrator, todo).ok().await;
-        assert_eq!(open["items"], json!([]));
+        assert_eq!(clerk.tasks(todo).await, Vec::<Value>::new());
         ratify(&day, &decision, &item, "ratified").await.problem(409, "conflict");
     }
 
@@ -238,10 +238,11 @@ on_both_databases!(
         let (decision, _) = waiting(&day).await;
         drop(day);
         let later = anytown(database, "2026-03-13T09:30:00Z").await;
-        let late = later.get(Role::PanelAdministrator, "/actions?overdue=true").ok().await;
-        assert_eq!(codes(&late["items"]), ["move_item_not_reached", "ratify_urgent_decision"]);
-        assert_eq!(late["items"][1]["decisionId"], decision.as_str(), "{late}");
-        assert_eq!(late["items"][1]["status"], "overdue");
+        let late =
+            json!(later.by(Role::PanelAdministrator).tasks("kind=action&overdue=true").await);
+        assert_eq!(codes(&late), ["move_item_not_reached", "ratify_urgent_decision"]);
+        assert_eq!(late[1]["decisionId"], decision.as_str(), "{late}");
+        assert_eq!(late[1]["status"], "overdue");
     }
 );
 

@@ -1,4 +1,4 @@
-//! A council's policy can be read and queried. Questions are validated strictly, and the answers match the API
+//! A council's policy can be read and queried. Questions are validated, and the answers match the API
 //! specification.
 
 mod comparisons;

@@ -110,6 +110,7 @@ on_both_databases!(
     async fn a_note_says_whether_an_urgent_decision_was_ratified(database: &TestDatabase) {
         let council = Council::at(database, "somerset", NOW).await;
         let sitting = council.sitting("2026-03-26", "Room 2").await;
+        council.by(ADMINISTRATOR).give_post(HEAD, "deputy_director_children_and_families").await;
         let mut made = Vec::new();
         for reference in ["CH-1", "CH-2"] {
             let case = council.case(reference).await;

@@ -153,10 +153,10 @@ on_both_databases!(
         council.book(&case, &sitting, "permanent_fostering_match").await;
         let council = Council::at(database, "derby", "2026-03-20T09:00:00Z").await;
         let listed = council
-            .get(ADMINISTRATOR, &format!("/notices?caseId={}", id(&case)))
-            .ok()
-            .await["items"][0]
-            .clone();
+            .by(ADMINISTRATOR)
+            .tasks(&format!("kind=notice&caseId={}", id(&case)))
+            .await
+            .remove(0);
         let path = format!("/follow-ups/{}", id(&listed));
         let mut alone = council.get(Role::SocialWorker, &path).ok().await;
         assert!(alone.as_object_mut().unwrap().remove("notOffered").is_some());

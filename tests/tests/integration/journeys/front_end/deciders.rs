@@ -9,7 +9,7 @@ use super::offers::{BEFORE, child, urgent};
 use super::pressing::{Office, USERS};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers as _, Client, Day, id};
+use crate::support::{Client, id};
 
 #[tokio::test]
 async fn a_chair_who_only_recommends_can_correct_that_and_cannot_fill_in_the_decision() {
@@ -137,23 +137,3 @@ on_both_databases!(
         chair.post("/urgent-decisions", body).created().await;
     }
 );
-
-#[tokio::test]
-async fn without_strict_mode_the_withdrawal_of_another_posts_decision_gets_a_warning() {
-    let database = TestDatabase::sqlite();
-    let day = Day::at(&database, "derby", BEFORE).await;
-    let mut body = urgent("special_guardianship_support", "approved");
-    body["caseId"] = json!(child(&day.by(Role::PanelAdministrator), "CH-1").await);
-    for (role, is_warned) in [(Role::HeadOfService, false), (Role::PanelChair, true)] {
-        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
-        let path = format!("/decisions/{}/withdrawal", id(&made));
-        let withdrawn =
-            day.post(role, &path, json!({ "reason": "A slip." })).if_match("*").ok().await;
-        assert_eq!(withdrawn["status"], "withdrawn");
-        assert_eq!(
-            items(&withdrawn["findings"]).any(|it| it["code"] == "post_not_held"),
-            is_warned,
-            "{withdrawn}"
-        );
-    }
-}

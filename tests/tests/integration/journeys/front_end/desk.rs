@@ -91,18 +91,12 @@ impl Desk {
         let body =
             json!({ "caseId": case["id"], "sittingId": sitting, "requestType": request_type });
         let view = self.post(Role::SocialWorker, "/bookings", &body).await;
-        let booking = &view["booking"];
-        let paper = |entry: &Value| {
-            let document = text(&entry["document"]);
-            json!({ "bookingId": booking["id"], "document": document.split('|').next() })
-        };
-        let required = items(&view["checklist"]).filter(|entry| entry["required"] == true);
-        let papers: Vec<Value> = required.map(paper).collect();
-        if !papers.is_empty() {
-            let sent = self.post(Role::SocialWorker, "/papers", &json!({ "papers": papers })).await;
-            assert_eq!(sent["refused"], 0, "{sent}");
+        let path = format!("/bookings/{}", text(&view["booking"]["id"]));
+        for entry in items(&view["checklist"]).filter(|entry| entry["required"] == true) {
+            let paper = json!({ "document": text(&entry["document"]).split('|').next() });
+            self.post(Role::SocialWorker, &format!("{path}/papers"), &paper).await;
         }
-        format!("/bookings/{}", text(&booking["id"]))
+        path
     }
 
     /// Everyone with a post on the panel is there.

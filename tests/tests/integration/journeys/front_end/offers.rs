@@ -1,4 +1,4 @@
-//! Through the states of a panel in strict mode: an offered operation works, and one under `notOffered` is refused.
+//! Through the states of a panel: an offered operation works, and one under `notOffered` is refused.
 
 use std::collections::HashMap;
 
@@ -25,8 +25,8 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
         "overridePaperworkRemoval",
         "approveSittingMinutes",
         "distributeMinutes",
-        "completeDistribution",
-        "issueLetter",
+        "completeTask of distribution",
+        "completeTask of letter",
         "reinstateSitting",
         "recordUrgentDecision",
         "closeCase",

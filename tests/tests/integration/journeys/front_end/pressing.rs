@@ -31,8 +31,8 @@ pub(super) const REVIEWERS: [(&str, Role); 2] =
 const UNTRIED: [&str; 4] = ["createCareEvent", "putCaseFact", "submitForm", "recordTrackerEntry"];
 
 /// The operations that depend on more than their record, and so are tried again in each state of the panel.
-const DEPENDENT: [&str; 4] =
-    ["recordDecision", "recordRecommendation", "correctDecision", "completeDistribution"];
+/// So is the completion of a distribution.
+const DEPENDENT: [&str; 3] = ["recordDecision", "recordRecommendation", "correctDecision"];
 
 static OPERATIONS: LazyLock<Vec<Operation>> = LazyLock::new(|| Spec::of_this_build().operations());
 
@@ -48,7 +48,7 @@ const HARMLESS: [&str; 8] = [
     "recordLegalAdvice",
 ];
 
-/// A server in strict mode.
+/// A council's server at one moment.
 pub(super) struct Office {
     pub(super) app: TestApp,
     council: &'static str,
@@ -57,7 +57,7 @@ pub(super) struct Office {
 
 impl Office {
     pub(super) async fn open(database: TestDatabase, council: &'static str, now: &str) -> Self {
-        let settings = [("PERMANENCE__STRICT", "true"), ("PERMANENCE__SERVER__WORKERS", "1")];
+        let settings = [("PERMANENCE__SERVER__WORKERS", "1")];
         Self {
             app: TestApp::with(database, councils(), now, &settings).await,
             council,
@@ -88,7 +88,7 @@ pub(super) struct Presser {
     /// The requests for each operation, of which one must work if it is offered. Default: a reason.
     pub(super) bodies: HashMap<&'static str, Vec<Value>>,
     pub(super) faults: Vec<String>,
-    /// Each operation, with whether it was offered.
+    /// Each operation, with whether it was offered. A completion is also there as `completeTask of <kind>`.
     pub(super) seen: BTreeSet<(String, bool)>,
     tried: BTreeSet<String>,
 }
@@ -161,7 +161,9 @@ impl Presser {
                     if name == "createExceptionReport" {
                         continue;
                     }
-                    let again = DEPENDENT.contains(&name.as_str()).then_some(state);
+                    let distributes = name == "completeTask" && listed["kind"] == "distribution";
+                    let again =
+                        (distributes || DEPENDENT.contains(&name.as_str())).then_some(state);
                     if !self.tried.insert(format!("{at} {again:?}")) {
                         continue;
                     }
@@ -193,6 +195,9 @@ impl Presser {
                             .filter(|_| reason.is_none())
                             .map(|it| format!("{state}: {at}: {it}")),
                     );
+                    if name == "completeTask" {
+                        self.seen.insert((format!("{name} of {}", what[0]), reason.is_none()));
+                    }
                     self.seen.insert((name, reason.is_none()));
                 }
             }
@@ -200,19 +205,9 @@ impl Presser {
     }
 
     fn bodies_of(&self, name: &str, user: &str, record: &Value, form: &Value) -> Vec<Value> {
-        let roles = &form["properties"]["sentTo"];
-        let sent_to =
-            items(&roles["default"]).next().unwrap_or(&roles["items"]["oneOf"][0]["const"]);
         let mut all = match name {
             "completeTask" => vec![filled(form, false)],
-            "issueLetter" | "completeDistribution" | "completeNotice" => {
-                vec![json!({ "sentTo": [sent_to] })]
-            }
-            "completeAction"
-            | "completeRecord"
-            | "draftLetter"
-            | "approveMinutes"
-            | "approveSittingMinutes" => vec![json!({})],
+            "draftLetter" | "approveMinutes" | "approveSittingMinutes" => vec![json!({})],
             "correctDecision" => {
                 let is_advice = record["kind"] == "recommendation";
                 let like = if is_advice { "recordRecommendation" } else { "recordDecision" };
@@ -265,10 +260,7 @@ async fn records(client: &Client, sitting: &str) -> Vec<(String, Value, Value)> 
             let record = entry.get("followUp").unwrap_or(&entry);
             let path = format!("/{folder}/{}", id(record));
             if let Some(next) = entry["nextOperation"].as_str() {
-                assert!(
-                    OPERATIONS.iter().any(|it| it.id == next && it.said["deprecated"] != true),
-                    "{next}"
-                );
+                assert!(OPERATIONS.iter().any(|it| it.id == next), "{next}");
             }
             // A task on the access to a hidden child is only in the list.
             let is_hidden = record["caseId"].is_string() && record["child"].is_null();

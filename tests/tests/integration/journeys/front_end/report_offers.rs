@@ -75,20 +75,17 @@ async fn an_overview_offers_a_report_exactly_when_it_can_be_made() {
 }
 
 #[tokio::test]
-async fn every_open_case_offers_a_report_in_both_modes() {
-    for strict in ["true", "false"] {
-        let settings = [("PERMANENCE__STRICT", strict)];
-        let app = TestApp::with(TestDatabase::sqlite(), councils(), BEFORE, &settings).await;
-        let head = app.client("derby", Role::HeadOfService).any_version();
-        let created = head.case("CH-1").create().await;
-        let path = format!("/cases/{}", id(&created));
-        assert!(offers_report(&created), "strict: {strict}");
-        assert!(offers_report(&head.get(&path).ok().await), "strict: {strict}");
-        assert!(offers_report(&head.all("/cases").await[0]), "strict: {strict}");
-        assert!(!offers_report(&head.get(&format!("{path}/overview")).ok().await["case"]));
+async fn every_open_case_offers_a_report() {
+    let app = TestApp::with(TestDatabase::sqlite(), councils(), BEFORE, &[]).await;
+    let head = app.client("derby", Role::HeadOfService).any_version();
+    let created = head.case("CH-1").create().await;
+    let path = format!("/cases/{}", id(&created));
+    assert!(offers_report(&created));
+    assert!(offers_report(&head.get(&path).ok().await));
+    assert!(offers_report(&head.all("/cases").await[0]));
+    assert!(!offers_report(&head.get(&format!("{path}/overview")).ok().await["case"]));
 
-        let closure = json!({ "closedOn": "2026-01-05", "reason": "Opened by mistake." });
-        head.put(&format!("{path}/closure"), closure).success().await;
-        assert!(!offers_report(&head.get(&path).ok().await), "strict: {strict}");
-    }
+    let closure = json!({ "closedOn": "2026-01-05", "reason": "Opened by mistake." });
+    head.put(&format!("{path}/closure"), closure).success().await;
+    assert!(!offers_report(&head.get(&path).ok().await));
 }

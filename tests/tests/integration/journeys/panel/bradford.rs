@@ -61,7 +61,7 @@ async fn papers(database: &TestDatabase, path: &str, next: &str) {
     let late = Day::at(database, "bradford", "2026-03-20T09:00:00Z").await;
     let paper =
         json!({ "document": "long_term_fostering_matching_report", "approvals": ["team_manager"] });
-    let view = late.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
+    let view = late.post(Role::TeamManager, &format!("{path}/papers"), &paper).created().await;
     assert_eq!(view["papersComplete"], true);
     assert_eq!(view["checklist"][0]["late"], true);
     let found = codes(&view["findings"]);

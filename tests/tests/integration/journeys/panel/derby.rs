@@ -99,7 +99,7 @@ async fn book(day_one: &Day, case: &str, sitting: &str) -> String {
 /// Step 5: papers come late, so the item is off the list; the team manager asks and the chair keeps it.
 async fn papers(database: &TestDatabase, case: &str, path: &str) {
     let late = Day::at(database, "derby", "2026-03-19T07:00:00Z").await;
-    let paper = json!({ "document": PAPERS[0], "submittedBy": "social_worker", "approvals": ["team_manager"] });
+    let paper = json!({ "document": PAPERS[0], "submittedBy": "social_worker" });
     let view = late.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
     let entry = view["checklist"]
         .as_array()
@@ -220,11 +220,12 @@ async fn decision(database: &TestDatabase, case: &str, sitting: &str, path: &str
     );
     panel.change(Role::PanelChair, path, &decide, &body).await.problem(409, "conflict");
 
-    let open = panel.get(Role::SocialWorker, "/actions?role=social_worker&status=open").ok().await;
-    let first = open["items"][0].clone();
+    let open =
+        panel.by(Role::SocialWorker).tasks("kind=action&role=social_worker&status=open").await;
+    let first = open[0].clone();
     assert_eq!(first["caseId"].as_str(), Some(case));
     let action = first["id"].as_str().expect("an id");
-    let path = format!("/actions/{action}/completion");
+    let path = format!("/follow-ups/{action}/completion");
     let body = json!({ "note": "Told at home." });
     let request = panel.post(Role::SocialWorker, &path, body);
     let done = request.if_match("\"v1\"").ok().await;
@@ -246,13 +247,13 @@ async fn history(database: &TestDatabase, case: &str) {
         "overridePaperworkRemoval",
         "recordAttendance",
         "recordDecision",
-        "completeAction",
+        "completeTask",
         "updateCase",
     ] {
         assert!(names.iter().any(|known| known == name), "{name} is not in {names:?}");
     }
-    let overdue = later.get(Role::PanelAdministrator, "/records?overdue=true").ok().await;
-    assert_eq!(overdue["items"][0]["status"], "overdue");
+    let overdue = later.by(Role::PanelAdministrator).tasks("kind=record&overdue=true").await;
+    assert_eq!(overdue[0]["status"], "overdue");
     let chain = later.get(Role::Auditor, "/audit-chain").ok().await;
     assert_eq!(chain["intact"], true, "{chain}");
 }

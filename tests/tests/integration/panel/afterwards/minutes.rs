@@ -59,7 +59,7 @@ on_both_databases!(
             .expect(409);
         act(&chair, &approval, "completion", json!({})).await;
         assert_eq!(steps(&office).await, ["distribution 2026-04-21"]);
-        assert_eq!(clerk.all("/records?code=minutes&status=completed_on_time").await.len(), 2);
+        assert_eq!(clerk.tasks("kind=record&code=minutes&status=completed_on_time").await.len(), 2);
         act(&clerk, &only(&clerk, "minutes").await, "completion", json!({})).await;
         assert_eq!(clerk.get(&minutes).ok().await["minutes"]["status"], "distributed");
         assert!(steps(&office).await.is_empty());
@@ -107,7 +107,7 @@ on_both_databases!(
                 .await;
         act(&office.clerk(), &done, "reopening", why()).await;
         office.on("04-02");
-        assert_eq!(office.clerk().all("/records?code=minutes&status=overdue").await.len(), 2);
+        assert_eq!(office.clerk().tasks("kind=record&code=minutes&status=overdue").await.len(), 2);
         assert_eq!(steps(&office).await, ["record 2026-04-01"]);
         only(&office.clerk(), "overdue").await;
     }
@@ -117,21 +117,21 @@ on_both_databases!(
         let (clerk, minutes) = (office.clerk(), office.draft(json!({})).await);
         let of_system = office.user("system", Role::IntegrationClient).all("/tasks").await;
         assert_eq!(of_system.iter().filter(|it| it["followUp"]["code"] == "minutes").count(), 4);
-        for task in clerk.all("/records?code=minutes").await {
+        for task in clerk.tasks("kind=record&code=minutes").await {
             assert_eq!(steps(&office).await, ["record 2026-04-01"]);
             act(&clerk, &task, "completion", json!({})).await;
         }
         assert_eq!(steps(&office).await, ["action 2026-04-09"]);
         office.chair().post(&format!("{minutes}/approval"), json!({})).ok().await;
         let version = clerk.version(&minutes).await;
-        for task in clerk.all("/distribution").await {
+        for task in clerk.tasks("kind=distribution").await {
             assert_eq!(clerk.get(&minutes).ok().await["minutes"]["status"], "approved");
             act(&clerk, &task, "completion", json!({})).await;
         }
         assert_eq!(clerk.get(&minutes).ok().await["minutes"]["status"], "distributed");
         assert!(steps(&office).await.is_empty());
 
-        // A client of version 1.0.0 then records the same for the sitting.
+        // A client may then record the same for the sitting.
         let request = clerk.request(reqwest::Method::POST, &format!("{minutes}/distribution"));
         request.if_match(&version).json(&json!({ "sentTo": ["social_worker"] })).ok().await;
     }

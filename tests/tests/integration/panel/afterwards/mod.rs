@@ -17,7 +17,7 @@ use super::MATCH_PAPERS;
 use crate::databases::TestDatabase;
 use crate::support::{Client, TestApp, councils, id, text};
 
-/// A council in strict mode in 2026, with sittings on 25 March, 29 April and 27 May.
+/// A council in 2026, with sittings on 25 March, 29 April and 27 May.
 struct Office {
     app: TestApp,
     council: &'static str,
@@ -42,9 +42,8 @@ impl Office {
             _ => ("permanence_panel", "permanent_fostering_match"),
         };
         let time: &AtomicI64 = Box::leak(Box::new(AtomicI64::new(0)));
-        let strict = [("PERMANENCE__STRICT", "true")];
-        let app =
-            TestApp::with_clock(database.clone(), councils(), Clock::Moved(time), &strict).await;
+
+        let app = TestApp::with_clock(database.clone(), councils(), Clock::Moved(time), &[]).await;
         let mut office = Self { app, council, request, time, sittings: Vec::new() };
         office.on("03-02");
         for day in ["2026-03-25", "2026-04-29", "2026-05-27"] {

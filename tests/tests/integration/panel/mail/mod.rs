@@ -140,6 +140,10 @@ impl Office {
         self.user(who).get(path).items().await
     }
 
+    async fn tasks(&self, who: Who, filters: &str) -> Vec<Value> {
+        self.user(who).tasks(filters).await
+    }
+
     /// Lets all servers send at once, and returns the messages that have arrived since the last time.
     async fn deliver(&mut self) -> Vec<Received> {
         match self.servers.as_slice() {

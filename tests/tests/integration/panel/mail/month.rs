@@ -103,7 +103,7 @@ async fn derby(database: &TestDatabase, servers: usize) {
     let late = office.book(BO, &second, &sitting, "permanent_fostering_match").await;
 
     let office = month.until(13).await;
-    let reminders = office.list(ADMINISTRATOR, "/notices?code=reminder").await;
+    let reminders = office.tasks(ADMINISTRATOR, "kind=notice&code=reminder").await;
     let states: Vec<&Value> = reminders.iter().map(|notice| &notice["status"]).collect();
     assert_eq!(states, ["completed_on_time"; 2]);
     for paper in [
@@ -137,7 +137,7 @@ async fn derby(database: &TestDatabase, servers: usize) {
     let office = month.until(30).await;
     // The message has sent them to the chair.
     assert_eq!(
-        office.list(ADMINISTRATOR, "/records?code=minutes").await[0]["completedOn"],
+        office.tasks(ADMINISTRATOR, "kind=record&code=minutes").await[0]["completedOn"],
         "2026-03-27"
     );
     office.call(CHAIR, &format!("POST /minutes/{minutes}/approval"), json!({})).await;
@@ -179,7 +179,7 @@ async fn dudley(database: &TestDatabase, servers: usize) {
     let admitted = office.child(ALEX, "CH-1", "2026-03-02").await;
 
     let office = month.until(3).await;
-    let invitations = office.list(ADMINISTRATOR, "/actions?code=invite_to_panel").await;
+    let invitations = office.tasks(ADMINISTRATOR, "kind=action&code=invite_to_panel").await;
     assert_eq!(invitations[0]["completedOn"], "2026-03-02");
     office.book(ADMINISTRATOR, &admitted, &sitting, REQUEST).await;
 
@@ -250,7 +250,7 @@ async fn somerset(database: &TestDatabase, servers: usize) {
     month.until(30).await.call(ADMINISTRATOR, &change, cancelled).await;
     let office = month.end(2).await;
     let notices =
-        office.list(ADMINISTRATOR, "/notices?code=booking_email&code=sitting_cancelled").await;
+        office.tasks(ADMINISTRATOR, "kind=notice&code=booking_email&code=sitting_cancelled").await;
     assert_eq!(notices.len(), 8);
     assert!(notices.iter().all(|it| it["status"] == "completed_on_time"), "{notices:#?}");
 }

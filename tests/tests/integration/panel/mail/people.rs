@@ -26,7 +26,7 @@ async fn change(office: &Office, person: &str, body: Value) {
 #[tokio::test]
 #[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
-    const TASKS: &str = "/actions?code=correct_email_address&status=open";
+    const TASKS: &str = "code=correct_email_address&status=open";
     let (mut office, [alex, _, manager, _], ..) = booked(&TestDatabase::sqlite()).await;
     change(&office, &alex, json!({ "email": null })).await;
     change(&office, &manager, json!({ "email": "refused@anytown.example" })).await;
@@ -34,11 +34,11 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     let second = ["second: Permanence panel, 19 March [REQUEST]"];
     assert_eq!(headings(&office.deliver().await), second);
     assert_eq!(headings(&office.deliver().await), NONE);
-    let tasks = office.list(ADMINISTRATOR, TASKS).await;
+    let tasks = office.tasks(ADMINISTRATOR, TASKS).await;
     let people: Vec<&Value> = tasks.iter().map(|task| &task["details"]["personId"]).collect();
     assert_eq!(people, [alex.as_str(), manager.as_str()]);
     assert_eq!(
-        office.list(ADMINISTRATOR, "/notices?code=booking_email&status=open").await.len(),
+        office.tasks(ADMINISTRATOR, "kind=notice&code=booking_email&status=open").await.len(),
         2
     );
 
@@ -46,8 +46,10 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     change(&office, &alex, json!({ "email": "alex@anytown.example" })).await;
     change(&office, &manager, json!({ "email": "manager@anytown.example" })).await;
     assert_eq!(headings(&office.deliver().await), FIRST);
-    assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
-    assert!(office.list(ADMINISTRATOR, "/notices?code=booking_email&status=open").await.is_empty());
+    assert!(office.tasks(ADMINISTRATOR, TASKS).await.is_empty());
+    assert!(
+        office.tasks(ADMINISTRATOR, "kind=notice&code=booking_email&status=open").await.is_empty()
+    );
 }
 
 #[tokio::test]
@@ -98,8 +100,8 @@ async fn what_stopped_mattering_is_not_sent() {
 #[ignore = "needs aiosmtpd: run ./test --all"]
 async fn those_who_were_invited_by_hand_learn_of_a_cancellation() {
     let (mut office, _, _, sitting) = booked(&TestDatabase::sqlite()).await;
-    for notice in office.list(ADMINISTRATOR, "/notices?code=booking_email").await {
-        let path = format!("POST /notices/{}/completion", notice["id"].as_str().unwrap());
+    for notice in office.tasks(ADMINISTRATOR, "kind=notice&code=booking_email").await {
+        let path = format!("POST /follow-ups/{}/completion", notice["id"].as_str().unwrap());
         office.call(ADMINISTRATOR, &path, json!({})).await;
     }
     assert_eq!(
@@ -165,19 +167,19 @@ async fn a_corrected_address_gets_the_invitation_again() {
     let term = json!({ "role": "operations_manager_cla", "name": "Kit Invented" });
     let member = office.create(ADMINISTRATOR, "/members", term, "/id").await;
     assert_eq!(headings(&office.deliver().await), NONE);
-    let open = "/actions?code=correct_email_address&status=open";
-    assert_eq!(office.list(ADMINISTRATOR, open).await[0]["details"]["operation"], "updateMember");
+    let open = "code=correct_email_address&status=open";
+    assert_eq!(office.tasks(ADMINISTRATOR, open).await[0]["details"]["operation"], "updateMember");
     let link = format!("PATCH /members/{member}");
     office.call(ADMINISTRATOR, &link, json!({ "personRef": "stranger" })).await;
     assert_eq!(office.deliver().await[0].to, ["stranger@anytown.example"]);
-    assert!(office.list(ADMINISTRATOR, open).await.is_empty());
+    assert!(office.tasks(ADMINISTRATOR, open).await.is_empty());
 }
 
 #[tokio::test]
 #[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
     const HEAD: Who = ("head", Role::HeadOfService);
-    const TASKS: &str = "/actions?code=case_hidden_from_recipient&status=open";
+    const TASKS: &str = "code=case_hidden_from_recipient&status=open";
     let (mut office, _, case, _) = booked(&TestDatabase::sqlite()).await;
     office.person("head", "head_of_service", "north").await;
     assert_eq!(headings(&office.deliver().await), FIRST);
@@ -187,8 +189,8 @@ async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
         ["alex", "manager"].map(|to| format!("{to}: Permanence panel, 19 March [CANCEL]"));
     assert_eq!(headings(&office.deliver().await), withdrawn);
     assert_eq!(headings(&office.deliver().await), NONE);
-    assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
-    assert_eq!(office.list(HEAD, TASKS).await.len(), 1);
+    assert!(office.tasks(ADMINISTRATOR, TASKS).await.is_empty());
+    assert_eq!(office.tasks(HEAD, TASKS).await.len(), 1);
     let own = office.list(HEAD, "/tasks?mine=true").await;
     let is_it = |task: &Value| task["followUp"]["code"] == "case_hidden_from_recipient";
     assert!(own.iter().any(is_it), "{own:#?}");
@@ -196,7 +198,7 @@ async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
     let access = json!({ "person": "alex", "reason": "The social worker." });
     office.call(HEAD, &format!("POST /cases/{case}/access"), access).await;
     assert_eq!(headings(&office.deliver().await), INVITED[..1]);
-    assert!(office.list(HEAD, TASKS).await.is_empty());
+    assert!(office.tasks(HEAD, TASKS).await.is_empty());
 }
 
 #[tokio::test]
@@ -233,7 +235,7 @@ async fn messages_follow_removals_and_returns() {
     let arrived = office.deliver().await;
     let counted = arrived.iter().filter(|it| it.body.contains("2 of your cases have been removed"));
     assert_eq!(counted.count(), 2, "{arrived:#?}");
-    assert!(office.list(ADMINISTRATOR, "/notices?status=open").await.is_empty());
+    assert!(office.tasks(ADMINISTRATOR, "kind=notice&status=open").await.is_empty());
 
     for paper in PAPERS {
         let body = json!({ "document": paper, "receivedAt": "2026-03-17T09:00:00Z" });

@@ -4,8 +4,8 @@ use super::people::booked;
 use super::*;
 
 async fn tasks(office: &Office) -> Vec<Value> {
-    let path = "/actions?code=restore_mail&code=correct_email_address&status=open";
-    office.list(ADMINISTRATOR, path).await.iter().map(|task| task["code"].clone()).collect()
+    let filters = "code=restore_mail&code=correct_email_address&status=open";
+    office.tasks(ADMINISTRATOR, filters).await.iter().map(|task| task["code"].clone()).collect()
 }
 
 async fn a_refusal_to_relay_blames_no_address(database: &TestDatabase) {
@@ -67,7 +67,7 @@ async fn one_refused_person_is_named_whatever_the_reply_says() {
         let sent = office.servers[0].send_mail("somerset").await;
         assert_eq!((sent.outage, sent.accepted), (None, 1), "{reply}");
         office.deliver().await;
-        let named = office.list(ADMINISTRATOR, "/actions?code=correct_email_address").await;
+        let named = office.tasks(ADMINISTRATOR, "kind=action&code=correct_email_address").await;
         assert_eq!(named[0]["details"]["personId"], alex.as_str());
         office.on(13);
         office.deliver().await;

@@ -139,11 +139,14 @@ on_both_databases!(
             "reason": "The carer was taken to hospital.", "outcome": "ratified", "timescale": "2026-02-28",
             "rationale": "The child needs a bed tonight.", "facts": { "deputyDirectorAbsent": true }
         });
-        let urgent = day.post(Role::PanelChair, "/urgent-decisions", &body).created().await;
+        day.by(Role::PanelAdministrator)
+            .give_post(Role::HeadOfService, "strategic_manager_resources")
+            .await;
+        let urgent = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
         let due = async || {
-            let path = "/actions?code=ratify_urgent_decision";
-            let action =
-                day.get(Role::PanelAdministrator, path).ok().await["items"][0]["dueOn"].clone();
+            let actions =
+                day.by(Role::PanelAdministrator).tasks("code=ratify_urgent_decision").await;
+            let action = actions[0]["dueOn"].clone();
             let path = format!("/decisions/{}", id(&urgent));
             let decision = day.get(Role::PanelAdministrator, &path).ok().await;
             assert_eq!(decision["ratification"]["dueOn"], action, "{decision}");

@@ -222,10 +222,10 @@ impl Child {
             return;
         }
         let Some((action, etag)) = self.action.take() else { return };
-        let path = format!("/actions/{action}/completion");
+        let path = format!("/follow-ups/{action}/completion");
         let body = json!({ "note": "Told at home." });
         day.post(Role::PanelAdministrator, &path, body).if_match(&etag).await.expect(200);
-        self.did("completeAction");
+        self.did("completeTask");
     }
 
     /// The panel hears the case. Returns the outcome if it decides.

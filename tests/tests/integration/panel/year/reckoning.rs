@@ -133,7 +133,8 @@ pub async fn reports(day: &Day, children: &[Child]) {
     assert_eq!((count("bookings_listed"), count("bookings_deferred")), (0, 0));
     assert_eq!(count("children_at_end"), children.len() as u64);
     // Actions are counted like in their list.
-    let of = |from: &str| all_actions(day, from.to_owned());
+    let clerk = day.by(Role::PanelAdministrator);
+    let of = async |status: &str| clerk.tasks(&format!("kind=action&{status}&limit=200")).await;
     let (done, open) = (of("status=completed").await, of("status=open&status=overdue").await);
     let in_year = |list: &[Value], status: &str| {
         let due = |one: &&Value| one["dueOn"].as_str().is_some_and(|day| day.starts_with("2027"));
@@ -155,10 +156,6 @@ pub async fn reports(day: &Day, children: &[Child]) {
             assert!(named <= count, "{code} {name}");
         }
     }
-}
-
-async fn all_actions(day: &Day, filter: String) -> Vec<Value> {
-    day.by(Role::PanelAdministrator).all(&format!("/actions?{filter}&limit=200")).await
 }
 
 /// Every change in a child's history is in the audit log, and its chain is intact.
