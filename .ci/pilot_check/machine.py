@@ -155,7 +155,7 @@ class Machine:
         """Creates the folders of Debian and of the package, and stand-ins for `sudo`, `logger` and `permanence-admin`."""
         for folder in ["/bin", "/etc/cron.d", "/etc/permanence", "/srv", "/usr/local/sbin", "/usr/share/permanence", WATCHED, BACKUPS]:
             self.path(folder).mkdir(parents=True)
-        settings = f"PERMANENCE__STRICT=true PERMANENCE_CONFIG='{self.path(CONFIG)}'"
+        settings = f"PERMANENCE_CONFIG='{self.path(CONFIG)}'"
         self.add_program("/bin/sudo", 'exec "$@"')
         self.add_program("/bin/logger", "exec cat")
         self.add_program("/bin/permanence-admin", f"cd '{self.path(DATA)}' && {settings} exec permanence \"$@\"")

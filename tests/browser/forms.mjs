@@ -1,5 +1,5 @@
-// Submits the forms of every council with the example front end's form in Chromium, and sends the results to a server in strict
-// mode. Each form is filled in twice: only its required fields, and all of them. Usage: forms.mjs PROGRAM
+// Submits the forms of every council with the example front end's form in Chromium, and sends the results to a server.
+// Each form is filled in twice: only its required fields, and all of them. Usage: forms.mjs PROGRAM
 // @ts-check
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
@@ -44,7 +44,6 @@ const validator = fromChecks("@rjsf/validator-ajv8").default;
 const folder = mkdtempSync(join(tmpdir(), "forms-"));
 const env = {
   PERMANENCE__MODE: "development",
-  PERMANENCE__STRICT: "true",
   PERMANENCE__SERVER__PORT: "0",
   PERMANENCE__JOBS__RUN_EVERY_MINUTES: "0",
   PERMANENCE__PLUGINS__FOLDER: dirname(program),

@@ -39,15 +39,13 @@ async function readManual(docs) {
     await isInView("rehearse-a-restore");
 
     await page.getByRole("link", { name: "All pages" }).click();
-    await page.getByRole("link", { name: "strict mode" }).click();
-    await isInView("strict-mode");
+    await page.getByRole("link", { name: "The API", exact: true }).last().click();
+    await page.getByRole("link", { name: "a CSV table" }).click();
+    await isInView("tables");
 
     // In the page's source, this sentence directly follows a comment.
     await page.goto(`${docs}?guide=life-cycles`);
     await page.getByText("A new record is Listed.", { exact: true }).waitFor();
-
-    await page.goto(`${docs}?guide=glossary`);
-    await page.getByRole("heading", { name: "How it works" }).waitFor();
     assert.deepEqual(faults, []);
   } finally {
     await browser.close();
@@ -61,7 +59,7 @@ try {
   }
   assert.ok(docs, "the sandbox did not start");
   await readManual(docs);
-  console.log("manual: the search, the links and an old address work");
+  console.log("manual: the search and the links work");
 } finally {
   if (server.kill()) await once(server, "exit");
   rmSync(folder, { recursive: true });

@@ -20,7 +20,6 @@ async function startServer(context, issuer) {
   const cwd = mkdtempSync(join(tmpdir(), "sign-in-"));
   const env = {
     PERMANENCE__MODE: "development",
-    PERMANENCE__STRICT: "true",
     PERMANENCE__SERVER__PORT: "0",
     PERMANENCE__AUTH__ISSUERS: `[{issuer = "${issuer}", algorithms = ["RS256"], councils = ["derby"], roles = {"Permanence.Panel" = "panel_administrator"}}]`,
   };
