@@ -55,12 +55,12 @@ on_both_databases!(
         assert_eq!(first.json()["signOff"]["clauses"], json!(["ANY-EXCEPTION-09"]));
         sign(first.etag(), json!({ "role": "social_worker" })).await.problem(409, "conflict");
         sign(made.etag(), json!({ "role": "team_manager" })).await.problem(412, "version_conflict");
-        let manager = app.user("anytown", "tm-1", Role::HeadOfService, &[]);
+        let clerk = app.user("anytown", "pa-1", Role::PanelAdministrator, &[]);
         let second =
-            manager.request(Method::POST, &format!("{place}/signatures")).if_match(first.etag());
-        let body = json!({ "role": "team_manager", "signedAt": "2026-03-02T09:00:00Z" });
+            clerk.request(Method::POST, &format!("{place}/signatures")).if_match(first.etag());
+        let body = json!({ "role": "team_manager", "name": "Kit Harrow", "signedAt": "2026-03-02T09:00:00Z" });
         let second = second.json(&body).send().await.expect(200);
-        assert_eq!(second.json()["signatures"][1]["onBehalf"][0]["recordedBy"]["id"], "tm-1");
+        assert_eq!(second.json()["signatures"][1]["onBehalf"][0]["recordedBy"]["id"], "pa-1");
         assert_eq!(
             (&second.json()["status"], &second.json()["signOff"]["missing"]),
             (&json!("signed_off"), &json!([]))

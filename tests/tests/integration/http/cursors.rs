@@ -1,7 +1,5 @@
 //! A cursor belongs to the caller who received it.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use permanence_api::auth::Role;
 
 use crate::databases::TestDatabase;
@@ -30,16 +28,5 @@ on_both_databases!(
         let next = format!("{EVENTS}&cursor={}", first["nextCursor"].as_str().expect("a cursor"));
         app.get(&next).token(&token(&app, "one")).send().await.expect(200);
         app.get(&next).token(&token(&app, "other")).send().await.problem(400, "bad_cursor");
-    }
-
-    async fn one_that_an_earlier_version_issued_without_a_caller_stays_valid(
-        database: &TestDatabase,
-    ) {
-        let app = start(database).await;
-        let kept = URL_SAFE_NO_PAD.encode(r#"{"q":"QB5ympk2fdJR","k":1}"#);
-        let page =
-            app.get(&format!("{EVENTS}&cursor={kept}")).token(&token(&app, "one")).send().await;
-        let sequence = &page.expect(200).json()["items"][0]["sequence"];
-        assert_eq!(sequence.as_str().expect("a text").parse(), Ok(2));
     }
 );

@@ -28,15 +28,16 @@ on_both_databases!(
         let path = day.path(&format!("/cases/{}", case["id"].as_str().expect("an id")));
         let patch = || day.by(Role::HeadOfService).request(Method::PATCH, &path).if_match("*");
         let sent = json!({ "givenName": null, "familyName": null, "dateOfBirth": null, "sex": null, "socialWorker": null,
-            "team": "south", "service": null, "why": null });
+            "team": "south", "service": null, "why": null, "clear": [] });
         let changed =
             patch().header("user-agent", "OpenAPI-Generator/1.0.0/csharp").json(&sent).ok().await;
         assert_eq!(
             (&changed["givenName"], &changed["dateOfBirth"], &changed["team"]),
             (&case["givenName"], &case["dateOfBirth"], &json!("south"))
         );
-        let changed = patch().json(&sent).ok().await;
-        assert_eq!(changed["givenName"], "Wren", "the same from a client without the header");
+        // The same from a client without the header.
+        patch().json(&sent).await.expect(422);
+        assert_eq!(day.get(Role::HeadOfService, &path).ok().await["givenName"], "Wren");
         let cleared = patch().json(&json!({ "givenName": null })).ok().await;
         assert_eq!(
             (&cleared["givenName"], &cleared["dateOfBirth"]),

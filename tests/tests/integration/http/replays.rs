@@ -150,9 +150,6 @@ on_both_databases!(
                 201,
             )
             .await;
-        let papers =
-            json!({ "papers": [{ "bookingId": id(&made["booking"]), "document": "care_plan" }] });
-        twice.send("submitPapers", Role::PanelAdministrator, "/papers", None, &papers, 200).await;
         let person = json!({ "reference": "sw-9", "name": "Rowan Ashdown", "kind": "staff" });
         twice.send("createPerson", Role::PanelAdministrator, "/people", None, &person, 201).await;
         let body = json!({ "url": "https://systems.example.org/permanence" });

@@ -54,6 +54,7 @@ fn figure(report: &Value, code: &str) -> Value {
 }
 
 const PERIOD: &str = "periodFrom=2026-03-01&periodTo=2026-03-31";
+const QUARTER: &str = "periodFrom=2026-01-01&periodTo=2026-03-31";
 
 on_both_databases!(
     async fn the_activity_of_a_panel_is_counted(database: &TestDatabase) {
@@ -92,8 +93,9 @@ on_both_databases!(
             .await;
         assert_eq!(figure(&year, "children_began")["count"], 7);
 
-        let analyst =
-            day.get(Role::PerformanceAnalyst, &format!("{path}&children=true")).await.expect(200);
+        // An analyst reads no case, and so gets rounded numbers for whole quarters.
+        let analyst = format!("/reports/panel_activity?{QUARTER}&children=true");
+        let analyst = day.get(Role::PerformanceAnalyst, &analyst).await.expect(200);
         let seen = analyst.json();
         assert_eq!(
             (
@@ -103,22 +105,22 @@ on_both_databases!(
             (&Value::Null, &Value::Null),
             "the larger number would give the small one away"
         );
-        assert_eq!(figure(&seen, "bookings_decided")["count"], 7);
+        assert_eq!(figure(&seen, "bookings_decided")["count"], 10);
         assert_eq!(figure(&seen, "sittings_held")["count"], 1, "sittings are not children");
         assert!(!analyst.text.contains("CH-"), "{}", analyst.text);
 
         let table = day
-            .get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/table?{PERIOD}"))
+            .get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/table?{QUARTER}"))
             .await
             .expect(200);
         assert!(table.header("content-type").starts_with("text/csv"));
-        assert!(table.text.contains("Cases on the agenda,Decided,7,"), "{}", table.text);
+        assert!(table.text.contains("Cases on the agenda,Decided,10,"), "{}", table.text);
         let page = day
-            .get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/page?{PERIOD}"))
+            .get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/page?{QUARTER}"))
             .await
             .expect(200);
         assert!(
-            page.text.contains("1 March 2026 to 31 March 2026") && !page.text.contains("CH-"),
+            page.text.contains("1 January 2026 to 31 March 2026") && !page.text.contains("CH-"),
             "{}",
             page.text
         );
@@ -177,12 +179,7 @@ on_both_databases!(
             let all = day.get(Role::HeadOfService, "/reports?limit=200").ok().await;
             for report in all["items"].as_array().expect("reports") {
                 let path = format!("/reports/{}", report["code"].as_str().expect("a code"));
-                let said = day
-                    .get(
-                        Role::HeadOfService,
-                        &format!("{path}?periodFrom=2026-01-01&periodTo=2026-03-31"),
-                    )
-                    .await;
+                let said = day.get(Role::HeadOfService, &format!("{path}?{QUARTER}")).await;
                 assert_eq!(said.status, 200, "{council} {path}: {}", said.text);
                 day.get(Role::HeadOfService, &format!("{path}/page")).await.expect(200);
             }

@@ -44,12 +44,12 @@ async fn one_childs_records_are_found_by_an_index() {
         format!("cases/{id}/timeline"),
         format!("cases/{id}/checkpoints"),
         format!("cases/{id}/form-submissions"),
-        format!("actions?caseId={id}"),
+        format!("tasks?caseId={id}"),
+        format!("tasks?caseId={id}&kind=letter&status=completed"),
         format!("bookings?caseId={id}"),
         format!("decisions?caseId={id}"),
         format!("exceptions?caseId={id}"),
         format!("exception-reports?caseId={id}"),
-        format!("letters?caseId={id}"),
         format!("tracker-entries?caseId={id}"),
     ] {
         app.get(&format!("{base}/{path}")).token(&token).send().await.expect(200);

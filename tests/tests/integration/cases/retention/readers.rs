@@ -7,6 +7,8 @@ use super::{CLIENT, Council, HEAD, episode};
 use crate::on_both_databases;
 use crate::support::{Callers, Client, id};
 
+const EVERY_TASK: &str = "/tasks?status=open&status=completed&status=cancelled";
+
 const CLERK: Role = Role::PanelAdministrator;
 
 impl Council {
@@ -146,7 +148,7 @@ on_both_databases!(
 
         let council = Council::with(database, "2026-03-10T09:00:00Z", &[]).await;
         council.grant(case, "test-head_of_service", false).await;
-        let path = format!("/notices?caseId={case}");
+        let path = format!("{EVERY_TASK}&kind=notice&caseId={case}");
         assert!(council.get(HEAD, &path).await.text.contains(&action), "there is no notice");
         let worker = council.worker("second");
         worker.get(&format!("/cases/{case}")).await.expect(200);
@@ -228,14 +230,14 @@ on_both_databases!(
         assert!(worker.get("/tasks?mine=true").await.text.contains("New visit"));
         assert_eq!(worker.get(&format!("{path}/care-events")).items().await.len(), 1);
         let parts = ["", "/overview", "/timeline", "/facts"].map(|part| format!("{path}{part}"));
-        let lists = ["/tasks", "/actions", "/bookings", "/decisions"];
+        let lists = ["/tasks", EVERY_TASK, "/bookings", "/decisions"];
         for list in parts.iter().map(String::as_str).chain(lists) {
             let text = worker.get(list).await.expect(200).text;
             assert!(!text.contains("SEALED") && !text.contains(&old), "{list}: {text}");
         }
         assert!(
             !worker
-                .get("/actions")
+                .get(EVERY_TASK)
                 .header("accept", "text/csv")
                 .await
                 .expect(200)

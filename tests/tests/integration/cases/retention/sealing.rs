@@ -50,7 +50,7 @@ on_both_databases!(
         assert_eq!(proposed(&council, HEAD).await, [case.as_str()]);
         council.restrict(&case, true).await;
         let actions =
-            council.get(Role::SocialWorker, &format!("/actions?caseId={case}")).items().await;
+            council.by(Role::SocialWorker).tasks(&format!("kind=action&caseId={case}")).await;
         let own = actions.iter().filter(|it| it["code"] == "seal_adopted_case");
         let ends: Vec<&Value> = own.map(|it| &it["details"]["cancelledBecause"]).collect();
         assert_eq!(ends, ["no_longer_needed"; 2]);
@@ -64,7 +64,7 @@ on_both_databases!(
         let council = Council::with(database, NOW, &[]).await;
         let case = council.case("CH-1", Some("2020-05-04")).await;
         council.episode(&case, "2024-01-10", ADOPTED).await;
-        let tasks = council.get(HEAD, "/actions?code=seal_adopted_case").items().await;
+        let tasks = council.by(HEAD).tasks("code=seal_adopted_case").await;
         let path = format!("/follow-ups/{}/cancellation", tasks[0]["id"].as_str().expect("an id"));
         let why = json!({ "reason": "The order is under appeal." });
         council.post(HEAD, &path, why).await.expect(200);

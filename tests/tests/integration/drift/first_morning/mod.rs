@@ -43,7 +43,7 @@ fn day(text: &str) -> NaiveDate {
 async fn load(council: &str, way: Way) -> TestApp {
     let code = council.to_uppercase().replace('-', "_");
     let tracked = format!("PERMANENCE__COUNCILS__{code}__STEPS_TRACKED_FROM");
-    let settings = [(tracked.as_str(), FIRST_DAY), ("PERMANENCE__STRICT", "true")];
+    let settings = [(tracked.as_str(), FIRST_DAY)];
     let councils = if council == "anytown" { tutorial() } else { own_councils() };
     let now = format!("{FIRST_DAY}T07:00:00Z");
     let app = TestApp::with(TestDatabase::sqlite(), councils, &now, &settings).await;

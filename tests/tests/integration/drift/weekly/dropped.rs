@@ -14,8 +14,7 @@ const FEE_ROW: &str = "fee_reduction_not_requested";
 
 async fn on(database: &TestDatabase, council: &'static str, day: &str) -> Day {
     let now = format!("{day}T17:00:00Z");
-    let app =
-        TestApp::with(database.clone(), councils(), &now, &[("PERMANENCE__STRICT", "true")]).await;
+    let app = TestApp::with(database.clone(), councils(), &now, &[]).await;
     Day { app, council }
 }
 

@@ -14,8 +14,8 @@ const OF_LAW: &str = "statutory_placement_delay_not_reviewed";
 const NONE: [Value; 0] = [];
 
 async fn somerset(database: &TestDatabase, day: &str) -> Day {
-    let (now, strict) = (format!("{day}T09:30:00Z"), [("PERMANENCE__STRICT", "true")]);
-    let app = TestApp::with(database.clone(), own_councils(), &now, &strict).await;
+    let now = format!("{day}T09:30:00Z");
+    let app = TestApp::with(database.clone(), own_councils(), &now, &[]).await;
     Day { app, council: "somerset" }
 }
 

@@ -129,7 +129,7 @@ async fn an_import_of_the_workbook_names_only_what_it_leaves_behind() {
     let manual = include_str!("../../../../../docs/weekly-list.md");
     let mapping = manual.lines().find(|it| it.contains(r#""sheet": "Notes""#)).unwrap();
     assert_eq!(warnings(serde_json::from_str(mapping).unwrap()).await, ["week.xlsx [Accepted]"]);
-    let actions = day.by(Role::HeadOfService).all("/actions").await;
+    let actions = day.by(Role::HeadOfService).tasks("kind=action").await;
     assert!(
         actions.iter().any(|it| it["details"]["description"] == "Ask the aunt."),
         "{actions:#?}"

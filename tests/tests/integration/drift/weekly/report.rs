@@ -76,9 +76,9 @@ fn the_table_and_the_page_have_the_children_who_need_action() {
         std::fs::read_to_string(folder.path().join(out)).unwrap()
     };
     let table = read("week.csv");
-    let released = "\u{feff}reference,age,legalStatus,placement,team,socialWorker,reason,daysOverdue,\
+    let first_columns = "\u{feff}reference,age,legalStatus,placement,team,socialWorker,reason,daysOverdue,\
         dueOn,nextStep,owner,basis,clauses,furtherReasons,certainty,dataUpTo,rank,";
-    assert!(table.starts_with(released), "{table}");
+    assert!(table.starts_with(first_columns), "{table}");
     let lines = table.trim_start_matches('\u{feff}').lines();
     let first: Vec<_> = lines.filter_map(|line| line.split(',').next()).collect();
     assert_eq!(first, ["reference", "0073", "0071", "0072"]);

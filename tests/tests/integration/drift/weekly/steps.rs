@@ -16,8 +16,7 @@ const MATCH: &str = "permanent_fostering_match";
 
 async fn on(database: &TestDatabase, council: &'static str, day: &str) -> Day {
     let now = format!("{day}T17:00:00Z");
-    let app =
-        TestApp::with(database.clone(), councils(), &now, &[("PERMANENCE__STRICT", "true")]).await;
+    let app = TestApp::with(database.clone(), councils(), &now, &[]).await;
     Day { app, council }
 }
 
@@ -314,9 +313,9 @@ on_both_databases!(
     async fn a_clause_that_any_hearing_meets_offers_the_panels_requests(database: &TestDatabase) {
         const UNHEARD: &str = "not_heard_at_permanence_panel";
         let on = async |day: &str| {
-            let (now, strict) = (format!("{day}T17:00:00Z"), [("PERMANENCE__STRICT", "true")]);
+            let now = format!("{day}T17:00:00Z");
             Day {
-                app: TestApp::with(database.clone(), tutorial(), &now, &strict).await,
+                app: TestApp::with(database.clone(), tutorial(), &now, &[]).await,
                 council: "anytown",
             }
         };

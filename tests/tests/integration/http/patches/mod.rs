@@ -1,6 +1,6 @@
-//! A patch is applied, or names the nulls that it ignores, whether it is from an edit form or from a client that sends every member.
+//! A null in a patch clears its field, or the patch is refused.
 
-mod strict;
+mod csharp;
 mod upserts;
 
 use permanence_api::auth::Role;
@@ -12,14 +12,14 @@ use crate::support::{Answered, Client, Spec, TestApp, released};
 
 const DERBY: &str = "/v1/councils/derby";
 const CSHARP: &str = "OpenAPI-Generator/1.0.0/csharp";
-const AGENTS: [&str; 2] = [CSHARP, "case-system/2.1"];
 const BROWSER: &str = "Mozilla/5.0";
 
-/// What the released C# client sends for an object with these members: it adds null and false for those that were not set.
+/// What the C# client of 1.4.0 sends for an object with these members: it adds null and false for those that were not set.
 fn csharp(model: &str, mut set: Value) -> Value {
-    static RELEASED: std::sync::LazyLock<Value> =
-        std::sync::LazyLock::new(|| released::description("44fc3f5"));
-    let members = RELEASED["components"]["schemas"][model]["properties"].as_object().expect(model);
+    static DESCRIPTION: std::sync::LazyLock<Value> =
+        std::sync::LazyLock::new(released::description);
+    let members =
+        DESCRIPTION["components"]["schemas"][model]["properties"].as_object().expect(model);
     for (name, member) in members {
         let unset = match member["type"].as_str() {
             Some("boolean") => json!(false),
@@ -61,12 +61,6 @@ impl User {
         after
     }
 
-    /// The warning of a patch that changes nothing.
-    async fn ignored(&self, agent: &str, path: &str, body: &Value) -> String {
-        assert_eq!(self.changes(agent, path, body).await, json!({}));
-        self.patch_from(agent, path, body).await.header("ignored-nulls").to_owned()
-    }
-
     /// The errors of a patch that is refused and changes nothing.
     async fn refusal(&self, agent: &str, path: &str, body: &Value) -> String {
         let before = self.0.get(path).ok().await;
@@ -75,6 +69,12 @@ impl User {
         faults.sort();
         faults.iter().map(|(at, code)| format!("{at} {code}")).collect::<Vec<_>>().join(", ")
     }
+}
+
+async fn administrator(database: &TestDatabase) -> (TestApp, User) {
+    let app = TestApp::on(database.clone()).await;
+    let administrator = User(app.client("derby", Role::PanelAdministrator));
+    (app, administrator)
 }
 
 fn child(reference: &str) -> Value {
@@ -103,20 +103,9 @@ on_both_databases!(
             assert_eq!(head.changes(BROWSER, &case, &with(form(reference), &more)).await, ended);
             worker.0.get(&case).await.expect(404);
         }
-
-        // The C# client sends the same body if a program sets the child's details and not the allocation.
-        let case = head.create("/cases", &child("CH-4")).await;
-        let either = csharp("CaseUpdate", form("CH-4"));
-        for agent in [BROWSER, CSHARP] {
-            assert_eq!(head.ignored(agent, &case, &either).await, "/socialWorker, /team");
-        }
-        let kept = with(either.clone(), &json!({ "clear": [] }));
-        assert_eq!(head.changes(BROWSER, &case, &kept).await, json!({}));
-        let cleared = with(either, &json!({ "clear": ["team"] }));
-        assert_eq!(head.changes(CSHARP, &case, &cleared).await, json!({ "team": null }));
     }
 
-    async fn a_patch_does_what_it_did_in_the_second_release(database: &TestDatabase) {
+    async fn a_form_clears_its_empty_fields(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
         let admin = User(app.client("derby", Role::PanelAdministrator));
         let post = admin.0.get("").ok().await["panels"][0]["posts"][0].clone();
@@ -133,103 +122,27 @@ on_both_databases!(
         form.as_object_mut().unwrap().remove("reference");
         assert_eq!(admin.changes(BROWSER, &case, &form).await, json!({ "socialWorker": null }));
         assert_eq!(
-            admin.ignored(BROWSER, &case, &json!({ "externalRefs": null })).await,
-            "/externalRefs"
+            admin.refusal(BROWSER, &case, &json!({ "externalRefs": null })).await,
+            "/externalRefs invalid_value"
         );
     }
 
-    async fn the_released_csharp_client_changes_only_what_was_set(database: &TestDatabase) {
-        let app = TestApp::on(database.clone()).await;
-        let admin = User(app.client("derby", Role::PanelAdministrator));
-        let person = json!({ "name": "Rowan Ashdown", "kind": "staff", "team": "north", "email": "rowan@example.org" });
-        let post = admin.0.get("").ok().await["panels"][0]["posts"][0].clone();
-        let member = json!({ "role": post, "name": "Rowan Ashdown", "fromOn": "2026-01-05", "toOn": "2027-01-04",
-            "independent": true });
-        let sitting = json!({ "heldOn": "2026-03-25", "location": "Room 1", "capacity": 8 });
-        let sitting = admin.0.post("/sittings", &sitting).created().await;
-        let sitting = format!("/sittings/{}", sitting["made"][0]["id"].as_str().expect("an id"));
-        for (model, path, name) in [
-            ("CaseUpdate", admin.create("/cases", &child("CH-1")).await, "service"),
-            ("PersonUpdate", admin.create("/people", &person).await, "note"),
-            ("MemberUpdate", admin.create("/members", &member).await, "note"),
+    async fn a_null_clears_whatever_else_the_patch_has(database: &TestDatabase) {
+        let (_app, user) = administrator(database).await;
+        let ended = json!({ "socialWorker": null, "team": null });
+        let form = with(
+            child("CH-3"),
+            &json!({ "sex": null, "service": null, "externalRefs": [], "why": "Left." }),
+        );
+        for (reference, patch) in [
+            ("CH-0", ended.clone()),
+            ("CH-1", with(ended.clone(), &json!({ "clear": [] }))),
+            ("CH-2", json!({ "socialWorker": null, "clear": ["team"] })),
+            ("CH-3", with(form, &ended)),
         ] {
-            for agent in AGENTS {
-                let set = json!({ name: agent });
-                let sent = csharp(model, set.clone());
-                assert_eq!(admin.changes(agent, &path, &sent).await, set, "{model}");
-                assert_eq!(admin.changes(CSHARP, &path, &sent).await, json!({}), "{model} again");
-                // A program that assigns null sends nothing but nulls.
-                let ignored = admin.ignored(agent, &path, &csharp(model, json!({}))).await;
-                assert!(ignored.contains(&format!("/{name}")), "{model}: {ignored}");
-            }
-        }
-        for agent in AGENTS {
-            let sent = csharp("SittingUpdate", json!({ "location": agent }));
-            let changed = admin.patch_from(agent, &sitting, &sent).await.expect(200).json();
-            assert_eq!((&changed["location"], &changed["capacity"]), (&json!(agent), &json!(8)));
-        }
-    }
-
-    async fn the_released_csharp_client_keeps_a_care_history(database: &TestDatabase) {
-        let app = TestApp::on(database.clone()).await;
-        let system = User(app.client("derby", Role::IntegrationClient));
-        let events = format!("{}/care-events", system.create("/cases", &child("CH-1")).await);
-        for (agent, day) in AGENTS.into_iter().zip(["2025-09-01", "2025-10-01"]) {
-            for (kind, details, set) in [
-                (
-                    "episode",
-                    json!({ "legalStatus": "C2", "placement": "U6" }),
-                    json!({ "legalStatus": "C2", "placement": "U4" }),
-                ),
-                (
-                    "review",
-                    json!({ "participation": "PN1", "note": "At home." }),
-                    json!({ "participation": "PN2" }),
-                ),
-                (
-                    "permanence_plan",
-                    json!({ "option": "adoption", "orders": ["placement_order"] }),
-                    json!({ "timescale": "a year" }),
-                ),
-                (
-                    "sibling",
-                    json!({ "person": "P-1", "livesWithChild": true }),
-                    json!({ "relationship": "sister" }),
-                ),
-            ] {
-                let sent = json!({ "kind": kind, "startedOn": day, "details": csharp("CareEventDetails", details.clone()) });
-                let event = system.create(&events, &csharp("CareEventCreate", sent)).await;
-                assert_eq!(system.0.get(&event).await.json()["details"], details);
-                let sent = csharp(
-                    "CareEventUpdate",
-                    json!({ "details": csharp("CareEventDetails", set.clone()) }),
-                );
-                assert_eq!(
-                    system.changes(agent, &event, &sent).await,
-                    json!({ "details": with(details, &set) })
-                );
-            }
-        }
-
-        let details = json!({ "person": "P-2", "livesWithChild": true, "note": "Twins." });
-        let event = system.create(&events, &json!({ "kind": "sibling", "details": details })).await;
-        let unset =
-            csharp("CareEventUpdate", json!({ "details": csharp("CareEventDetails", json!({})) }));
-        assert!(system.ignored(CSHARP, &event, &unset).await.contains("/details/livesWithChild"));
-        let sent = with(unset, &json!({ "clear": ["details/livesWithChild", "details/note"] }));
-        let left = json!({ "details": { "person": "P-2", "livesWithChild": false } });
-        assert_eq!(system.changes(CSHARP, &event, &sent).await, left);
-        for (body, error) in [
-            (json!({ "details": { "notes": null } }), "/details/notes unknown_member"),
-            (json!({ "details": { "source": { "id": "7" } } }), "/details/source unknown_member"),
-            (
-                json!({ "details": { "byFormerFosterCarer": true } }),
-                "/details/byFormerFosterCarer not_of_this_kind",
-            ),
-            (json!({ "clear": ["kind"] }), "/clear/0 invalid_value"),
-            (json!({ "endedOn": "2026-01-05", "clear": ["endedOn"] }), "/clear/0 contradiction"),
-        ] {
-            assert_eq!(system.refusal(BROWSER, &event, &body).await, error);
+            let case = user.create("/cases", &child(reference)).await;
+            assert_eq!(user.changes(BROWSER, &case, &patch).await, ended, "{patch}");
+            assert_eq!(user.changes(BROWSER, &case, &patch).await, json!({}), "{patch}");
         }
     }
 );
@@ -268,24 +181,20 @@ async fn minutes_keep_their_texts_unless_they_are_named() {
     let texts = json!({ "closing": "Closed.", "entries": [{ "bookingId": booking, "privileged": "Counsel agrees." }] });
     head.patch_from(BROWSER, &minutes, &texts).await.expect(200);
     let entry = |set| csharp("MinutesItemUpdate", with(set, &json!({ "bookingId": booking })));
-    for agent in AGENTS {
-        let sent =
-            csharp("MinutesUpdate", json!({ "entries": [entry(json!({ "discussion": agent }))] }));
-        // Without its `User-Agent`, only a client of 0.3.0 or later can be told from a form.
-        let sent = if agent == CSHARP { sent } else { with(sent, &json!({ "clear": null })) };
-        let view = head.patch_from(agent, &minutes, &sent).await.expect(200).json();
-        let texts = json!([
-            view["closing"],
-            view["entries"][0]["discussion"],
-            view["entries"][0]["privileged"]
-        ]);
-        assert_eq!(texts, json!(["Closed.", agent, "Counsel agrees."]));
-    }
+    let entries = [entry(json!({ "discussion": "Settled." }))];
+    let sent = csharp("MinutesUpdate", json!({ "entries": entries, "clear": [] }));
+    let view = head.patch_from(CSHARP, &minutes, &sent).await.expect(200).json();
+    let texts = json!([
+        view["closing"],
+        view["entries"][0]["discussion"],
+        view["entries"][0]["privileged"]
+    ]);
+    assert_eq!(texts, json!(["Closed.", "Settled.", "Counsel agrees."]));
     let sent = json!({ "entries": [{ "bookingId": booking }], "clear": ["entries/0/privileged"] });
     let view = head.patch_from(BROWSER, &minutes, &sent).await.expect(200).json();
     assert_eq!(
         json!([view["entries"][0]["discussion"], view["entries"][0]["privileged"]]),
-        json!([AGENTS[1], null])
+        json!(["Settled.", null])
     );
     let form = json!({ "opening": "Good morning.", "closing": null, "refresh": false });
     assert_eq!(

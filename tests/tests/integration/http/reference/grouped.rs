@@ -1,4 +1,4 @@
-//! The description for new clients has the groups of `/docs/`, no deprecated operations, and types that fit the responses.
+//! The description for new clients has the groups of `/docs/`, and types that fit the responses.
 
 use std::collections::BTreeSet;
 
@@ -13,11 +13,11 @@ const SHAPES: &str = include_str!("../../../../../api/http/src/openapi/shapes.js
 const RECORDED: &str = include_str!("../../../../../openapi/responses.json");
 
 #[tokio::test]
-async fn its_tags_are_the_groups_and_it_has_every_stable_operation() {
+async fn its_tags_are_the_groups_and_it_has_every_operation() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
     let (served, spec) = (app.get("/openapi-grouped.json").ok().await, Spec::grouped());
     assert!(served == *spec.document());
-    let (deprecated, groups) = REFERENCE.groups.split_last().expect("groups");
+    let groups = REFERENCE.groups;
     let tags: Vec<&str> = items(&served["tags"]).map(|it| text(&it["name"])).collect();
     assert_eq!(tags, Vec::from_iter(groups.iter().map(|it| it.name)));
     let mut left_out =
@@ -28,18 +28,18 @@ async fn its_tags_are_the_groups_and_it_has_every_stable_operation() {
         assert_eq!(operation.said["tags"], json!([group.expect("a group").name]));
         left_out.remove(&operation.id);
     }
-    assert_eq!(left_out, deprecated.operations.split_whitespace().map(str::to_owned).collect());
+    assert_eq!(left_out, BTreeSet::new());
     assert_eq!(Spec::of_this_build().operation("listTasks").said["tags"], json!(["Panel"]));
 }
 
 #[test]
 fn every_shape_describes_an_open_field_and_fits_the_recorded_responses() {
-    let (released, spec) = (Spec::of_this_build(), Spec::grouped());
+    let (plain, spec) = (Spec::of_this_build(), Spec::grouped());
     let shapes: Value = serde_json::from_str(SHAPES).expect("JSON");
     for (schema, field) in
         shapes.as_object().expect("shapes").keys().filter_map(|it| it.split_once('.'))
     {
-        let [before, after] = [&released, &spec]
+        let [before, after] = [&plain, &spec]
             .map(|it| &it.document()["components"]["schemas"][schema]["properties"][field]);
         assert!(before.is_object() && before != after, "{schema}.{field}");
     }

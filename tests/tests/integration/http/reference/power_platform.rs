@@ -123,9 +123,7 @@ async fn a_flow_can_read_the_version_for_every_change() {
     let file = file(&TestApp::on(TestDatabase::sqlite()).await).await;
     // Records that are read in lists, by the variable in their paths.
     let listed = |variable: &str| match variable {
-        "actionId" | "distributionId" | "letterId" | "noticeId" | "recordId" => {
-            Some("FollowUpView")
-        }
+        "letterId" | "recordId" => Some("FollowUpView"),
         "accessId" => Some("CaseAccessView"),
         "feedId" => Some("CalendarFeedView"),
         "holdId" => Some("HoldView"),

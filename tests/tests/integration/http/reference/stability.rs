@@ -1,9 +1,8 @@
-//! The core has a description of its own, and every operation is stable or names its successor.
+//! The core has a description of its own, and every operation is stable.
 
 use std::collections::BTreeSet;
 
 use permanence_api::reference::REFERENCE;
-use reqwest::Method;
 
 use super::text;
 use crate::databases::TestDatabase;
@@ -34,24 +33,9 @@ async fn the_core_has_its_operations_and_only_the_components_that_they_need() {
     }
 }
 
-#[tokio::test]
-async fn every_operation_is_stable_or_names_a_stable_successor() {
-    let app = TestApp::on(TestDatabase::sqlite()).await;
-    let all = Spec::of_this_build().operations();
-    let (stable, others): (Vec<_>, Vec<_>) =
-        all.iter().partition(|it| it.said["x-status"] == "stable");
-    let grouped = REFERENCE.groups.last().expect("groups").operations.split_whitespace();
-    let ids: BTreeSet<&str> = others.iter().map(|it| it.id.as_str()).collect();
-    assert_eq!(ids, grouped.collect::<BTreeSet<_>>(), "see the last group in api/src/reference.rs");
-    for operation in others {
-        let (id, said) = (&operation.id, &operation.said);
-        assert_eq!(said["deprecated"], true, "{id}");
-        let method = Method::from_bytes(operation.method.as_bytes()).expect("a method");
-        let response = app.ask(method, &operation.at(&[("council", "derby")])).send().await;
-        let successor = response.header("successor-operation");
-        assert!(stable.iter().any(|it| it.id == successor), "{id}: {successor}");
-        assert!(text(&said["description"]).contains(&format!("use `{successor}`")), "{id}");
-        assert!(response.header("deprecation").starts_with('@'), "{id}");
-        assert_eq!(response.header("sunset"), "", "{id}");
+#[test]
+fn every_operation_is_stable() {
+    for operation in Spec::of_this_build().operations() {
+        assert_eq!(operation.said["x-status"], "stable", "{}", operation.id);
     }
 }

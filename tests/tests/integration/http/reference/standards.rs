@@ -24,8 +24,7 @@ async fn a_page_on_another_origin_can_use_every_method_and_header() {
     let response = app.get("/health/live").header("origin", ORIGIN).send().await.expect(200);
     let exposed: Vec<&str> = response.header("access-control-expose-headers").split(", ").collect();
     let spec = Spec::of_this_build();
-    let mut names =
-        ["Content-Disposition", "Deprecation", "Successor-Operation"].map(str::to_owned).to_vec();
+    let mut names = vec!["Content-Disposition".to_owned()];
     for operation in spec.operations() {
         for response in operation.said["responses"].as_object().expect("responses").values() {
             let headers = spec.resolved(response)["headers"].as_object().into_iter().flatten();

@@ -3,7 +3,7 @@
 use super::*;
 use crate::on_both_databases;
 
-const OWN: &str = "/actions?code=other_action";
+const OWN: &str = "code=other_action";
 
 /// The text, status and due date of each action.
 async fn actions(office: &Office, filter: &str) -> Vec<String> {
@@ -12,7 +12,8 @@ async fn actions(office: &Office, filter: &str) -> Vec<String> {
         format!("{what}: {} {}", text(it, "status"), text(it, "dueOn"))
     };
     office
-        .list(Role::PanelAdministrator, &format!("{OWN}{filter}"))
+        .by(Role::PanelAdministrator)
+        .tasks(&format!("{OWN}{filter}"))
         .await
         .iter()
         .map(line)
@@ -55,7 +56,7 @@ on_both_databases!(
         assert_eq!(changed["responsibleRole"], "team_manager");
         let reason = json!({ "to": "head_of_service", "reason": "No reply." });
         office.post(worker, &format!("{path}/escalation"), reason).await.expect(200);
-        let notice = &office.list(Role::HeadOfService, "/notices?code=escalated").await[0];
+        let notice = &office.by(Role::HeadOfService).tasks("kind=notice&code=escalated").await[0];
         let path = format!("/follow-ups/{}", id(notice));
         let refused = office.patch(worker, &path, json!({ "description": "Other." })).await;
         assert_eq!(refused.faults(), [("/description".to_owned(), "not_allowed".to_owned())]);
@@ -67,11 +68,11 @@ on_both_databases!(
         let body = json!({ "caseId": case, "description": "Too late." });
         office.post(worker, "/actions", body).await.expect(409);
         office
-            .post(worker, &format!("/actions/{}/completion", id(&made)), json!({}))
+            .post(worker, &format!("/follow-ups/{}/completion", id(&made)), json!({}))
             .await
             .expect(200);
         assert_eq!(
-            office.list(Role::HeadOfService, "/notices?status=open").await,
+            office.by(Role::HeadOfService).tasks("kind=notice&status=open").await,
             Vec::<Value>::new()
         );
     }
@@ -143,7 +144,10 @@ on_both_databases!(
             "Ring: open 2026-03-19",
         ];
         assert_eq!(actions(&office, "").await, moved);
-        assert_eq!(office.list(Role::HeadOfService, OWN).await[0]["assigneeName"], "Ellis Marlow");
+        assert_eq!(
+            office.by(Role::HeadOfService).tasks(OWN).await[0]["assigneeName"],
+            "Ellis Marlow"
+        );
         let before = office.changes(&case).await;
         let fewer = office.table(&format!("{heading}CH-1,Visit,,,,\nCH-1,Ring,,,,\n")).await;
         assert_eq!(office.changes(&case).await, before, "an empty cell changes nothing");
@@ -154,7 +158,8 @@ on_both_databases!(
         assert_eq!(actions(&office, "&status=open").await, Vec::<String>::new());
 
         office.table(&format!("{heading}CH-1,Write,,11/03/2026,,\n")).await;
-        let write = office.list(Role::SocialWorker, &format!("{OWN}&status=open")).await.remove(0);
+        let write =
+            office.by(Role::SocialWorker).tasks(&format!("{OWN}&status=open")).await.remove(0);
         let path = format!("/follow-ups/{}", id(&write));
         office.patch(Role::SocialWorker, &path, json!({ "dueOn": "2026-03-25" })).await.expect(200);
         office.table(&format!("{heading}CH-1,Write,,11/03/2026,,\n")).await;

@@ -97,9 +97,11 @@ on_both_databases!(
 
             let office = Office::on(database, council, A_WEEK_LATER).await;
             assert_eq!(work(&office, &case).await, before, "{council}");
-            for list in ["/sittings", "/bookings", "/letters", "/records", "/distribution"] {
+            for list in ["/sittings", "/bookings"] {
                 assert_eq!(office.list(Role::HeadOfService, list).await, Vec::<Value>::new());
             }
+            let kinds = "kind=letter&kind=record&kind=distribution";
+            assert_eq!(office.by(Role::HeadOfService).tasks(kinds).await, Vec::<Value>::new());
             let known = office.list(Role::SocialWorker, &format!("/cases/{case}/facts")).await;
             let value = |name: &str| {
                 known
@@ -191,21 +193,21 @@ on_both_databases!(
         office.undo(&again).await;
         assert_eq!(outcomes(&office).await, ["2025-04-16 deferred", "2026-01-14 rejected"]);
 
-        let listed = office.list(Role::PanelChair, "/decisions").await;
+        let listed = office.list(Role::HeadOfService, "/decisions").await;
         let path = format!("/decisions/{}/correction", id(&listed[1]));
         let mut body = json!({ "reason": "Mistyped.", "decision": {
             "outcome": "approved", "rationale": "Settled.", "facts": { "requestType": "staying_put" },
             "actions": [{ "action": "update_care_plan" }] } });
-        let refused = office.post(Role::PanelChair, &path, body.clone()).await;
+        let refused = office.post(Role::HeadOfService, &path, body.clone()).await;
         assert_eq!(refused.faults(), [("/decision/actions".to_owned(), "not_allowed".to_owned())]);
         body["decision"]["actions"] = json!([]);
-        let made = office.post(Role::PanelChair, &path, body).created().await;
+        let made = office.post(Role::HeadOfService, &path, body).created().await;
         assert_eq!((&made["history"], &made["followUps"]), (&json!(true), &json!([])));
-        let read = office.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).ok().await;
+        let read = office.get(Role::HeadOfService, &format!("/decisions/{}", id(&made))).ok().await;
         assert_eq!(read["caseNote"]["requestType"], "staying_put");
         let path = format!("/decisions/{}/withdrawal", id(&listed[0]));
         office
-            .post(Role::PanelChair, &path, json!({ "reason": "Another child." }))
+            .post(Role::HeadOfService, &path, json!({ "reason": "Another child." }))
             .await
             .expect(200);
         let again = office.table(&format!("{rows}\n\n")).await;
@@ -217,7 +219,7 @@ on_both_databases!(
         office.undo(&first).await;
         assert_eq!(outcomes(&office).await, ["2026-01-14 approved"]);
         assert_eq!(
-            office.list(Role::HeadOfService, &format!("/actions?caseId={case}")).await,
+            office.by(Role::HeadOfService).tasks(&format!("kind=action&caseId={case}")).await,
             Vec::<Value>::new()
         );
     }

@@ -55,19 +55,19 @@ on_both_databases!(
         office.table(&row("CH-1")).await;
         let moved = office.table(&row("CH-2")).await;
         assert_eq!(office.rules(&moved).await, ["2 id id_of_other_child"; 2]);
-        let (chair, reason) = (Role::PanelChair, json!({ "reason": "Another child." }));
-        let decision = id(&office.list(chair, "/decisions").await[0]);
-        let action = id(&office.list(chair, "/actions?code=other_action").await[0]);
+        let (head, reason) = (Role::HeadOfService, json!({ "reason": "Another child." }));
+        let decision = id(&office.list(head, "/decisions").await[0]);
+        let action = id(&office.by(head).tasks("code=other_action").await[0]);
         let said = json!(office.issues(&moved).await).to_string();
         assert!(said.contains(&decision) && said.contains(&action), "{said}");
         office
-            .post(chair, &format!("/decisions/{decision}/withdrawal"), reason.clone())
+            .post(head, &format!("/decisions/{decision}/withdrawal"), reason.clone())
             .await
             .expect(200);
-        office.post(chair, &format!("/follow-ups/{action}/cancellation"), reason).await.expect(200);
+        office.post(head, &format!("/follow-ups/{action}/cancellation"), reason).await.expect(200);
         assert_eq!(office.table(&row("CH-2")).await["result"]["recordsCreated"], 2);
         assert_eq!(
-            office.list(chair, "/actions?code=other_action&status=open").await[0]["caseId"],
+            office.by(head).tasks("code=other_action&status=open").await[0]["caseId"],
             other
         );
     }
@@ -80,12 +80,11 @@ on_both_databases!(
                 "id,reference,description,dueOn,status\n,CH-1,Visit,{due},open\nA1,CH-1,Ring,{due},open\n"
             )
         };
-        let all = async |office: &Office| {
-            office.list(Role::SocialWorker, "/actions?code=other_action").await
-        };
+        let all =
+            async |office: &Office| office.by(Role::SocialWorker).tasks("code=other_action").await;
         office.table(&rows("20/02/2026")).await;
         for action in all(&office).await {
-            let path = format!("/actions/{}/completion", id(&action));
+            let path = format!("/follow-ups/{}/completion", id(&action));
             office.post(Role::SocialWorker, &path, json!({})).await.expect(200);
         }
         drop(office);

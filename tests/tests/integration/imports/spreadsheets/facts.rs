@@ -20,9 +20,9 @@ on_both_servers!(
     async fn filling_in_the_missing_facts_changes_the_findings(app: &TestApp) {
         let analyst = User::analyst(app).await;
         let list = to_fill_in(&analyst).await;
-        let released =
+        let first_columns =
             "reference,fact,label,expectedForm,value,givenName,familyName,team,socialWorker";
-        assert!(list.trim_start_matches('\u{feff}').starts_with(released), "{list}");
+        assert!(list.trim_start_matches('\u{feff}').starts_with(first_columns), "{list}");
         let empty = analyst.import(json!({ "files": [text("missing.csv", &list)] })).await;
         assert_eq!((empty.counts(), empty.problems()), ([0, 0, 0], vec![]));
 

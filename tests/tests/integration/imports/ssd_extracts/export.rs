@@ -145,6 +145,32 @@ async fn a_dry_run_stores_nothing_and_an_export_leaves_only_its_report_even_duri
 }
 
 #[tokio::test]
+async fn each_export_updates_the_weekly_list() {
+    let pilot = Pilot::new();
+    let head = pilot.server().client("derby", Role::HeadOfService);
+    // The plan of the fourth child arrives a night later, and the policy then asks for its panel.
+    for (planned, clause) in [(3, "ENG-PLAN-01"), (4, "DER-BOOKING-01")] {
+        fill_tables(pilot.home.path(), planned);
+        pilot.export(&[], 0);
+        assert!(head.all("/overdue-children?list=missing_data").await.is_empty());
+        let rows = head.all("/overdue-children").await;
+        let rows =
+            rows.iter().map(|it| [&it["reference"], &it["givenName"], &it["reason"]["clauses"][0]]);
+        assert_eq!(Vec::from_iter(rows), [["7004", "Wren", clause]]);
+        assert!(head.get("/overdue-children?pageOne=true").await.expect(200).text.contains("7004"));
+    }
+
+    // The manual names only facts that staff can set.
+    let page = include_str!("../../../../../docs/integration.md");
+    assert!(page.contains("overdue-children?pageOne=true"));
+    let section = page.split("\n## ").nth(1).unwrap();
+    let facts: Vec<_> = head.all("/facts").await.iter().map(|it| text(&it["name"])).collect();
+    let named = section.split('`').filter(|it| it.ends_with("On") || it.ends_with("To"));
+    let unknown: Vec<_> = named.filter(|it| !facts.iter().any(|fact| fact == it)).collect();
+    assert!(unknown.is_empty(), "{unknown:?}");
+}
+
+#[tokio::test]
 async fn a_failed_export_imports_nothing_and_is_an_alert_until_one_succeeds() {
     let mut pilot = Pilot::new();
     let fails = |pilot: &Pilot, cause: &str| {

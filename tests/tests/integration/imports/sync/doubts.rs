@@ -136,8 +136,7 @@ on_both_databases!(
             .id()
             .await;
         let booking = async || administrator.get(&format!("/bookings/{booking}")).ok().await;
-        let tasks =
-            async || administrator.all("/actions?code=find_new_sitting&status=open").await.len();
+        let tasks = async || administrator.tasks("code=find_new_sitting&status=open").await.len();
         set_day("2026-03-03");
         worker(&app)
             .patch(&episode, json!({ "endedOn": "2026-02-20", "details": { "end": "E2" } }))

@@ -316,6 +316,8 @@ async fn both_sides_agree_after(nights: usize, database: TestDatabase) {
         warned: BTreeSet::new(),
         last_id: 0,
     };
+    let clerk = app.client("east-riding", Role::PanelAdministrator);
+    clerk.give_post(Role::HeadOfService, "head_of_childrens_social_care").await;
     (0..55).for_each(|_| system.admit());
     let mut today = NaiveDate::from_ymd_opt(2026, 3, 1).unwrap();
     for day in 0..nights as u64 {

@@ -18,7 +18,7 @@ fn is_list(operation: &Operation) -> bool {
     operation.said["responses"]["200"]["headers"].get("Link").is_some()
 }
 
-/// Checks that each value of an item is in the column with its path as the name, as in the released versions.
+/// Checks that each value of an item is in the column with its path as the name.
 fn has_values(name: &str, value: &Value, head: &[String], line: &[String]) {
     if let Some(members) = value.as_object().filter(|members| !members.is_empty()) {
         let offers = ["etag", "operations", "signAs"];

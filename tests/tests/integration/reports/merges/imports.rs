@@ -113,7 +113,7 @@ on_both_databases!(
             day.system().import(&body).await;
         };
         let due = async |case: &str| {
-            let actions = day.list(&format!("/actions?caseId={case}")).await;
+            let actions = day.head().tasks(&format!("kind=action&caseId={case}")).await;
             let own =
                 actions.iter().filter(|it| it["details"]["description"] == "Visit the carers");
             own.map(|it| text(&it["dueOn"]).to_owned()).collect::<Vec<_>>()

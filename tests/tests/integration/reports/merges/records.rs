@@ -184,7 +184,7 @@ on_both_databases!(
             bookings.push(book(&day, one, &sitting).await);
         }
         let tasks =
-            async || day.list("/actions?code=allocate_sgo_assessment&status=open").await.len();
+            async || day.head().tasks("code=allocate_sgo_assessment&status=open").await.len();
         assert_eq!(tasks().await, 2);
 
         let merged = day.merge(&case, &duplicate).await.expect(200).json();

@@ -127,9 +127,9 @@ pub fn confirm_all(options: &[&str], run: impl Fn(&[&str], bool) -> String) -> S
 /// The cases that the head of service is asked to check.
 pub async fn to_check(server: &Process) -> Value {
     crate::support::wait_until(20, async || {
-        let tasks = server.by(HEAD).get("/actions?code=check_restored_protections&status=open");
+        let tasks = server.by(HEAD).get("/tasks?code=check_restored_protections");
         let tasks = tasks.ok().await;
-        let cases = tasks["items"][0]["details"]["caseIds"].clone();
+        let cases = tasks["items"][0]["followUp"]["details"]["caseIds"].clone();
         cases.is_array().then_some(cases).ok_or(tasks.to_string())
     })
     .await

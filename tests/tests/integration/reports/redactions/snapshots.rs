@@ -114,7 +114,7 @@ on_both_databases!(
         server.redact(&of_text(&case, "Quibble")).await;
         site.restore(server, copy);
 
-        // The first entry gets the form of a released log, and the second a fingerprint that finds nothing.
+        // The first entry gets the form of an earlier version, and the second a fingerprint that finds nothing.
         let mut ids = Vec::new();
         site.rewrite(|line| {
             ids.extend(line["id"].as_str().map(str::to_owned));

@@ -28,10 +28,11 @@ const NOT_HELD: [&str; 3] = [
 ];
 
 /// The operations of which the stories withdraw some texts. `choosing.rs` checks what a copy does with those.
-const PARTLY_WITHDRAWN: [&str; 8] = [
+const PARTLY_WITHDRAWN: [&str; 9] = [
     "`description` from correctDecision",
     "cancelFollowUp",
-    "completeAction",
+    "completeTask (action)",
+    "completeTask (cancelled action)",
     "putCaseFact",
     "recordDecision",
     "withdrawCaseFact",

@@ -27,7 +27,7 @@ on_both_servers!(
         for event in &events {
             let (seq, hash) = (&event["seq"], event["hash"].as_str().unwrap());
             lines.push(format!("permanence-checkpoint derby {seq} {hash}"));
-            // Released versions gave only the hash.
+            // Earlier versions gave only the hash.
             lines.push(format!("permanence-checkpoint derby - {hash}"));
             let query = format!("checkpointSeq={seq}&checkpointHash={hash}&fromCheckpoint=true");
             assert_eq!(chain(app, &query).await["intact"], true, "{seq}");

@@ -39,8 +39,8 @@ async fn lived_in(home: &Path, database: &TestDatabase) -> Process {
     wait_until(60, is_undone).await;
 
     // One letter of the demo has a complete draft.
-    for letter in get(head, "/letters?limit=200").await["items"].as_array().unwrap() {
-        let path = format!("/letters/{}/issue", letter["id"].as_str().unwrap());
+    for letter in get(head, "/tasks?kind=letter&limit=200").await["items"].as_array().unwrap() {
+        let path = format!("/follow-ups/{}/completion", letter["id"].as_str().unwrap());
         let issue = server.ask(Role::PanelAdministrator, Method::POST, &path);
         issue.if_match("*").json(&json!({ "sentTo": ["foster_carer"] })).send().await;
     }
@@ -115,7 +115,7 @@ fn changes(database: &TestDatabase) -> Vec<(&'static str, String)> {
     ]
 }
 
-async fn released(database: TestDatabase, home: &Path, file: &str) {
+async fn check_older(database: TestDatabase, home: &Path, file: &str) {
     database.run(&dump(file)).await;
     succeeds(home, &database, &["migrate"]).await;
     let said = succeeds(home, &database, &["verify"]).await;
@@ -194,14 +194,14 @@ on_both_databases!(
         assert!(!said.contains("SECRET"));
     }
 
-    async fn the_databases_of_released_versions_raise_no_alarm(database: &TestDatabase) {
+    async fn the_databases_of_earlier_versions_raise_no_alarm(database: &TestDatabase) {
         let home = tempfile::tempdir().unwrap();
         for version in ["31c073b", "44fc3f5"] {
             let (empty, kind) = match database.is_postgres() {
                 true => (TestDatabase::empty_postgres(), "postgres"),
                 false => (TestDatabase::empty_sqlite(), "sqlite"),
             };
-            released(empty, home.path(), &format!("{version}.{kind}")).await;
+            check_older(empty, home.path(), &format!("{version}.{kind}")).await;
         }
     }
 );

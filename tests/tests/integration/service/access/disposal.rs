@@ -157,7 +157,7 @@ async fn every_free_text_can_be_removed() {
         "`content` from uploadPaperFile",
         "`id` from createCase",
         "`personRef` from recordAttendance",
-        "`personRef` from recordAttendanceLists",
+        "`personRef` from recordAttendance (without R)",
         "`privileged` from uploadPaperFile",
         "`reference` from createCase",
     ];

@@ -28,6 +28,8 @@ pub struct Request {
     pub operation: Operation,
     /// The child whose records it names.
     pub child: Option<char>,
+    /// The label of its step in a story.
+    pub label: Option<String>,
     pub address: String,
     pub body: Option<Value>,
     pub accept: String,
@@ -71,10 +73,7 @@ async fn start(
     now: &str,
     mail: &[(String, String)],
 ) -> TestApp {
-    let mut settings = vec![
-        ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true"),
-        ("PERMANENCE__ACCESS__STRICT", if council == "somerset" { "true" } else { "false" }),
-    ];
+    let mut settings = vec![("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true")];
     settings.extend(mail.iter().map(|(name, value)| (name.as_str(), value.as_str())));
     TestApp::with(database.clone(), councils(), now, &settings).await
 }
@@ -130,9 +129,12 @@ impl World {
             && right == Right::PrivilegedRead
             && matches!(role, Role::SocialWorker | Role::TeamManager | Role::PanelAdministrator);
         let reach = reach(role, if is_named { Right::CasesRead } else { right });
+        // Derby's story appoints another person as chair, so the role alone covers no child.
+        let is_out_of_office = self.council == "derby" && role == Role::PanelChair;
         let is_exempt = matches!(right, Right::AuditRead | Right::AccessManage);
         let is_own = reach.own && person == role.as_str() && child != 'T';
-        (person != EXCLUDED || child == 'S')
+        !is_out_of_office
+            && (person != EXCLUDED || child == 'S')
             && (is_exempt || child != 'R' || self.admitted.contains(person))
             && (reach.council || is_own || (reach.sittings && person == "panel_member"))
     }

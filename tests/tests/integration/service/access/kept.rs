@@ -74,6 +74,25 @@ on_both_databases!(
         assert!(kept.contains("Her aunt spoke.") && kept.contains("Counsel advises."), "{kept}");
     }
 
+    async fn a_change_of_minutes_keeps_the_wordings_of_a_hold(database: &TestDatabase) {
+        let sitting = Sitting::held(database).await;
+        let hold = json!({ "caseId": sitting.cases[1], "reason": "The Quibble inquiry." });
+        sitting.post(Role::DataProtectionOfficer, "/holds", hold).created().await;
+        let drafts = format!("{}/minutes", sitting.path);
+        let drafted = sitting.day.post(ADMINISTRATOR, &drafts, json!({})).created().await;
+        let path = format!("/minutes/{}", text(&drafted["minutes"]["id"]));
+        for advice in ["Counsel objects.", "Counsel agrees."] {
+            let entries = json!([{ "bookingId": sitting.bookings[1], "privileged": advice }]);
+            sitting.patch(HEAD, &path, json!({ "entries": entries })).ok().await;
+        }
+        sitting.patch(HEAD, &path, json!({ "closing": "The chair thanked the panel." })).ok().await;
+
+        let content = database.lines("SELECT CAST(content AS TEXT) AS line FROM minutes").await;
+        for text in ["Counsel objects.", "Counsel agrees.", "The chair thanked the panel."] {
+            assert!(content[0].contains(text), "{text}");
+        }
+    }
+
     async fn an_old_event_does_not_show_interests_in_other_children(database: &TestDatabase) {
         let sitting = Sitting::held(database).await;
         let (case, booking) = (&sitting.cases[1], &sitting.bookings[1]);
@@ -81,7 +100,7 @@ on_both_databases!(
             { "bookingId": sitting.bookings[0], "interest": "Her aunt.", "standsDown": true },
             { "bookingId": booking, "interest": "His teacher.", "standsDown": false },
         ]);
-        let as_released = Event {
+        let stored_earlier = Event {
             council: permanence_core::CouncilCode::new("bradford").expect("a code"),
             occurred_at: NOW.parse().expect("a time"),
             actor: Actor { id: "somebody".to_owned(), role: None },
@@ -98,7 +117,7 @@ on_both_databases!(
         };
         let store = Store::connect(database.url()).await.expect("the database opens");
         let write = async move |tx: &mut Tx| {
-            audit_record_in_txn(tx, as_released);
+            audit_record_in_txn(tx, stored_earlier);
             Ok::<_, StoreError>(())
         };
         store.write(write).await.expect("the event is written");

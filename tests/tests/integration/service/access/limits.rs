@@ -1,4 +1,4 @@
-//! Exclusions, what others learn of a restriction, and the rules of strict access.
+//! Exclusions, what others learn of a restriction, and the limits of seats, emergencies and figures.
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -6,9 +6,8 @@ use serde_json::{Value, json};
 use super::sitting::{ADMINISTRATOR, HEAD, Sitting};
 use crate::journeys::panel::import_child;
 use crate::on_both_databases;
-use crate::support::{Callers, Day, NOW, TestApp, councils, text};
+use crate::support::{Callers, Day, NOW, text};
 
-const STRICT: &[(&str, &str)] = &[("PERMANENCE__ACCESS__STRICT", "true")];
 const MEMBER: Role = Role::PanelMember;
 const CLIENT: Role = Role::IntegrationClient;
 
@@ -151,10 +150,8 @@ on_both_databases!(
         }
     }
 
-    async fn with_strict_access_a_seat_covers_the_items_heard_while_the_case_is_open(
-        database: &TestDatabase,
-    ) {
-        let sitting = Sitting::with(database, STRICT).await;
+    async fn a_seat_covers_the_items_heard_while_the_case_is_open(database: &TestDatabase) {
+        let sitting = Sitting::held(database).await;
         let open = json!({ "restricted": false, "reason": "She has left." });
         sitting
             .put(HEAD, &format!("/cases/{}/restriction", sitting.cases[0]), open)
@@ -190,10 +187,8 @@ on_both_databases!(
         sitting.day.get(MEMBER, &case).await.expect(404);
     }
 
-    async fn with_strict_access_carers_and_the_opening_of_minutes_follow_a_scope(
-        database: &TestDatabase,
-    ) {
-        let sitting = Sitting::with(database, STRICT).await;
+    async fn carers_and_the_opening_of_minutes_follow_a_scope(database: &TestDatabase) {
+        let sitting = Sitting::held(database).await;
         let day = &sitting.day;
         let carer = day
             .post(HEAD, "/people", json!({ "name": "Sam Invented", "kind": "carer" }))
@@ -220,10 +215,8 @@ on_both_databases!(
         assert!(day.get(MEMBER, &minutes).await.text.contains("Sam Invented"));
     }
 
-    async fn with_strict_access_an_emergency_is_for_reading_and_for_review(
-        database: &TestDatabase,
-    ) {
-        let sitting = Sitting::with(database, STRICT).await;
+    async fn an_emergency_is_for_reading_and_for_review(database: &TestDatabase) {
+        let sitting = Sitting::held(database).await;
         let (day, case) = (&sitting.day, format!("/cases/{}", sitting.cases[0]));
         let take = async |role| {
             day.post(
@@ -246,10 +239,8 @@ on_both_databases!(
         day.get(ADMINISTRATOR, &case).await.expect(404);
     }
 
-    async fn with_strict_access_figures_without_all_cases_are_for_whole_quarters_and_rounded(
-        database: &TestDatabase,
-    ) {
-        let Sitting { day, .. } = Sitting::with(database, STRICT).await;
+    async fn figures_without_all_cases_are_for_whole_quarters_and_rounded(database: &TestDatabase) {
+        let Sitting { day, .. } = Sitting::held(database).await;
         for number in 3..8 {
             day.post(HEAD, "/cases", json!({ "reference": format!("CH-{number}") }))
                 .await
@@ -279,10 +270,8 @@ on_both_databases!(
         }
     }
 
-    async fn with_strict_access_reasons_about_a_whole_sitting_follow_a_scope(
-        database: &TestDatabase,
-    ) {
-        let sitting = Sitting::with(database, STRICT).await;
+    async fn reasons_about_a_whole_sitting_follow_a_scope(database: &TestDatabase) {
+        let sitting = Sitting::held(database).await;
         let (day, path, case) =
             (&sitting.day, &sitting.path, format!("/cases/{}", sitting.cases[1]));
         let why = |what: &str| format!("{what}, because of Wren.");
@@ -331,13 +320,8 @@ on_both_databases!(
         }
     }
 
-    async fn with_strict_access_an_undo_needs_access_to_each_case_of_the_import(
-        database: &TestDatabase,
-    ) {
-        let day = Day {
-            app: TestApp::with(database.clone(), councils(), NOW, STRICT).await,
-            council: "derby",
-        };
+    async fn an_undo_needs_access_to_each_case_of_the_import(database: &TestDatabase) {
+        let day = Day::at(database, "derby", NOW).await;
         let case = import_child(&day).await;
         let body = json!({ "restricted": true, "reason": "A colleague's niece." });
         day.put(HEAD, &format!("/cases/{case}/restriction"), body).if_match("*").await.expect(200);
@@ -362,7 +346,7 @@ on_both_databases!(
     }
 
     async fn calendars_end_when_their_creator_leaves(database: &TestDatabase) {
-        let sitting = Sitting::with(database, STRICT).await;
+        let sitting = Sitting::held(database).await;
         let day = &sitting.day;
         let mut people = Vec::new();
         for (reference, name) in

@@ -8,12 +8,12 @@
 
 mod addresses;
 mod disposal;
+mod grants;
 pub mod judge;
 mod kept;
 mod limits;
 mod mail;
 mod moving;
-mod released;
 mod sitting;
 pub mod story;
 mod sweep;
@@ -29,7 +29,7 @@ async fn no_operation_leaks_a_marker_or_discloses_without_an_event(database: &Te
     let spec = Spec::of_this_build();
     let mut untried: BTreeSet<String> = spec.operations().into_iter().map(|one| one.id).collect();
     let mut faults = Vec::new();
-    // The second and the third have the operations that Derby's policy does not. The second has strict access.
+    // The second and the third have the operations that Derby's policy does not.
     for council in ["derby", "somerset", "bradford"] {
         let mut world = World::new(database, council).await;
         let told = story::tell(&mut world, &spec).await;

@@ -4,7 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Callers, Client, Day, NOW, TestApp, councils};
+use crate::support::{Callers, Client, Day, NOW};
 
 pub const HEAD: Role = Role::HeadOfService;
 pub const ADMINISTRATOR: Role = Role::PanelAdministrator;
@@ -25,10 +25,6 @@ impl Callers for Sitting {
 
 impl Sitting {
     pub async fn held(database: &TestDatabase) -> Self {
-        Self::with(database, &[]).await
-    }
-
-    pub async fn with(database: &TestDatabase, settings: &[(&str, &str)]) -> Self {
         let day = Day::at(database, "bradford", NOW).await;
         let clerk = day.by(ADMINISTRATOR);
         let id = clerk.sitting("2026-03-24").set("reason", "An extra one.").id().await;
@@ -38,9 +34,7 @@ impl Sitting {
             bookings.push(clerk.booking(&case, &id, "permanent_fostering_match").id().await);
             cases.push(case);
         }
-        let app =
-            TestApp::with(database.clone(), councils(), "2026-03-24T15:00:00Z", settings).await;
-        let day = Day { app, council: "bradford" };
+        let day = Day::at(database, "bradford", "2026-03-24T15:00:00Z").await;
         let sitting = Self { day, path: format!("/sittings/{id}"), cases, bookings };
         let restriction = json!({ "restricted": true, "people": ["test-head_of_service"], "reason": "A colleague's niece." });
         sitting

@@ -19,6 +19,10 @@ struct Step {
     /// The time from this step on.
     now: Option<String>,
     call: Option<String>,
+    /// Distinguishes uses of one operation. The sweep repeats the last step with each label.
+    label: Option<String>,
+    /// The role of its sender, if the head of service may not do it.
+    role: Option<Role>,
     /// The children for each of whom it is called; without any it is called once.
     of: String,
     /// Whether the person with access to R calls it, although it is not for R alone.
@@ -48,19 +52,21 @@ pub async fn tell(world: &mut World, spec: &Spec) -> Vec<(Who, Request)> {
             }
             let Some(call) = &step.call else { continue };
             // With mail, the server completes or cancels the notices.
-            if call == "completeNotice" && !world.mail.is_empty() {
+            if step.label.as_deref() == Some("notice") && !world.mail.is_empty() {
                 continue;
             }
             let operation = operations.iter().find(|one| one.id == *call).expect(line);
             let mut request = request(world, operation, child).expect(line);
             request.key = Some(format!("step-{}", told.len()));
+            request.label.clone_from(&step.label);
             if let Some(mut body) = step.body.clone() {
                 let content = operation.said["requestBody"]["content"].as_object().expect(line);
                 let schema = &content.values().next().expect(line)["schema"];
-                Planter { world, spec, operation }.plant(child, "", schema, &mut body);
+                let label = step.label.as_deref();
+                Planter { world, spec, operation, label }.plant(child, "", schema, &mut body);
                 request.body = Some(body);
             }
-            let who = sender(operation, step.keeper || child == Some('R'));
+            let who = sender(operation, step.role, step.keeper || child == Some('R'));
             take(world, &step, who, &request).await;
             world.app.send_mail(world.council).await;
             told.extend((operation.method != "GET").then_some((who, request)));
@@ -69,9 +75,9 @@ pub async fn tell(world: &mut World, spec: &Spec) -> Vec<(Who, Request)> {
     told
 }
 
-fn sender(operation: &Operation, is_keeper: bool) -> Who {
+fn sender(operation: &Operation, role: Option<Role>, is_keeper: bool) -> Who {
     let right = right_of(operation).expect("a permission");
-    let mut roles = [Role::HeadOfService].into_iter().chain(Role::ALL.iter().copied());
+    let mut roles = role.into_iter().chain([Role::HeadOfService]).chain(Role::ALL.iter().copied());
     let role = roles.find(|role| reach(*role, right).council).expect("a role");
     (if is_keeper { KEEPER } else { role.as_str() }, role)
 }
@@ -136,6 +142,7 @@ pub fn request(world: &World, operation: &Operation, child: Option<char>) -> Opt
     Some(Request {
         operation: operation.clone(),
         child,
+        label: None,
         address: filled(world, child, &path)?,
         body: operation.body_example(),
         accept: "*/*".to_owned(),
@@ -150,6 +157,7 @@ struct Planter<'a> {
     world: &'a mut World,
     spec: &'a Spec,
     operation: &'a Operation,
+    label: Option<&'a str>,
 }
 
 impl Planter<'_> {
@@ -205,7 +213,8 @@ impl Planter<'_> {
             _ => None,
         };
         let word = format!("Mark{child}{}", self.world.markers.len());
-        let origin = format!("`{member}` from {}", self.operation.id);
+        let label = self.label.map(|it| format!(" ({it})")).unwrap_or_default();
+        let origin = format!("`{member}` from {}{label}", self.operation.id);
         self.world.markers.insert(word.clone(), Marker { child, origin, needs });
         word
     }

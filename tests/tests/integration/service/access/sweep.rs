@@ -9,6 +9,9 @@ use super::judge::{EXCLUDED, KEEPER, Request, Who, World, right_of};
 use super::story::{defined, filled, request};
 use crate::support::{Operation, Spec};
 
+/// Without it `listTasks` has only the open tasks.
+const EVERY_TASK: &str = "status=open&status=completed&status=cancelled";
+
 /// Reads everything, repeats every change, and replays the story after access to R has ended.
 pub async fn sweep(
     world: &mut World,
@@ -33,7 +36,8 @@ pub async fn sweep(
     requests.sort_by_key(|one| one.operation.method != "GET");
     for (place, (_, one)) in told.iter().enumerate() {
         let is_same = |(_, later): &(Who, Request)| {
-            later.operation.id == one.operation.id && later.child == one.child
+            (&later.operation.id, later.child, &later.label)
+                == (&one.operation.id, one.child, &one.label)
         };
         if untried.contains(&one.operation.id) && !told.iter().skip(place + 1).any(is_same) {
             if one.operation.method == "PATCH" {
@@ -90,7 +94,7 @@ fn is_filtered(request: &Request) -> bool {
     let mut filters = optional
         .filter_map(|one| one["name"].as_str())
         .filter(|name| !["part", "children"].contains(name));
-    request.child.is_none() && filters.any(is_sent)
+    request.child.is_none() && !request.address.ends_with(EVERY_TASK) && filters.any(is_sent)
 }
 
 /// One person for each role, and then those with other access.
@@ -130,6 +134,11 @@ fn parameters(operation: &Operation) -> impl Iterator<Item = &Value> {
 /// An operation for each child, in each format, and with each value of a parameter that selects what it returns.
 pub fn variants(world: &World, spec: &Spec, operation: &Operation) -> Vec<Request> {
     let (mut required, mut queries) = (Vec::new(), vec![None]);
+    let every_task = Some(EVERY_TASK.to_owned());
+    if operation.id == "listTasks" {
+        queries.insert(0, every_task.clone());
+        queries.push(Some(format!("{EVERY_TASK}&caseId=<caseId>")));
+    }
     for parameter in parameters(operation).filter(|one| one["in"] == "query") {
         let name = parameter["name"].as_str().expect("a name");
         let schema = defined(spec, &parameter["schema"]);
@@ -156,8 +165,8 @@ pub fn variants(world: &World, spec: &Spec, operation: &Operation) -> Vec<Reques
             let address = format!("{}?{whole}", plain.address).trim_end_matches('?').to_owned();
             if addresses.insert(address.clone()) {
                 // A filter returns a part of the list, which CSV has shown as a whole.
-                let formats =
-                    formats.iter().filter(|format| query.is_none() || *format != "text/csv");
+                let is_whole = query.is_none() || *query == every_task;
+                let formats = formats.iter().filter(|format| is_whole || *format != "text/csv");
                 all.extend(formats.map(|format| Request {
                     address: address.clone(),
                     accept: format.clone(),

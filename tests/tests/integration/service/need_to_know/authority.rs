@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{Derby, MATCH, appoint};
 use crate::on_both_databases;
-use crate::support::{Answered, TestApp, councils, id};
+use crate::support::{Answered, id};
 
 #[track_caller]
 fn assert_refused(response: &Answered, pointers: &[&str]) {
@@ -78,14 +78,5 @@ on_both_databases!(
         let urgent = json!({ "caseId": case, "requestType": MATCH, "decidedBy": "head_of_service",
             "outcome": "approved", "rationale": "It cannot wait." });
         assert_refused(&chair.post("/urgent-decisions", urgent).await, &["/decidedBy"]);
-    }
-
-    async fn without_strict_mode_a_chair_who_gives_a_post_is_warned(database: &TestDatabase) {
-        let app = TestApp::with(database.clone(), councils(), "2026-03-02T15:00:00Z", &[]).await;
-        let chair = app.user("derby", "chair", Role::PanelChair, &[]);
-        for (path, body) in [("/people", head()), ("/members", term("chair"))] {
-            let made = chair.post(path, body).created().await;
-            assert!(made["findings"].to_string().contains("post_not_held"), "{made}");
-        }
     }
 );

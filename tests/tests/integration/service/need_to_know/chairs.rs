@@ -254,8 +254,8 @@ on_both_databases!(
 
     async fn an_urgent_decision_without_a_named_post_waits_for_the_panel(database: &TestDatabase) {
         let on = async |day: &str| {
-            let (now, strict) = (format!("{day}T15:00:00Z"), [("PERMANENCE__STRICT", "true")]);
-            TestApp::with(database.clone(), councils(), &now, &strict).await
+            let now = format!("{day}T15:00:00Z");
+            TestApp::with(database.clone(), councils(), &now, &[]).await
         };
         let overdue = async |app: &TestApp| {
             let rows = app

@@ -78,7 +78,7 @@ on_both_databases!(
             day.clerk.get(&minutes).ok().await["entries"][1]["discussion"],
             "She has told her therapist."
         );
-        let letters = day.clerk.all("/letters").await;
+        let letters = day.clerk.tasks("kind=letter").await;
         let letter = |case: &str| {
             format!("/letters/{}/page", id(letters.iter().find(|it| it["caseId"] == case).unwrap()))
         };
@@ -139,7 +139,7 @@ on_both_databases!(
             .created()
             .await;
         assert!(has_finding(&made, "decided_for_other_carers"), "{made}");
-        let letters = day.clerk.all(&format!("/letters?caseId={middle}")).await;
+        let letters = day.clerk.tasks(&format!("kind=letter&caseId={middle}")).await;
         for path in
             [format!("/letters/{}/page", id(&letters[0])), format!("/cases/{middle}/export")]
         {

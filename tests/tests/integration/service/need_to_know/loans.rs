@@ -64,10 +64,7 @@ on_both_databases!(
             |reference: &str| json!({ "reference": reference, "reason": "Missing tonight." });
         day.worker("duty").post("/emergency-access", asking("Wren")).await.expect(404);
 
-        let settings = [
-            ("PERMANENCE__STRICT", "true"),
-            ("PERMANENCE__COUNCILS__DERBY__EMERGENCY_OUTSIDE_SCOPE", "true"),
-        ];
+        let settings = [("PERMANENCE__COUNCILS__DERBY__EMERGENCY_OUTSIDE_SCOPE", "true")];
         let app =
             TestApp::with(database.clone(), councils(), "2026-03-02T22:00:00Z", &settings).await;
         let duty = app.user("derby", "duty", Role::SocialWorker, &[]);

@@ -23,7 +23,7 @@ use crate::support::{Client, TestApp, councils, id, text};
 const MATCH: &str = "permanent_fostering_match";
 const CHAIR: &str = "head_of_service_specialist_services";
 
-/// Derby on one day, in strict mode.
+/// Derby on one day.
 struct Derby {
     app: TestApp,
     clerk: Client,
@@ -32,8 +32,8 @@ struct Derby {
 
 impl Derby {
     async fn on(database: &TestDatabase, day: &str) -> Self {
-        let (now, strict) = (format!("{day}T15:00:00Z"), [("PERMANENCE__STRICT", "true")]);
-        let app = TestApp::with(database.clone(), councils(), &now, &strict).await;
+        let now = format!("{day}T15:00:00Z");
+        let app = TestApp::with(database.clone(), councils(), &now, &[]).await;
         let [clerk, head] = [Role::PanelAdministrator, Role::HeadOfService]
             .map(|role| app.client("derby", role).any_version());
         Self { app, clerk, head }

@@ -71,7 +71,7 @@ on_both_databases!(
 fn a_rulebook_can_mark_an_action_as_a_signature() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("data/policies/signatures/rulebook");
     let document = permanence_plugin::build::compile(&folder).unwrap();
-    let book = Book { strict: true, ..Book::of(&Arc::new(from_document(&document).unwrap())) };
+    let book = Book::of(&Arc::new(from_document(&document).unwrap()));
     let outcomes = stories::run(&[book], false).unwrap().remove(0).outcomes;
     assert!(!outcomes.is_empty());
     assert_eq!(outcomes.iter().find_map(|it| it.failure.as_deref()), None);

@@ -159,7 +159,7 @@ on_both_databases!(
     ) {
         let (day, [her, him, _]) = minuted(database).await;
         let letter =
-            async |case: &str| id(&day.clerk.all(&format!("/letters?caseId={case}")).await[0]);
+            async |case: &str| id(&day.clerk.tasks(&format!("kind=letter&caseId={case}")).await[0]);
         let (hers, his) = (letter(&her).await, letter(&him).await);
         let draft = json!({ "text": "Her aunt may visit.", "facts": { "fosterCarerNames": ["Robin Heath"], "panelChairName": "Rowan Ashdown" } });
         day.clerk.put(&format!("/letters/{hers}/draft"), draft).ok().await;
@@ -244,7 +244,7 @@ on_both_databases!(
             let import = day.user("lcs", Role::IntegrationClient).import_files(files).await;
             let issues = day.head.get(&format!("/imports/{}/issues", id(&import))).await.text;
             (
-                day.clerk.all(&format!("/actions?caseId={case}")).await,
+                day.clerk.tasks(&format!("kind=action&caseId={case}")).await,
                 issues.contains("data_redacted"),
             )
         };

@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 use super::{CHAIR, Derby, appoint, attendance, heard};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{TestApp, councils};
 
 /// The usual list, on which the person in this place stands down for a booking.
 fn without(place: usize, booking: &str) -> Value {
@@ -133,22 +132,6 @@ on_both_databases!(
         list["present"][1]["interests"][0]["standsDown"] = json!(false);
         day.clerk.attend(&first, &list).await;
         member.get(&path).ok().await;
-    }
-
-    async fn without_strict_mode_the_access_stays_with_a_warning(database: &TestDatabase) {
-        let [case, sitting, booking, _] = heard(database).await;
-        Derby::on(database, "2026-03-25").await.clerk.attend(&sitting, &without(1, &booking)).await;
-        let app = TestApp::with(database.clone(), councils(), "2026-03-26T15:00:00Z", &[]).await;
-        let path = format!("/cases/{case}");
-        app.user("derby", "member", Role::PanelMember, &[]).get(&path).ok().await;
-        let head = app.client("derby", Role::HeadOfService);
-        let listed = head.get(&format!("{path}/restriction")).ok().await;
-        let warning = |person: &str| {
-            let mut all = listed["openTo"].as_array().unwrap().iter();
-            all.find(|it| it["person"] == person).unwrap()["findings"][0]["code"].clone()
-        };
-        assert_eq!(warning("member"), "open_without_strict_mode");
-        assert_eq!([warning("chair"), warning("sw-Wren")], [Value::Null, Value::Null]);
     }
 
     async fn a_chair_cannot_undo_that_they_stood_down(database: &TestDatabase) {

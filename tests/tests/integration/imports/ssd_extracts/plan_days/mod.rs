@@ -44,7 +44,7 @@ impl Pilot {
         let code = council.to_uppercase().replace('-', "_");
         let tracked = format!("PERMANENCE__COUNCILS__{code}__STEPS_TRACKED_FROM");
         let clock = Box::leak(Box::new(AtomicI64::new(morning(FIRST_DAY))));
-        let settings = [(tracked.as_str(), FIRST_DAY), ("PERMANENCE__STRICT", "true")];
+        let settings = [(tracked.as_str(), FIRST_DAY)];
         let app =
             TestApp::with_clock(database.clone(), rules, Clock::Moved(clock), &settings).await;
         Self {

@@ -1,4 +1,4 @@
-//! Every case of a released database can be disposed of, and its chain still verifies.
+//! Every case of a database from an earlier version can be disposed of, and its chain still verifies.
 
 use permanence_api::store::migrations;
 
