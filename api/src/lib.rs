@@ -1,7 +1,4 @@
-//! The permanence service: its routes, jobs and commands, and one set of paths into the crates of its subjects.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
+//! The permanence service: its routes, jobs and commands.
 
 mod alerts;
 pub mod cli;

@@ -14,8 +14,6 @@ use crate::references::with_reference;
 use crate::service::{CaseChanges, NewCase, People, create_with, update_with};
 use crate::store::{case_list_by_index_keys, index_key};
 
-pub use crate::released::put;
-
 /// Reads a case by its id in another system.
 pub async fn get(
     services: &Services,

@@ -1,7 +1,4 @@
 //! Cases of children: the case record, care events, facts and access.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod assessment;
 pub mod care_events;
@@ -20,7 +17,6 @@ pub mod posts;
 pub mod protections;
 pub mod record;
 mod references;
-pub mod released;
 pub mod retention;
 pub mod routes;
 pub mod routes_closure;

@@ -30,7 +30,6 @@ use crate::store::{
 };
 use crate::store_users::team_of;
 
-pub use crate::released::{create, list, update};
 pub use crate::store::case_of;
 pub use permanence_service::Admits;
 

@@ -1,7 +1,4 @@
 //! What happened: the audit log, the feed of changes, webhooks that receive each change, and the sending of mail.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 mod kinds;
 pub mod mail;

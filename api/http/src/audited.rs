@@ -23,7 +23,7 @@ use crate::{Disclosure, Matched, RequestId};
 
 const LOG_TARGET: &str = "permanence_api::http::audited";
 
-/// The number of ids of a refused request that are looked up; more than a bulk request has entries.
+/// The number of ids of a refused request that are looked up.
 const MAX_IDS: usize = 500;
 
 /// The same for the ids of other systems in its body, each of which needs a query.

@@ -1,7 +1,4 @@
 //! HTTP building blocks shared by all operations: bodies, parameters, versions, pages, retries and middleware.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 // `#[op]` and `#[dto]` name this crate.
 extern crate self as permanence_http;
@@ -46,7 +43,6 @@ mod printed;
 pub mod problem;
 mod published;
 mod reference;
-mod released;
 mod request_checks;
 mod request_id;
 mod responses;
@@ -76,14 +72,9 @@ pub use permanence_service::FromObject;
 pub use printed::{Heading, Overview, Printed, Spreadsheet};
 pub use published::PublicAddress;
 pub use reference::{Group, Reference};
-pub use released::MergePatch;
 pub use request_checks::{accepts, check_entry, preferred};
 pub use request_id::RequestId;
 pub use responses::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tagged};
 pub use router::{Matched, Router};
 pub use upload::off_worker;
 pub use upload::{Upload, UploadLimit, UploadRoom};
-
-// Released names.
-#[doc(hidden)]
-pub use self::{date_format as written, middleware as edge};

@@ -69,8 +69,6 @@ pub trait PageRequest {
 #[derive(Debug, Clone)]
 pub struct Listing {
     fingerprint: String,
-    /// The fingerprint without the caller, which the cursors of earlier versions have.
-    unbound: String,
     secret: Option<Arc<CursorKey>>,
     is_complete: bool,
 }
@@ -88,10 +86,7 @@ impl Listing {
         request: &impl PageRequest,
     ) -> Result<Option<K>, Problem> {
         let secret = self.secret.as_deref();
-        let decode = |text| {
-            cursor::decode(secret, &self.fingerprint, text)
-                .or_else(|_| cursor::decode(secret, &self.unbound, text))
-        };
+        let decode = |text| cursor::decode(secret, &self.fingerprint, text);
         request.cursor().map(decode).transpose()
     }
 
@@ -146,7 +141,6 @@ impl FromRequest for Listing {
             .map(|principal| principal.subject.as_str())
             .unwrap_or_default();
         let fingerprint = cursor::fingerprint(request.path(), request.query_string(), caller);
-        let unbound = cursor::fingerprint(request.path(), request.query_string(), "");
         let state = request.app_data::<State>().cloned();
         let council = extensions.get::<Matched>().and_then(|route| route.variable("council"));
         let council = state.as_ref().zip(council).and_then(|(state, code)| {
@@ -157,7 +151,7 @@ impl FromRequest for Listing {
                 (Some(state), Some(council)) => Some(cursor_key(&state.services, &council).await?),
                 _ => None,
             };
-            Ok(Self { fingerprint, unbound, secret, is_complete: true })
+            Ok(Self { fingerprint, secret, is_complete: true })
         })
     }
 }

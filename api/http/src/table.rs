@@ -1,6 +1,6 @@
 //! A list as a table for spreadsheets: one row for each item, one column for each member of its schema.
 //!
-//! Columns taken from the rows would differ between pages. Only open objects still add such columns, as in released versions.
+//! Columns taken from the rows would differ between pages. Only open objects still add such columns.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 /// Members that say what a client can do next, and nothing about the record.
 const LEFT_OUT: [&str; 6] = ["etag", "operations", "notOffered", "nextOperation", "step", "signAs"];
 
-/// New columns that their schema would put before a released one, by the type of the items.
+/// Columns that come last although their schema has them earlier, so that the others keep their places, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
 const APPENDED: &[(&str, &str)] = &[
     ("BookingSummary", "heldOn"),
@@ -50,7 +50,7 @@ pub(super) struct Columns {
     names: Vec<String>,
     /// Those that can hold an object whose members the schema does not name. They have the whole object as JSON.
     open: BTreeSet<String>,
-    /// Objects that can be null or empty. Released versions had an empty column for them, which spreadsheets may refer to.
+    /// Objects that can be null or empty. Each keeps an empty column, which spreadsheets may refer to.
     absent: Vec<String>,
 }
 

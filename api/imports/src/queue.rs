@@ -132,7 +132,7 @@ pub(super) async fn release(
     // The worker can write its progress between the two steps.
     for _ in 0..TRIES {
         let own = council.clone();
-        let released = services.store.write(async move |tx: &mut Tx| {
+        let given_back = services.store.write(async move |tx: &mut Tx| {
             let import = import_get(tx, &own, id).await?;
             let running = import.filter(|import| import.status == ImportStatus::Running);
             let Some(mut import) = running else {
@@ -144,7 +144,7 @@ pub(super) async fn release(
             import.updated_at = DateTime::UNIX_EPOCH;
             Ok(import_update_in_txn(tx, &own, import).await?.is_some())
         });
-        if released.await? {
+        if given_back.await? {
             return Ok(());
         }
     }

@@ -27,7 +27,6 @@ use crate::undo::store::{import_undo_get, import_undo_list};
 pub use crate::content::Arriving;
 pub use crate::progress::{Progress, Stage};
 pub use crate::queue::{Queue, Worker, release_all};
-pub use crate::released::{create, list};
 pub use crate::undo::service::{UndoProgress, UndoResult, undo};
 
 /// The statutory return on looked-after children (SSDA903), as the kind of an import and the source of its records.

@@ -4,9 +4,6 @@
 //! signature.
 //! `#[dto]` is for types of the API: it declares constraints once, for both the validation and the schema.
 //! Neither contains domain logic, and both generate only code that could also be written by hand.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 mod conversion;
 mod discloses;

@@ -2,9 +2,6 @@
 //!
 //! A [`Document`] is written once and rendered as HTML or PDF. Its texts are plain texts, so nothing that people typed can
 //! become markup.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 mod direction;
 mod html;

@@ -1,7 +1,4 @@
 //! Permanence panels: sittings, bookings, papers, attendance, legal advice, decisions, follow-ups and members.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod attendance;
 pub mod bookings;
@@ -24,9 +21,6 @@ pub mod papers;
 pub mod people;
 pub mod posts;
 pub(crate) mod refusal;
-pub mod released;
 pub mod sittings;
 pub mod tasks;
 pub(crate) mod views;
-
-pub use released::days;

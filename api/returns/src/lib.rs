@@ -9,9 +9,6 @@
 //! - A child is identified by the reference that the council uses in its returns, stored as text.
 //! - Postcodes, ethnicity, pupil numbers, health and care-leaver tables are not stored, because no permanence rule
 //!   needs them.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 mod allocation;
 mod annex_a;
@@ -44,7 +41,6 @@ mod reader;
 mod records;
 mod references;
 mod refresh;
-mod released;
 pub mod report;
 mod same_day;
 mod spool;
@@ -75,8 +71,6 @@ pub use refresh::{
     Declared, Holds, LastRow, Merging, PlanDoubt, Refresh, SsdPlan, Trial, is_majority, is_many,
     is_unusual, remember,
 };
-pub use released::{left_care_on, never_ended, open_claiming};
-#[doc(hidden)]
 pub use ssd::LastExtract;
 pub use ssd::complete_from as ssd_complete_from;
 pub use told::{SourceFact, SourceFacts, reconcile};

@@ -32,10 +32,8 @@ pub struct Child {
     /// The child's other id in an SSD extract. It may be the reference that the returns use.
     pub other_reference: Option<String>,
     /// The child's `pers_person_id` and `pers_legacy_id`.
-    #[doc(hidden)]
     pub ssd_ids: [Option<String>; 2],
     /// Whether only an SSD extract without a usable `ssd_person` has the child, so that the reference may be of the wrong kind.
-    #[doc(hidden)]
     pub is_unidentified: bool,
     /// Whether a return names the child. No case is created for a child who is only in other tables.
     pub opens_case: bool,
@@ -56,7 +54,6 @@ pub struct Child {
     /// The tables of an SSD extract in which a value of the child was not used.
     pub(super) unread: BTreeSet<Table>,
     /// The tables of an SSD extract with a change that the open episode lacks.
-    #[doc(hidden)]
     pub outdated: BTreeSet<Table>,
     /// Whether a present care plan of the child has words that say nothing about permanence.
     pub(super) has_temporary_plan: bool,
@@ -103,7 +100,6 @@ impl Child {
         self.row_ids.get(&table).zip(stored.id.as_ref()).is_some_and(|(ids, id)| ids.contains(id))
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn history_of(&self, source: Teller) -> Option<&CareHistory> {
         if source == Teller::Ssda903 { Some(&self.history) } else { self.others.get(&source) }

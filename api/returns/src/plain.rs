@@ -10,7 +10,6 @@ use crate::report::Rule;
 use crate::{cells, described};
 
 pub use crate::cells::is_unknown_id;
-pub use crate::released::{Claim, cell_code};
 
 /// Says whether the caller knows a row of a file, or of a sheet in it, as a heading.
 pub type HeadingCheck<'a> = &'a dyn Fn(&str, Option<&str>, &[String]) -> Claimed;

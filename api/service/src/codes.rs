@@ -8,7 +8,6 @@ use permanence_core::rulebook::Policy;
 use permanence_host::plugins::Council;
 
 use crate::ServiceError;
-pub use crate::released::{given_code, listed_codes};
 
 /// The label of a code, for people to read.
 #[must_use]

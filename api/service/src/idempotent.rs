@@ -66,19 +66,6 @@ impl<T> Idempotent<T> {
         Self { secrets: Some(Arc::clone(keys)), ..self }
     }
 
-    /// The same for a use case that creates another form of the record.
-    #[must_use]
-    pub fn for_form<U: 'static>(self, convert: fn(&U) -> T) -> Idempotent<U>
-    where
-        T: 'static,
-    {
-        let keyed = self.keyed.map(|(claim, scope, answer)| {
-            let answer: Answering<U> = Arc::new(move |made| answer(&convert(made)));
-            (claim, scope, answer)
-        });
-        Idempotent { keyed, secrets: self.secrets }
-    }
-
     /// The same for a large record, which the attempts of a transaction share.
     #[must_use]
     pub fn shared(self) -> Idempotent<Arc<T>>

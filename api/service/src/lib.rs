@@ -3,9 +3,6 @@
 //! A function takes [`Services`], the [`Caller`] and its input, or a `CouncilContext` with all of these.
 //! It makes its changes in one [`Unit`] of work.
 //! Services do not depend on HTTP.
-//!
-//! This crate is internal to the server, and any release may change its public items. Only the paths of
-//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod access;
 pub mod ask;
@@ -33,7 +30,6 @@ mod object;
 pub mod outbound;
 pub mod pages;
 pub mod records;
-mod released;
 pub mod replay;
 pub mod rights;
 pub mod rules;

@@ -6,7 +6,6 @@ use std::time::Duration;
 use permanence_os::machine::used_memory_kib;
 use permanence_service::{Services, return_free_memory};
 
-/// A variable, because a new key of the configuration would break Rust code that builds one.
 const VARIABLE: &str = "PERMANENCE_MEMORY_LIMIT_MIB";
 
 const CHECK_EVERY: Duration = Duration::from_millis(200);

@@ -12,10 +12,6 @@ use super::conn::on;
 use super::schema::idempotency_keys;
 use super::{Conn, Moment, StoreError, Tx, written};
 
-mod released;
-
-pub use released::{idempotency_answer_in_txn, idempotency_claim_in_txn};
-
 /// Minimum time for which a key is stored.
 pub const KEPT_FOR: TimeDelta = TimeDelta::hours(24);
 

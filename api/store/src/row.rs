@@ -45,7 +45,7 @@ pub trait Row {
 /// }
 /// ```
 ///
-/// `BookingRow(Booking) in bookings` also defines the wrapper. With `fields of Columns { … }`, the record contains a released
+/// `BookingRow(Booking) in bookings` also defines the wrapper. With `fields of Columns { … }`, the record contains a
 /// struct with these fields; its own fields go under `write` and `read`.
 #[macro_export]
 macro_rules! row {

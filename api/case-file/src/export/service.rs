@@ -32,8 +32,6 @@ use crate::history::readable::{Readable, own_document};
 use crate::history::service::{StandingRecord, changes_of, readable_as_of};
 use crate::history::store::for_each_event;
 
-pub use crate::released::export;
-
 const MINUTES_ITEM: &str = "minutes_item";
 const ISSUED_LETTER: &str = "issued_letter";
 

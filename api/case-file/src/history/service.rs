@@ -19,8 +19,6 @@ use super::readable::{Readable, own_document};
 use super::record::{TimelineEntry, TimelineKind};
 use super::store::{case_timeline, for_each_event, import_entries};
 
-pub use crate::released::{as_of, changes};
-
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseChange {
     pub event: AuditEvent,

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Imported, SYNCED, Synced, details_of};
-use permanence_cases::last_sent::Sender;
+use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::merged::{Duplicate, MERGED_FROM, MERGED_INTO, duplicates};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_service::case_people;
@@ -12,7 +12,6 @@ use serde::Deserialize as _;
 use serde_json::{Map, Value, json};
 
 use super::record::{Before, Merge};
-use crate::released::unsync;
 
 /// The member of a duplicate's details that has the [`Merge`].
 const MERGE: &str = "merge";
@@ -219,4 +218,33 @@ impl Filling<'_> {
             self.names.push(name.to_owned());
         }
     }
+}
+
+/// Takes back what systems have changed in the case under ids that it has lost.
+fn unsync(case: &mut Case, before: &Before) -> Result<(), StoreError> {
+    let (mut details, own) = (details_of(case)?, case.external_refs());
+    let is_lost = |system: &String, _: &mut Synced| own.iter().all(|id| id.system != *system);
+    let lost: Vec<_> = details.imported.synced.extract_if(.., is_lost).collect();
+    for (system, sync) in lost {
+        let sent = details.imported.last_sent.of(Sender::System(&system));
+        details.imported.last_sent.replace(Sender::System(&system), Values::new());
+        let mut members = members_of(case);
+        for (name, value) in &before.members {
+            if sent
+                .get(name)
+                .and_then(Option::as_ref)
+                .is_some_and(|sent| members.get(name).is_some_and(|it| it == sent))
+            {
+                members.insert(name.clone(), value.clone());
+            }
+        }
+        *case = Case::deserialize(members)?;
+        if sync.has_episodes && sync.closed_on == case.closed_on {
+            before.restore_status(case);
+        }
+    }
+    let merged = duplicates(case);
+    details.imported.merged_ids.retain(|id| own.contains(id) && !merged.is_empty());
+    details.write(&mut case.details);
+    Ok(())
 }

@@ -52,7 +52,7 @@ pub enum RedactionStatus {
 #[serde(rename_all = "camelCase")]
 pub struct Redaction {
     pub id: RedactionId,
-    /// The nil id for a person, because released clients require one.
+    /// The nil id for a person, because the field is required.
     pub case_id: CaseId,
     pub target: Target,
     /// The text to remove, until the request is decided.

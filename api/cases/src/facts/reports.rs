@@ -12,7 +12,6 @@ const CURRENT_FOR: Months = Months::new(3);
 
 /// The latest report on a finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CurrentReport {
     pub id: String,
     /// The code of the finding.

@@ -11,7 +11,6 @@ use permanence_store::schema::case_facts;
 use permanence_store::{Conn, Row as _, StoreError, Tx, load, of_cases, on, row};
 
 use super::record::CaseFact;
-pub use crate::released::store::case_fact_list_for_cases;
 
 row! {
     CaseFact in case_facts {
@@ -29,24 +28,6 @@ pub async fn case_fact_get(
 ) -> Result<Option<CaseFact>, StoreError> {
     let stored = case_facts::table.find((council.as_str(), case_id, name.as_str()));
     Ok(on!(conn, get_result(stored.select(CaseFact::as_select()))).optional()?)
-}
-
-/// Lists the facts of a case, sorted by name.
-pub async fn case_fact_list(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    case_id: CaseId,
-    after: Option<&FactName>,
-    limit: i64,
-) -> Result<Vec<CaseFact>, StoreError> {
-    let after = after.map_or("", FactName::as_str);
-    let in_force = case_facts::table
-        .filter(case_facts::council.eq(council.as_str()))
-        .filter(case_facts::case_id.eq(case_id))
-        .filter(case_facts::withdrawn_on.is_null())
-        .filter(case_facts::name.gt(after))
-        .order(case_facts::name.asc());
-    load!(conn, in_force.limit(limit).select(CaseFact::as_select()))
 }
 
 /// Lists the withdrawn facts of several cases.

@@ -30,7 +30,6 @@ use super::store_excerpts::{
 };
 use crate::care_history::record::CareEvent;
 use crate::record::Case;
-pub use crate::released::stated_list_for_cases;
 use crate::store::CaseRow;
 use crate::store_synced::{SyncRow, sync_rows};
 
@@ -125,7 +124,7 @@ pub async fn tracker_record_list(
 
 /// Reads the details of decisions; damaged ones count as empty.
 ///
-/// Released versions kept the facts that were sent only among all facts on which the decision was judged, so these are used instead.
+/// An old decision has the facts that were sent only among all facts on which it was judged, so these are used instead.
 async fn with_details(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -19,8 +19,6 @@ use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{ByTimeLimit, Group, merged};
 use crate::weekly::caseload::{BATCH_SIZE, Selection};
 
-pub use crate::released::exceptions;
-
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;

@@ -1,4 +1,4 @@
-//! The step of each reason of a child. The released type of a reason cannot hold it, so the steps are kept beside the reasons.
+//! The step of each reason of a child. The steps are kept beside the reasons, in the same order.
 
 use permanence_core::evaluation::Severity;
 use permanence_core::weekly::{Assessment, Basis, Practice, Reason};

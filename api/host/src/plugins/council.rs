@@ -250,17 +250,6 @@ impl Council {
         Ok(answers.into_iter().flatten().collect())
     }
 
-    /// Evaluates a capability for many questions and returns only the edition and the findings of each answer, in order.
-    pub async fn findings_of_batch(
-        self: &Arc<Self>,
-        capability: Capability,
-        asked: Vec<Asked>,
-    ) -> Result<Vec<(String, Vec<Finding>)>, EvaluateError> {
-        let answers = self.evaluate_all([(capability, Extent::Findings)], asked).await?;
-        let answers = answers.into_iter().flatten();
-        Ok(answers.map(|answer| (answer.edition, answer.findings)).collect())
-    }
-
     /// Evaluates a few questions on the current thread, and more on a separate thread, so that async threads are not blocked.
     async fn evaluate_all<const N: usize>(
         self: &Arc<Self>,

@@ -17,9 +17,6 @@ use super::problem::{LoadCode, LoadProblem};
 pub const MAX_LIBRARY_BYTES: u64 = 64 * 1024 * 1024;
 
 /// The earlier name of [`MAX_LIBRARY_BYTES`].
-#[doc(hidden)]
-pub const LIBRARY_LIMIT: u64 = MAX_LIBRARY_BYTES;
-
 /// Trusted owners of a library and the folders above it, and the reaction to missing protection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Trust {

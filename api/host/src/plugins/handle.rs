@@ -21,7 +21,7 @@ pub(super) struct Handle {
     instance: Arc<Mutex<Arc<Instance>>>,
     pool: Pool,
     breaker: Breaker,
-    /// Whether its rules need the sittings only if they declare them. Released plugins may read them in any rule.
+    /// Whether its rules need the sittings only if they declare them. Otherwise it may read them in any rule.
     pub(super) declares_sittings: bool,
     sent_bytes: AtomicUsize,
 }

@@ -1,6 +1,6 @@
 //! The API description for new clients.
 //!
-//! Generated clients take their class names from the tags, and their types from the schemas. So the released formats keep both,
+//! Generated clients take their class names from the tags, and their types from the schemas. So the other formats keep both,
 //! and only this one has the groups of `/docs/` and the shapes of open objects.
 
 use serde_json::{Map, Value, json};

@@ -26,10 +26,6 @@ pub use sketch::Sketch;
 pub use sketch::content;
 pub(crate) use sketch::text_schema;
 
-// Released name.
-#[doc(hidden)]
-pub use self::downgrade as older;
-
 /// Describes an extractor: what it adds to the operations that use it.
 pub trait Takes {
     fn describe(sketch: &mut Sketch);

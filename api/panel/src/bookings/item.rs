@@ -22,7 +22,6 @@ use crate::papers::record::Paper;
 use crate::sittings::record::{Sitting, SittingSession, chair_role};
 
 pub use super::loading::item_load;
-pub use crate::released::chaired_by;
 
 const PRESENT_CARERS: &str = "present_carers";
 

@@ -17,7 +17,7 @@ use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
-/// The released form of a booking, on which the rules of places in `core` work.
+/// The columns of a booking, on which the rules of places in `core` work.
 pub type Columns = permanence_service::records::Booking;
 
 /// The members of the stored details that `core` does not know.

@@ -22,8 +22,6 @@ use crate::bookings::offers::takes_recommendation;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
 
-pub use crate::released::bookings::recommendation_of;
-
 /// Records what the panel recommends. The council's rules for decisions apply only to the decision that follows.
 ///
 /// # Errors

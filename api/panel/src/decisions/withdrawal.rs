@@ -44,8 +44,6 @@ use crate::minutes::record::MinutesItem;
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 
-pub use crate::released::corrects;
-
 pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
 
 /// Withdraws a decision. Its booking is on the agenda again, its open follow-ups are cancelled, and an urgent decision that

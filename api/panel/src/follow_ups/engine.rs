@@ -235,7 +235,7 @@ fn closed_by(changes: &Changes) -> Vec<Task> {
     closed.map(|(task, _)| task.clone()).collect()
 }
 
-/// Released versions claim the same job, subject and day, and can run beside this one during an upgrade.
+/// Stored claims have this job, subject and day. With other keys, notices would repeat after an upgrade.
 fn claim(task: &Task, as_of: NaiveDate, ran_at: DateTime<Utc>) -> JobRun {
     let (code, about) = (task.code.to_string(), task.details());
     let run = |job: &str, subject: String, due_on: NaiveDate| {

@@ -1,7 +1,7 @@
 //! The life cycle of a sitting's minutes as steps: write them for the chair, approve them, distribute them.
 //!
 //! The sitting has one task for the next step. Each decision keeps a record and a distribution, which clauses read and which
-//! released clients complete. Completing either side completes the other.
+//! a case system completes for each child. Completing either side completes the other.
 
 use chrono::NaiveDate;
 use permanence_core::contract::Output;

@@ -22,8 +22,6 @@ use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
 use crate::due_work::{About, Extent, catch_up, catch_up_within};
 
-pub use crate::released::standing;
-
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
     pub case_id: Option<CaseId>,

@@ -23,8 +23,6 @@ use super::record::{
 
 pub use permanence_core::tasks::NO_DAY;
 
-pub use crate::released::follow_up_create_in_txn;
-
 row! {
     FollowUpRow(FollowUp) in follow_ups {
         key { id }

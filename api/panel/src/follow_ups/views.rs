@@ -177,7 +177,7 @@ impl FollowUpView {
 fn operations(one: &FollowUp) -> Operations {
     let can = |wanted| status_after(one, wanted).map(drop);
     let (write, is_approval) = (right_to_change(one), Step::of(one) == Some(Step::Approve));
-    // For released clients, a task that a record has completed accepts a second completion.
+    // A task that a record has completed accepts a second completion, but does not offer it.
     let is_done = one.is_completed_by_record();
     Operations::checked([
         (completed_by(one.kind), write, can(FollowUpMove::Complete).and(refuse_approval(one))),

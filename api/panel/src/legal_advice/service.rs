@@ -25,8 +25,6 @@ use crate::posts::service::Posts;
 use crate::sittings::page::date_text;
 use crate::sittings::store::sitting_lock_in_txn;
 
-pub use crate::released::list_legal_advice as list;
-
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewAdvice {
     /// Role that gave the advice.

@@ -21,8 +21,6 @@ use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::siblings::was_done_with_sibling;
 use crate::sittings::page::date_text;
 
-pub use crate::released::letter_page as page;
-
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
     let read = context.read(async |conn, council| letter_template_list(conn, council).await);

@@ -227,13 +227,6 @@ impl Minutes {
         known.legal_advice_taken = known.legal_advice_taken.max(stated.legal_advice_taken);
         known.chair_consent = known.chair_consent.max(stated.chair_consent);
     }
-
-    /// The minutes without legally privileged text.
-    #[must_use]
-    pub fn without_privileged(mut self) -> Self {
-        self.content.items.iter_mut().for_each(MinutesItem::remove_privileged);
-        self
-    }
 }
 
 /// A revision of minutes without its content.

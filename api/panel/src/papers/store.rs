@@ -11,8 +11,6 @@ use permanence_store::{Conn, Document, StoreError, load, row};
 
 use super::record::{Paper, PaperDetails};
 
-pub use crate::released::store::paper_list_for_bookings;
-
 row! {
     Paper in paperwork {
         key { id }
@@ -26,23 +24,6 @@ row! {
     create paper_create_in_txn;
     get paper_get(PaperworkId);
     update paper_update_in_txn;
-}
-
-/// Lists the papers of a booking that were not withdrawn, in the order in which they were recorded.
-pub async fn paper_list_of_booking(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    booking_id: BookingId,
-) -> Result<Vec<Paper>, StoreError> {
-    load!(
-        conn,
-        paperwork::table
-            .filter(paperwork::council.eq(council.as_str()))
-            .filter(paperwork::booking_id.eq(booking_id))
-            .filter(paperwork::withdrawn_on.is_null())
-            .order(paperwork::id.asc())
-            .select(Paper::as_select())
-    )
 }
 
 /// Lists the papers of a case, also withdrawn ones.

@@ -7,8 +7,6 @@ use permanence_store::ids::SittingId;
 
 pub use permanence_service::records::Sitting;
 
-pub use crate::released::apologies;
-
 /// Filter for a list of sittings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct SittingFilter {

@@ -9,8 +9,6 @@ use super::store::{sitting_get, sitting_list};
 
 pub use permanence_service::Admits;
 
-pub use crate::released::days_after;
-
 pub async fn get(context: &CouncilContext, id: SittingId) -> Result<Sitting, ServiceError> {
     let found = context.read(async |conn, council| sitting_get(conn, council, id).await);
     found.await?.ok_or(ServiceError::NotFound)

@@ -14,8 +14,6 @@ use crate::bookings::record::columns_of;
 use crate::bookings::store::booking_list_of_sitting;
 pub use permanence_core::panel::WAITING;
 
-pub use crate::released::bookings::is_waiting;
-
 /// Gives the free places of a sitting to the bookings on its waiting list.
 pub(crate) async fn fill_places_in_txn(
     unit: &mut Unit<'_>,

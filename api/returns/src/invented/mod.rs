@@ -24,9 +24,9 @@ use serde_json::{Map, Value};
 use chance::Chance;
 pub use stories::Story;
 pub use turns::{InventedChild, Plan, Turn};
-#[doc(hidden)]
-pub use well_run::like_england_earlier;
-pub use well_run::{Delay, LikeEngland, OverdueChild, WellRun, like_england, well_run};
+pub use well_run::{
+    Delay, LikeEngland, OverdueChild, WellRun, like_england, like_england_earlier, well_run,
+};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Wanted {

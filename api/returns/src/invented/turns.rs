@@ -12,7 +12,6 @@ use super::{InventedFile, Wanted, lists, returns};
 
 /// A permanence plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Plan {
     Home,
     Fostering,
@@ -23,7 +22,6 @@ pub enum Plan {
 
 /// Something that happens in a child's life.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Turn {
     /// Comes into care under section 20, for the first time or again.
     Enters,

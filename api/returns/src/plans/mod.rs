@@ -30,7 +30,6 @@ struct Spellings {
 
 /// What a text says about the plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PlanReading {
     /// The code of one permanence option.
     Option(&'static str),
@@ -47,7 +46,6 @@ pub enum PlanReading {
 
 /// One distinct text of a plan in the files. It is not stored, because people type anything.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PlanText {
     pub text: String,
     pub reading: PlanReading,

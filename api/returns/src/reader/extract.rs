@@ -36,7 +36,6 @@ impl Reader {
     }
 }
 
-#[doc(hidden)]
 impl Reader {
     /// The council's latest large extract, if the import has one, and whether that has been the same for too long.
     #[must_use]

@@ -117,7 +117,6 @@ impl Merging<'_> {
     }
 
     /// The same for the reviewing officer, who is its `worker`.
-    #[doc(hidden)]
     #[must_use]
     pub fn officer(&self) -> Option<Allocation> {
         self.child.officer.clone().filter(|it| self.is_trusted(it))

@@ -39,10 +39,8 @@ pub struct Holds {
     /// Why a complete extract cannot show a missing plan.
     pub(crate) plan_doubt: Option<PlanDoubt>,
     /// Whether cases have the `pers_legacy_id` of an SSD extract as their reference, and another `pers_person_id`.
-    #[doc(hidden)]
     pub has_legacy_references: bool,
     /// The extract that an SSD extract must not repeat for long.
-    #[doc(hidden)]
     pub last_extract: Option<LastExtract>,
 }
 
@@ -135,7 +133,6 @@ impl Trial {
     }
 
     /// Adds a child whose stored reviewing officer is from that table.
-    #[doc(hidden)]
     pub fn add_officer(&mut self, child: &Child) {
         if self.can_lose_value(child, Table::SsdInvolvements) {
             self.officers.value(child.officer.is_some());

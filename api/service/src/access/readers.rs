@@ -205,16 +205,6 @@ pub(super) fn withheld_by<'a>(
     })
 }
 
-/// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
-pub async fn hidden_case_ids(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    person: &str,
-    now: DateTime<Utc>,
-) -> Result<Vec<CaseId>, StoreError> {
-    Ok(withheld(conn, council, person, now, Ways::ALL).await?.hidden)
-}
-
 /// The staff whom a case came to name during its present restriction, unless a caller who manages access named them.
 pub(super) fn added_while_restricted(
     id: CaseId,

@@ -96,15 +96,6 @@ pub async fn external_ref_release_in_txn(
     Ok(())
 }
 
-/// Takes all ids from a record.
-pub async fn external_ref_release_all_in_txn(
-    tx: &mut Tx,
-    council: &CouncilCode,
-    of: (ReferredKind, AnyId),
-) -> Result<(), StoreError> {
-    external_ref_take_all_in_txn(tx, council, of).await.map(drop)
-}
-
 /// The same; returns the system and the id of each, with the day of its last sync.
 pub(super) async fn external_ref_take_all_in_txn(
     tx: &mut Tx,

@@ -24,12 +24,6 @@ impl Rights {
         }
     }
 
-    /// Roles that give posts, but no permission.
-    #[must_use]
-    pub fn only_roles(roles: impl Iterator<Item = Role>) -> Self {
-        Self { permissions: 0, roles: roles.fold(0, |all, role| all | role_bit(role)) }
-    }
-
     #[must_use]
     pub fn has(self, right: Right) -> bool {
         self.permissions & bit(right) != 0

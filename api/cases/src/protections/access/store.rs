@@ -10,7 +10,6 @@ use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id};
 
 use super::record::{AccessFilter, CaseAccess};
 
-pub use permanence_service::access::readers::hidden_case_ids;
 pub use permanence_service::access::store_readers::{
     case_access_create_in_txn, case_access_get, case_access_update_in_txn,
 };

@@ -160,7 +160,7 @@ fn assignee(file: &ChildFile<'_>, task: &Task) -> Option<PersonId> {
     let Some(mut person) = file.panel.people.iter().find(|it| it.id == id) else {
         return Some(id);
     };
-    // Released versions did not note this, so the role decides.
+    // An old task does not note this, so the role decides.
     if details.follows_worker.unwrap_or_else(|| is_for_worker(task))
         && person.reference != file.case.social_worker
     {

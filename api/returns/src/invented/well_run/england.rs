@@ -64,7 +64,6 @@ const DRIFT: [Drift; 12] = [
 
 /// The files of a council with England's proportions, and its drifting children.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LikeEngland {
     /// The returns of all years, and lists 8 and 10 of Annex A.
     pub files: Vec<InventedFile>,
@@ -79,7 +78,6 @@ pub fn like_england(wanted: &Wanted) -> LikeEngland {
 }
 
 /// The same council, with the files that it had some days earlier.
-#[doc(hidden)]
 #[must_use]
 pub fn like_england_earlier(wanted: &Wanted, days: u64) -> LikeEngland {
     let mut kinds = DRIFT.iter().flat_map(|kind| std::iter::repeat_n(kind, kind.1));

@@ -14,9 +14,7 @@ use super::chance::Chance;
 use super::life::Life;
 use super::{InventedFile, Wanted, after, before, lists, months_after, reference, returns};
 pub use delays::Delay;
-#[doc(hidden)]
-pub use england::like_england_earlier;
-pub use england::{LikeEngland, like_england};
+pub use england::{LikeEngland, like_england, like_england_earlier};
 use paths::Path;
 
 /// The files of a well-run council, and its overdue children.
