@@ -54,7 +54,7 @@ impl UrgentDeciders {
 
 /// Whether the offer of an urgent decision can depend on the posts that the council has recorded for the caller.
 fn needs_posts(services: &Services, council: &CouncilCode, rights: Rights) -> bool {
-    if !rights.has(Right::PanelDecide) || !services.is_strict() || records_for_others(rights) {
+    if !rights.has(Right::PanelDecide) || records_for_others(rights) {
         return false;
     }
     let (known, today) = (services.kept.of::<UrgentDeciders>(council), services.today());

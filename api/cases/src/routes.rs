@@ -194,18 +194,6 @@ impl Clearable for CaseUpdate {
             "/team",
             "/service",
         ],
-        generated: &[
-            "/givenName",
-            "/familyName",
-            "/dateOfBirth",
-            "/sex",
-            "/socialWorker",
-            "/team",
-            "/service",
-            "/why",
-        ],
-        generated_later: &["/externalRefs"],
-        unset_from: Some(4),
         ..Members::NONE
     };
 }
@@ -299,7 +287,7 @@ async fn create_case(
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. Callers limited to their own
 /// cases cannot reassign a case if that would end their access to it.
 ///
-/// In strict mode, staff in `people` who are not the child's social worker or manager cannot change the date of birth, team,
+/// Staff in `people` who are not the child's social worker or manager cannot change the date of birth, team,
 /// service, staff or episodes of care. Nor can they withdraw a booking, or close, reopen or merge the case. They get
 /// `post_not_held`.
 ///
@@ -316,9 +304,7 @@ async fn update_case(
     body: Changes<CaseUpdate>,
 ) -> Reply<Tagged<CaseView>> {
     let (caller, id) = (who.caller(), path.case_id.into());
-    let stored =
-        async |_: &_| Ok(CaseView::from(&service::get(who.services(), &caller, id).await?));
-    let body = body.read(stored).await?;
+    let body = body.0;
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));
     let people = views_people::read(&who, body.people.as_deref(), changes.social_worker.clone())?;
     let case =

@@ -79,10 +79,10 @@ pub struct CaseQuestion {
 /// The people that a request names; `None` if it has no list.
 pub(crate) type People = Option<Vec<CasePerson>>;
 
-/// In strict mode, the posts that a request gives to its own sender, who has no such role and does not manage the panel.
-fn claimed_posts(services: &Services, caller: &Caller, people: &People) -> Vec<CasePerson> {
+/// The posts that a request gives to its own sender, who has no such role and does not manage the panel.
+fn claimed_posts(caller: &Caller, people: &People) -> Vec<CasePerson> {
     let manages = caller.rights.has(Right::PanelManage) && !caller.rights.manages_only_as_chair();
-    if !services.is_strict() || manages {
+    if manages {
         return Vec::new();
     }
     let has_role = |it: &CasePerson| {
@@ -162,7 +162,7 @@ pub(crate) async fn create_with(
         updated_at: work.now,
         restricted: false,
     };
-    refuse_new(&claimed_posts(services, caller, &people), &case)?;
+    refuse_new(&claimed_posts(caller, &people), &case)?;
     name_people(&mut case, people, services.today());
     let made = work.create(once, async move |unit| {
         // Without a team the child would be on no manager's list.
@@ -254,7 +254,7 @@ pub(crate) async fn update_with(
 ) -> Result<Case, ServiceError> {
     let (reference, today) = (changes.reference.clone().unwrap_or_default(), services.today());
     let order_on = services.work(caller).seal().await?.up_to(id);
-    let claimed = claimed_posts(services, caller, &people);
+    let claimed = claimed_posts(caller, &people);
     let outcome = change(services, caller, id, admits, why, move |case| {
         refuse_new(&claimed, case)?;
         changes.apply(case);

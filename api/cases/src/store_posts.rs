@@ -13,7 +13,7 @@ pub(crate) struct RecordedPost {
     pub(crate) panel: Option<String>,
 }
 
-/// The roles in the person's record, and their current appointments. Strict mode refuses a person who has left before this is read.
+/// The roles in the person's record, and their current appointments. A person who has left is refused before this is read.
 pub(crate) async fn posts_of_person(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -112,7 +112,6 @@ impl AppState {
         councils: Councils,
     ) -> Result<Self, StartError> {
         config.apply_to(&councils)?;
-        let auth = auth.with_teams(config.access.teams.clone());
         let folder = config.database.reads_folder();
         permanence_service::data_files::create_folder(&folder)
             .map_err(|cause| StoreError::from(cause).in_path(&folder))?;
@@ -124,6 +123,8 @@ impl AppState {
             councils: councils.clone(),
             council_settings: Arc::new(config.councils.clone()),
             reloads: Arc::default(),
+            logs: Arc::default(),
+            failures: Arc::default(),
             last_success: Arc::default(),
             cursor_keys: Arc::default(),
             secrets: Arc::default(),
@@ -134,7 +135,6 @@ impl AppState {
             imports: Arc::default(),
             webhooks: Arc::new(config.webhooks.clone()),
             mail: Arc::new(config.mail.clone()),
-            access: config.access.clone(),
             scratch: config.database.scratch_folder(),
             checkpoints: config.database.checkpoints_folder(),
         };

@@ -121,7 +121,7 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
         .chain(not_loaded)
         .chain(failing.map(|council| council.code().to_string()))
         .collect();
-    let log = services.logs().alerts();
+    let log = services.logs.alerts();
     let alerts = [
         (log.waiting > 0).then_some(HealthAlert::LogEntriesWaiting),
         log.is_failing.then_some(HealthAlert::LogFailing),
@@ -133,7 +133,7 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
     } else {
         HealthStatus::Degraded
     };
-    Ok(Json(Health { status, missing, alerts, copy: state.config.is_copy() }))
+    Ok(Json(Health { status, missing, alerts, copy: state.config.copy }))
 }
 
 /// Get the API description

@@ -19,7 +19,7 @@ pub(crate) fn render(config: &Config, log: Alerts) -> String {
         (
             "permanence_copy",
             "Whether `copy` is set, so that mail, webhooks and the destruction log are off.",
-            i64::from(config.is_copy()),
+            i64::from(config.copy),
         ),
         (
             "permanence_destruction_log_waiting",

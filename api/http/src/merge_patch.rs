@@ -1,17 +1,15 @@
-//! Merge patches (RFC 7396): an absent member keeps its value, and null clears it. The response names each null that does not.
+//! Merge patches (RFC 7396): an absent member keeps its value, and null clears it.
 
 use actix_web::dev::Payload;
-use actix_web::http::header::{HeaderName, HeaderValue, USER_AGENT};
-use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
+use actix_web::http::header::USER_AGENT;
+use actix_web::{FromRequest, HttpRequest};
 use futures_util::future::LocalBoxFuture;
-use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::Reply;
-use crate::app::State;
 use crate::body::{JSON, bytes, parse};
 use crate::body_errors::BodySchema;
 use crate::clearing::{Members, Sent};
@@ -27,66 +25,18 @@ pub trait Clearable: DeserializeOwned + Validate + ToSchema {
 }
 
 /// A merge patch that is understood from every client.
-pub struct Changes<T> {
-    /// The patch. If its meaning is in doubt, it lacks the nulls.
-    patch: T,
-    doubt: Option<(Sent, HttpRequest)>,
-}
+pub struct Changes<T>(pub T);
 
 impl<T: Clearable> Changes<T> {
-    /// The patch as its sender means it. `stored` gives the record with the names of the patch; it is called only in doubt.
-    pub async fn read<V: Serialize>(self, stored: impl AsyncFnOnce(&T) -> Reply<V>) -> Reply<T> {
-        let Some((sent, request)) = self.doubt else { return Ok(self.patch) };
-        let stored = serde_json::to_value(stored(&self.patch).await?).map_err(Problem::internal)?;
-        let (patch, ignored) = sent.compared_with(&stored);
-        let schema = BodySchema::of(&request);
-        if let Some(typed) = sent.as_typed().filter(|_| !ignored.is_empty()) {
-            parse_value::<T>(&schema, &typed)?;
-        }
-        IgnoredNulls::note(&request, &ignored);
-        parse_value(&schema, &patch)
-    }
-
     fn of(request: &HttpRequest, body: &[u8]) -> Reply<Self> {
         let schema = BodySchema::of(request);
         let value = serde_json::from_slice(body).ok().filter(Value::is_object);
         let Some(value) = value.filter(|_| duplicate_members(body).is_empty()) else {
-            return parse(&schema, body).map(|patch| Self { patch, doubt: None });
+            return parse(&schema, body).map(Self);
         };
-        let sent = Sent::new(value, T::MEMBERS, is_generated_csharp(request));
-        if request.app_data::<State>().is_some_and(|state| state.services.is_strict()) {
-            return Ok(Self { patch: parse_value(&schema, &sent.strict()?)?, doubt: None });
-        }
-        if let Some(explicit) = sent.explicit()? {
-            return Ok(Self { patch: parse_value(&schema, &explicit)?, doubt: None });
-        }
-        if sent.may_be_generated() {
-            let patch = parse_value(&schema, &sent.without_blanks())?;
-            return Ok(Self { patch, doubt: Some((sent, request.clone())) });
-        }
-        let patch = parse(&schema, body)?;
-        IgnoredNulls::note(request, &sent.idle_nulls());
-        Ok(Self { patch, doubt: None })
+        let patch = Sent::new(value, T::MEMBERS, is_generated_csharp(request)).patch()?;
+        parse(&schema, patch.to_string().as_bytes()).map(Self)
     }
-}
-
-/// The warning of a response to a patch: the pointers of the members that kept their value.
-pub(crate) struct IgnoredNulls(pub(crate) HeaderValue);
-
-impl IgnoredNulls {
-    pub(crate) const HEADER: HeaderName = HeaderName::from_static("ignored-nulls");
-
-    fn note(request: &HttpRequest, pointers: &[String]) {
-        if let Some(value) =
-            HeaderValue::from_str(&pointers.join(", ")).ok().filter(|it| !it.is_empty())
-        {
-            request.extensions_mut().insert(Self(value));
-        }
-    }
-}
-
-fn parse_value<T: Clearable>(schema: &BodySchema, body: &Value) -> Reply<T> {
-    parse(schema, body.to_string().as_bytes())
 }
 
 fn is_generated_csharp(request: &HttpRequest) -> bool {

@@ -19,7 +19,6 @@ use tracing::Instrument;
 
 use crate::app::LatestState;
 use crate::auth::Allowance;
-use crate::merge_patch::IgnoredNulls;
 use crate::metrics::Metrics;
 use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemCode};
 use crate::{Matched, RequestId, published};
@@ -75,7 +74,7 @@ pub async fn edge(
             metrics.record(method.as_str(), &pattern, status, micros);
         }
         if let Some(state) = &state {
-            state.services.failures().note_response(status);
+            state.services.failures.note_response(status);
         }
         tracing::info!(target: LOG_TARGET, method = %method, pattern, status, micros, "answered");
         let finish = |response: &mut HttpResponse| {
@@ -94,10 +93,6 @@ pub async fn edge(
                     response.request().extensions().get::<Matched>().and_then(|it| it.deprecated);
                 if let Some(deprecated) = deprecated {
                     deprecated.stamp(response.headers_mut());
-                }
-                let ignored = response.request().extensions_mut().remove::<IgnoredNulls>();
-                if let Some(IgnoredNulls(pointers)) = ignored {
-                    response.headers_mut().insert(IgnoredNulls::HEADER, pointers);
                 }
                 finish(response.response_mut());
                 Ok(response)

@@ -201,8 +201,7 @@ pub struct Permissions {
     /// The case in the path of the request, for records that do not name theirs.
     pub(crate) case_id: Option<CaseId>,
     pub(crate) chairing: Option<Arc<Chairing>>,
-    /// The caller's id, in strict mode.
-    pub(crate) strict_for: Option<String>,
+    pub(crate) caller_id: String,
     /// The cases that the caller can book as their worker or through their team.
     pub(crate) allocated: CaseScope,
 }
@@ -254,7 +253,7 @@ pub trait Restrict {
 impl Restrict for Operations {
     fn restrict(&mut self, rights: &Permissions) {
         if let Some(((name, managers), case)) = self.for_staff.as_ref().zip(self.case.as_ref())
-            && rights.strict_for.as_ref().is_some_and(|me| !managers.contains(me))
+            && !managers.contains(&rights.caller_id)
             && !covers(&rights.allocated, case.id, case.worker.as_ref(), case.team.as_ref())
         {
             self.refuse(name, "Only the child's social worker or their manager can do this.");

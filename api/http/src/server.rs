@@ -122,7 +122,6 @@ fn cors(origins: &[String], allows_local: bool) -> Cors {
             "deprecation",
             "etag",
             "export-complete",
-            "ignored-nulls",
             "location",
             "link",
             "retry-after",
@@ -173,7 +172,7 @@ async fn render_metrics(
         text = format!("{text}# HELP {name} {about}\n# TYPE {name} gauge\n{name} {count}\n");
     }
     text += &source_metrics::render(&services.latest()).await;
-    text += &installation_metrics::render(&state.config, services.logs().alerts());
+    text += &installation_metrics::render(&state.config, services.logs.alerts());
     if let Some(more) = **more {
         text += &more(state).await;
     }

@@ -187,7 +187,7 @@ async fn create_import(
     let sender = Some(Sender {
         changes_cases: who.scope_of(Right::CasesWrite).all,
         manages_people: caller.rights.has(Right::PanelManage)
-            && !(who.services().is_strict() && caller.rights.manages_only_as_chair()),
+            && !caller.rights.manages_only_as_chair(),
         teams: who.principal().teams.iter().cloned().collect(),
     });
     let made = match body {

@@ -5,8 +5,6 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-use crate::Services;
-
 #[derive(Debug, Default)]
 pub struct Failures {
     /// The number of responses with the status 500.
@@ -36,12 +34,5 @@ impl Failures {
 
     pub fn folders(&self) -> BTreeSet<PathBuf> {
         self.folders.lock().unwrap_or_else(PoisonError::into_inner).clone()
-    }
-}
-
-impl Services {
-    #[must_use]
-    pub fn failures(&self) -> &Failures {
-        &self.reloads.failures
     }
 }

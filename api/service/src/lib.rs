@@ -83,6 +83,8 @@ pub struct Services {
     /// Settings by the code of a council.
     pub council_settings: Arc<BTreeMap<String, config::CouncilSettings>>,
     pub reloads: Arc<rules::Reloads>,
+    pub logs: Arc<destruction_log::state::LogStates>,
+    pub failures: Arc<failures::Failures>,
     pub last_success: Arc<LastSuccess>,
     pub cursor_keys: Arc<CursorKeys>,
     pub secrets: Arc<SecretKeys>,
@@ -98,8 +100,6 @@ pub struct Services {
     /// Settings for the delivery of changes to other systems.
     pub webhooks: Arc<Webhooks>,
     pub mail: Arc<Mail>,
-    /// Settings for who sees a child.
-    pub access: crate::config::Access,
     /// Folder in which the worker stores the files of an import while reading them.
     pub scratch: PathBuf,
     /// Folder for what is kept outside the database, such as the checkpoints of the audit log.
@@ -140,12 +140,6 @@ impl Services {
     pub fn context(&self, caller: Caller) -> Result<CouncilContext, ServiceError> {
         let council = self.council(&caller)?.clone();
         Ok(CouncilContext { services: self.clone(), caller, council })
-    }
-
-    /// Whether the server refuses what it otherwise accepts with a warning.
-    #[must_use]
-    pub fn is_strict(&self) -> bool {
-        self.access.strict_mode
     }
 
     /// The current date in England.

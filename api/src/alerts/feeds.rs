@@ -110,8 +110,7 @@ async fn unknown_teams(
 ) -> Result<Option<Alert>, StoreError> {
     let issuers = config.auth.issuers.iter();
     let issuers = issuers.filter(|it| it.councils.is_empty() || it.councils.contains(council));
-    let named: BTreeSet<&String> =
-        issuers.flat_map(|it| config.access.teams.of(&it.issuer)).collect();
+    let named: BTreeSet<&String> = issuers.flat_map(|it| it.teams.names()).collect();
     if named.is_empty() {
         return Ok(None);
     }

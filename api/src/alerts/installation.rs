@@ -29,7 +29,7 @@ pub(super) struct Disk {
 
 pub(super) fn alerts(config: &Config) -> Vec<Alert> {
     let mut alerts = Vec::from_iter(config.warnings().map(|it| Alert::new("test_setting", it)));
-    alerts.extend(backup(config).filter(|_| !config.is_copy()));
+    alerts.extend(backup(config).filter(|_| !config.copy));
     alerts.extend(full_disks(config));
     for folder in &config.imports.folders {
         let mark = folder.path.join(EXPORT_FAILED);

@@ -124,7 +124,7 @@ impl Watch {
 
     fn look(&mut self, services: &Services, now: DateTime<Utc>) -> Vec<Alert> {
         let mut alerts = self.of_work(services, now);
-        let failures = services.failures();
+        let failures = &services.failures;
         let [internal, unavailable] =
             [&failures.internal, &failures.unavailable].map(|it| it.load(Ordering::Relaxed));
         alerts.extend(self.of_requests(internal, unavailable, now));
@@ -204,7 +204,7 @@ impl Watch {
                 Alert::new("plugin_failing", format!("The plugin is out of service. {READ_LOG}"));
             found.push((alert.of(council.code()), GRACE));
         }
-        for folder in services.failures().folders() {
+        for folder in services.failures.folders() {
             let text = format!(
                 "The server cannot read or clear the watched folder {}. Check its owner. {READ_LOG}",
                 folder.display()
@@ -220,7 +220,7 @@ impl Watch {
 }
 
 fn of_rules_and_log(services: &Services) -> Vec<Alert> {
-    let log = services.logs().alerts();
+    let log = services.logs.alerts();
     let review = "See \"Alerts\" in docs/restoring.md.";
     let all = [
         (

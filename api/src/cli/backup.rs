@@ -94,7 +94,7 @@ fn copy(options: &BackupOptions, config: &Config, out: &mut impl Write) -> Resul
         write_backup(&database, &path, encryption, config, out)?;
         return note_success(&database, &path, config);
     };
-    if config.is_copy() {
+    if config.copy {
         return Err(
             "`copy` is set, and --keep could remove backups of the live server; leave out --keep"
                 .into(),

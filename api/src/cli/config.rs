@@ -59,7 +59,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         ("read journal", reads(config)),
     ];
     warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
-    if !config.mail.operator.is_empty() && !config.mail.is_on() && !config.is_copy() {
+    if !config.mail.operator.is_empty() && !config.mail.is_on() && !config.copy {
         warnings.push("`mail.operator` gets no alerts, because `mail.url` is not set".to_owned());
     }
     let mut failed = 0;
@@ -100,7 +100,7 @@ fn settings(config: &Config) -> Result<String, Failure> {
         Mode::Production => "production",
         Mode::Development => "development",
     };
-    Ok(format!("{mode} mode, {}", if config.is_strict() { "strict" } else { "not strict" }))
+    Ok(format!("{mode} mode"))
 }
 
 fn providers(config: &Config) -> Result<String, Failure> {
@@ -152,7 +152,7 @@ async fn unused_teams(
 ) -> Result<Vec<String>, StoreError> {
     let mut warnings = Vec::new();
     for (index, issuer) in config.auth.issuers.iter().enumerate() {
-        let named: BTreeSet<&String> = config.access.teams.of(&issuer.issuer).collect();
+        let named: BTreeSet<&String> = issuer.teams.names().collect();
         if named.is_empty() {
             continue;
         }

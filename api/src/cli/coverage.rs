@@ -93,7 +93,7 @@ fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> 
                     .map_err(|cause| format!("--stories {}: {cause}", path.display()))?,
                 None => Book::of(council),
             };
-            books.push(Book { strict: config.is_strict(), ..book });
+            books.push(book);
         }
     }
     if books.is_empty() {

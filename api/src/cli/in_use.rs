@@ -33,7 +33,7 @@ pub(super) fn refuse_shared_folder(config: &Config) -> Result<(), Failure> {
 /// Keep the result while the server runs.
 pub(super) fn mark(config: &Config) -> Result<Option<File>, Failure> {
     refuse_shared_folder(config)?;
-    if config.is_development() || config.is_copy() {
+    if config.is_development() || config.copy {
         return Ok(None);
     }
     let sign = own_sign(config)?;

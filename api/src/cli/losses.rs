@@ -62,7 +62,7 @@ pub(super) async fn before_serving(
     repair: bool,
 ) -> Result<(), Failure> {
     let Some(folder) = &services.checkpoints else {
-        if !config.is_development() && !config.is_copy() {
+        if !config.is_development() && !config.copy {
             tracing::warn!("{NO_LOG}");
         }
         return Ok(());
@@ -103,7 +103,7 @@ pub(super) async fn compare(
     warnings: &mut Vec<String>,
 ) -> Result<(), Failure> {
     let Some(folder) = config.database.checkpoints_folder() else {
-        warnings.extend((!config.is_development() && !config.is_copy()).then(|| NO_LOG.to_owned()));
+        warnings.extend((!config.is_development() && !config.copy).then(|| NO_LOG.to_owned()));
         return Ok(());
     };
     if may_write {

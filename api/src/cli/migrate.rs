@@ -2,13 +2,18 @@
 
 use std::io::Write;
 
+use permanence_host::plugins;
+use permanence_panel::due_work::chairs;
 use permanence_panel::follow_ups::upgraded;
 use permanence_service::config::Config;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
-use permanence_store::{Location, Moment, Store, StoreError, migrations};
+use permanence_store::{Conn, Location, Moment, Store, StoreError, migrations};
 
-use super::{Failure, runtime};
+use super::{Failure, rulebooks, runtime};
+
+const APPOINT_CHAIRS: &str = "Ask the panel administrator to appoint them (`appointMember`), with the user ids with which they sign \
+    in. A chair's access follows from the appointment.";
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
@@ -48,10 +53,40 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     Ok(())
 }
 
+/// Prints each panel without an appointed chair. The database is ready by then, so a fault here is only a warning.
+pub(super) fn name_panels_without_chair(config: &Config, out: &mut impl Write) -> std::io::Result<()> {
+    match panels_without_chair(config) {
+        Ok(panels) if panels.is_empty() => Ok(()),
+        Ok(panels) => {
+            panels.iter().try_for_each(|panel| writeln!(out, "No appointed chair: {panel}"))?;
+            writeln!(out, "{APPOINT_CHAIRS}")
+        }
+        Err(cause) => {
+            writeln!(out, "Warning: the panels' chairs were not checked: {}", with_causes(cause.as_ref()))
+        }
+    }
+}
+
+fn panels_without_chair(config: &Config) -> Result<Vec<String>, Failure> {
+    let councils = plugins::load(&rulebooks::settings(config, config.is_development())?)?.councils;
+    let today = config.clock()?.today();
+    runtime()?.block_on(async {
+        let store = Store::connect(config.database.url_for_migrations()).await?;
+        let mut found = Vec::new();
+        for council in councils.iter() {
+            let (code, Some(policy)) = (council.code(), council.policy().on(today)) else { continue };
+            let read = async |conn: &mut Conn| chairs::panels_without_chair(conn, code, policy, today).await;
+            let panels = store.read(read).await?;
+            found.extend(panels.into_iter().map(|it| format!("{code}, panel {it}")));
+        }
+        Ok(found)
+    })
+}
+
 /// Keeps a copy from migrating the live database, whose `migration_url` it may still have.
 pub(super) fn refuse_other_database(config: &Config) -> Result<(), Failure> {
     let digest = |url: &str| Ok::<_, Failure>(Location::parse(url)?.digest()?);
-    if config.is_copy()
+    if config.copy
         && digest(&config.database.url)? != digest(config.database.url_for_migrations())?
     {
         return Err("`copy` is set, and `database.migration_url` names another server or database than `database.url`".into());

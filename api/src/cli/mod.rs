@@ -124,8 +124,8 @@ enum Command {
     },
     /// Create the database's tables, or update them to this version
     ///
-    /// The command prints the path of a new SQLite file. Several servers can safely migrate one PostgreSQL database at
-    /// the same time.
+    /// The command prints the path of a new SQLite file, and each panel without an appointed chair. Several servers
+    /// can safely migrate one PostgreSQL database at the same time.
     ///
     /// The systemd service never creates a database, so that it cannot start empty just because a disk is not mounted.
     /// Run `migrate --new` before its first start.
@@ -323,10 +323,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
                 return Err(rulebooks::ONLY_IN_DEVELOPMENT.into());
             }
             if *migrate {
-                run(&Cli {
-                    config: cli.config.clone(),
-                    command: Command::Migrate { new: false, existing: false },
-                })?;
+                migrate_database(&config, false, false)?;
             }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
@@ -335,17 +332,23 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate { new, existing } => {
             let config = config()?;
-            migrate::refuse_other_database(&config)?;
-            if *existing {
-                losses::require_database(config.database.url_for_migrations())?;
-            } else if !new {
-                losses::refuse_missing_database(&config, config.database.url_for_migrations())?;
-            }
-            Ok(migrate::run(config.database.url_for_migrations(), &mut stdout())?)
+            migrate_database(&config, *new, *existing)?;
+            Ok(migrate::name_panels_without_chair(&config, &mut stdout())?)
         }
         Command::Openapi(options) => openapi::run(options),
         Command::Plugin(options) => plugin::run(options, &mut stdout()),
         Command::Token(options) => token::run(options, &config()?, &mut stdout()),
         Command::Verify(options) => verify::run(options, &config()?, &mut stdout()),
     }
+}
+
+fn migrate_database(config: &Config, is_new: bool, must_exist: bool) -> Result<(), Failure> {
+    let database = config.database.url_for_migrations();
+    migrate::refuse_other_database(config)?;
+    if must_exist {
+        losses::require_database(database)?;
+    } else if !is_new {
+        losses::refuse_missing_database(config, database)?;
+    }
+    Ok(migrate::run(database, &mut stdout())?)
 }

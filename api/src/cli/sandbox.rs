@@ -1,4 +1,4 @@
-//! `permanence sandbox`: a strict server with one small council, for the tests of other projects.
+//! `permanence sandbox`: a server with one small council, for the tests of other projects.
 //!
 //! It begins with the built-in configuration and reads no other, so it cannot learn of an installation's database, folders or
 //! mail server.
@@ -165,7 +165,7 @@ async fn serve(
 }
 
 fn configuration(options: &Options) -> Result<Config, Failure> {
-    let settings = [("MODE", "development"), ("STRICT", "true"), ("LOG__FILTER", "warn")];
+    let settings = [("MODE", "development"), ("LOG__FILTER", "warn")];
     let settings = settings.map(|(key, value)| (format!("PERMANENCE__{key}"), value.to_owned()));
     let mut config = super::configured(None, settings.into_iter())?;
     config.cors.origins.clone_from(&options.origin);

@@ -54,7 +54,7 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     actix_web::rt::spawn(alerts::running::watch_forever(config.clone(), services.clone()));
     actix_web::rt::spawn(write_checkpoints(services.clone()));
     actix_web::rt::spawn(rebuild_at(rebuild_hour()?, services.clone()));
-    if !config.is_copy() {
+    if !config.copy {
         actix_web::rt::spawn(deliver_forever(services.clone()));
     }
     if config.mail.is_on() {

@@ -3,9 +3,10 @@
 
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
+use permanence_http::clearing::Members;
 use permanence_http::problem::Problem;
 use permanence_http::{
-    Accepted, Created, Idempotency, IfMatch, Json, Listing, MergePatch, NoContent, Page, Patch,
+    Accepted, Created, Idempotency, IfMatch, Json, Listing, Changes, Clearable, NoContent, Page, Patch,
     Path, Query, Reply, Routes, Tagged,
 };
 use uuid::Uuid;
@@ -81,6 +82,10 @@ pub struct NoteUpdate {
     pub text: Patch<String>,
 }
 
+impl Clearable for NoteUpdate {
+    const MEMBERS: Members = Members { clearable: &["/text"], ..Members::NONE };
+}
+
 /// A note.
 #[dto]
 pub struct NoteView {
@@ -154,7 +159,7 @@ async fn update_note(
     _who: Authz<scope::CasesWrite>,
     _path: Path<NotePath>,
     version: IfMatch,
-    body: MergePatch<NoteUpdate>,
+    body: Changes<NoteUpdate>,
 ) -> Reply<Tagged<NoteView>> {
     version.admits(3)?;
     let text = body.0.text.apply(Some("as it was".to_owned()));

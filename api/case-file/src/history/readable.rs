@@ -9,7 +9,7 @@ use permanence_cases::service::case_of;
 use permanence_cases::store::case_is_visible;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
-use permanence_panel::sittings::texts::{ON_WHOLE_SITTINGS, reads_all_texts};
+use permanence_panel::sittings::texts::ON_WHOLE_SITTINGS;
 use permanence_returns::SsdPlan;
 use permanence_service::audit::kinds;
 use permanence_service::audit::seal::SEAL;
@@ -46,7 +46,7 @@ impl Readable {
         case_id: CaseId,
         scope_of: impl Fn(Right) -> CaseScope,
     ) -> Result<Self, ServiceError> {
-        let sitting_texts = reads_all_texts(services, &scope_of(Right::PanelRead));
+        let sitting_texts = scope_of(Right::PanelRead).all;
         let read = async |conn: &mut Conn| {
             let case = case_of(conn, caller, case_id).await?;
             let mut rights = BTreeSet::new();

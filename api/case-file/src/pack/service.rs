@@ -135,7 +135,7 @@ async fn papers(
     let mut papers = Vec::new();
     let received = judged.judgement.papers();
     let present = reader.panel_today.as_ref().map(|it| it.caller.scope.clone()).unwrap_or_default();
-    let kept = Kept::of(&reader.panel, &present, &judged.item);
+    let kept = Kept::of(&present, &judged.item);
     let all = received.iter().filter(|it| !it.is_approval_among(received)).chain(&beside);
     for paper in all.filter_map(|it| kept.paper(it.clone())) {
         let file = content(reader, policy, (&judged.item, entries), &paper).await?;

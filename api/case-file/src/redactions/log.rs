@@ -192,7 +192,7 @@ pub(super) async fn finish(services: &Services, council: &CouncilCode) {
         write_checkpoint(services, council).await
     };
     if let Err(fault) = kept.await {
-        services.logs().with(council, |it| it.alerts.is_failing = services.checkpoints.is_some());
+        services.logs.with(council, |it| it.alerts.is_failing = services.checkpoints.is_some());
         tracing::error!(
             target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
             "the work after a redaction failed; the server will repeat it"

@@ -47,7 +47,7 @@ pub async fn check(services: &Services, council: &CouncilCode) {
     let Some(folder) = &services.checkpoints else { return };
     let done = compare(services, council, folder, true).await;
     let was_failing = services
-        .logs()
+        .logs
         .with(council, |it| std::mem::replace(&mut it.alerts.is_failing, done.is_err()));
     if let (Err(cause), false) = (done, was_failing) {
         tracing::error!(
@@ -82,7 +82,7 @@ pub async fn forever(services: Services) {
                 tokio::task::spawn_blocking(move || path.metadata().ok()).await.ok().flatten();
             let stamp = file.map(|it| (it.len(), permanence_os::files::change_stamp(&it)));
             let has_alert =
-                services.logs().with(council, |it| it.alerts.is_failing || it.alerts.waiting > 0);
+                services.logs.with(council, |it| it.alerts.is_failing || it.alerts.waiting > 0);
             let pause = if has_alert || stamp.is_none() {
                 COMPARE_DURING_ALERT_EVERY
             } else {
@@ -135,7 +135,7 @@ async fn compare(
     };
     if needs_period && is_complete {
         found.database.begin_period(store, council).await?;
-        services.logs().with(council, |it| it.has_begun = true);
+        services.logs.with(council, |it| it.has_begun = true);
     }
     if services.log_folder(council).is_some() && (is_complete || !found.is_lost) {
         found.write_log(store, folder).await?;
@@ -146,7 +146,7 @@ async fn compare(
 /// Returns whether more entries wait than before.
 fn alert(services: &Services, found: &Review) -> bool {
     let (council, waiting) = (&found.council, found.waiting.len() + found.doubts.len());
-    let before = services.logs().with(council, |it| {
+    let before = services.logs.with(council, |it| {
         let before = it.alerts;
         it.alerts.waiting = waiting;
         // A log that could not be created was never there.

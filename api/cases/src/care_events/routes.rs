@@ -104,16 +104,6 @@ impl Clearable for CareEventUpdate {
     const MEMBERS: Members = Members {
         clearable: &["/startedOn", "/endedOn", "/withdrawnOn", "/details/*"],
         booleans: &["/details/byFormerFosterCarer", "/details/livesWithChild"],
-        generated: &[
-            "/startedOn",
-            "/endedOn",
-            "/withdrawnOn",
-            "/details",
-            "/why",
-            "/details/byFormerFosterCarer",
-            "/details/livesWithChild",
-        ],
-        unset_from: Some(3),
         ..Members::NONE
     };
 }
@@ -240,10 +230,7 @@ async fn update_care_event(
         let detail = "Without the permission cases.write you can change only a review.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
-    let stored = async |_: &_| {
-        CareEventView::of(&service::get_event(who.services(), &who.caller(), case_id, id).await?)
-    };
-    let body = body.read(stored).await?;
+    let body = body.0;
     let context = who.context()?;
     let vocabulary = context.policy(context.services.today())?.dictionary().vocabulary();
     let (why, mut sent) = (body.why.clone(), body.details.clone().unwrap_or_default());

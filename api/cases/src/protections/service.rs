@@ -31,7 +31,7 @@ pub async fn logged<T, E>(
 ) -> Result<T, E> {
     let done = change.await?;
     if let Err(fault) = keep(services, council).await {
-        services.logs().with(council, |it| it.alerts.is_failing = true);
+        services.logs.with(council, |it| it.alerts.is_failing = true);
         tracing::error!(
             target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
             "the destruction log could not be written; the server will try again"

@@ -83,7 +83,7 @@ pub struct ExceptionReportSign {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "social_worker")]
     pub role: String,
-    /// Name of the person. In strict mode it is required if you record the signature for them.
+    /// Name of the person. It is required if you record the signature for them.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub name: Option<String>,
@@ -182,7 +182,7 @@ async fn get_exception_report(
 /// is empty.
 ///
 /// Sign for a post that you hold. A `panel_administrator` or an `integration_client` can record the signature of another person,
-/// with their `name`. Other callers get 422 with `post_not_held`; without strict mode it is only a warning. One person's
+/// with their `name`. Other callers get 422 with `post_not_held`. One person's
 /// signatures never count for two posts, and the child's social worker can sign only as the social worker, so they cannot sign
 /// off their own report.
 ///

@@ -166,19 +166,14 @@ fn add_signature(
         signed_at,
         recorded_by: context.caller.actor.id.clone(),
     };
-    OnBehalf::check(context, signature.on_behalf.as_slice(), "/role")?;
+    OnBehalf::check(signature.on_behalf.as_slice(), "/role")?;
     let is_unnamed = signature.name.as_deref().is_none_or(|name| name.trim().is_empty());
-    if context.services.is_strict() && signature.on_behalf.is_some() && is_unnamed {
+    if signature.on_behalf.is_some() && is_unnamed {
         let message = "Name the person whose signature you are recording.";
         return Err(ServiceError::invalid("/name", "required", message));
     }
     weigh(report, case, names, &mut signature);
-    let is_repeated = |old: &Signature| {
-        old.set_aside && (&old.role, &old.recorded_by) == (&signature.role, &signature.recorded_by)
-    };
-    if signature.set_aside
-        && (context.services.is_strict() || report.signatures.iter().any(is_repeated))
-    {
+    if signature.set_aside {
         let message =
             "One person cannot sign for two posts. Another person has to sign for this one.";
         return Err(ServiceError::Conflict(message.into()));

@@ -205,7 +205,7 @@ impl ExceptionReportView {
             let case = names.case(report.case_id);
             view.sign_as.retain(|post| {
                 let note = Code::new(post).ok().and_then(|post| posts.on_behalf(&post, case));
-                OnBehalf::check(context, note.as_slice(), "/role").is_ok()
+                OnBehalf::check(note.as_slice(), "/role").is_ok()
             });
         }
         view

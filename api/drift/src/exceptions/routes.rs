@@ -156,8 +156,8 @@ pub struct ExceptionSummary {
     pub by_clause: Vec<ClauseCount>,
     /// The counts of `listOverdueChildren`, with the last day of the data.
     pub children: OverdueSummary,
-    /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, it is
-    /// true for callers who count cases that they do not read, and all numbers are rounded up to a multiple of 5.
+    /// True for callers who count cases that they do not read, or who lack `exceptions.read`: all numbers are rounded up to a
+    /// multiple of 5.
     pub rounded: bool,
     /// The clauses under which staff have accepted a delay or dropped a task, the most often set aside first.
     #[rule(items(0, 1000))]
@@ -187,7 +187,7 @@ pub struct ClauseCount {
 }
 
 impl ExceptionSummary {
-    fn round(&mut self, strict: bool) {
+    fn round(&mut self) {
         let (by_clause, set_aside) = (self.by_clause.iter_mut(), self.set_aside.iter_mut());
         let counts = by_clause
             .flat_map(|one| [&mut one.certain, &mut one.at_least, &mut one.cannot_be_known])
@@ -195,7 +195,7 @@ impl ExceptionSummary {
             .chain([&mut self.cases, &mut self.cases_with_findings])
             .chain(self.children.counts_mut());
         for count in counts {
-            *count = u32::try_from(coarse(u64::from(*count), strict)).unwrap_or(u32::MAX);
+            *count = u32::try_from(coarse(u64::from(*count))).unwrap_or(u32::MAX);
         }
         self.children.stages.clear();
         self.rounded = true;
@@ -273,7 +273,7 @@ async fn get_exception_summary(
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, set_aside, OverdueSummary::from(&lists), as_of);
     if is_rounded {
-        summary.round(services.access.strict);
+        summary.round();
     }
     SetAsideClause::sort(&mut summary.set_aside);
     Ok(Json(summary))

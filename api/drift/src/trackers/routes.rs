@@ -289,9 +289,7 @@ async fn update_tracker_entry(
     body: Changes<TrackerEntryUpdate>,
 ) -> Reply<Tagged<TrackerEntryView>> {
     let (context, id) = (who.context()?, path.entry_id.into());
-    // Nulls within the content are always meant, so the stored entry does not matter.
-    let stored = async |_: &_| Ok(());
-    let body = body.read(stored).await?;
+    let body = body.0;
     let content = body.content.unwrap_or_default();
     let entry = service::update(&context, id, admits(version), content, body.why).await?;
     tagged(&context, &entry).await

@@ -182,7 +182,7 @@ pub async fn feed_back(
     }
     let posts = Posts::of(context, feedback.given_on).await?;
     feedback.on_behalf = posts.on_behalf(&feedback.given_by, Some(&child.case));
-    OnBehalf::check(context, feedback.on_behalf.as_slice(), "/givenBy")?;
+    OnBehalf::check(feedback.on_behalf.as_slice(), "/givenBy")?;
     entry.feedback.push(feedback);
     entry.feedback.sort_by_key(|one| one.given_on);
     context.work().write(async move |unit| unit.update(entry, None).await).await

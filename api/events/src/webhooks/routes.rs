@@ -91,11 +91,7 @@ pub struct WebhookUpdate {
 }
 
 impl Clearable for WebhookUpdate {
-    const MEMBERS: Members = Members {
-        clearable: &["/description"],
-        generated: &["/description", "/recordKinds", "/status"],
-        ..Members::NONE
-    };
+    const MEMBERS: Members = Members { clearable: &["/description"], ..Members::NONE };
 }
 
 /// A webhook.
@@ -275,9 +271,7 @@ async fn update_webhook(
     body: Changes<WebhookUpdate>,
 ) -> Reply<Tagged<WebhookView>> {
     let (caller, id) = (who.caller(), path.webhook_id.into());
-    let stored =
-        async |_: &_| Ok(WebhookView::from(&service::get(who.services(), &caller, id).await?));
-    let WebhookUpdate { url, description, record_kinds, status, .. } = body.read(stored).await?;
+    let WebhookUpdate { url, description, record_kinds, status, .. } = body.0;
     let changes =
         WebhookChanges { url, description: description.into_change(), record_kinds, status };
     let webhook = service::update(who.services(), &caller, id, admits(version), changes).await?;

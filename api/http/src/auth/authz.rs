@@ -194,11 +194,8 @@ impl<S> Authz<S> {
         self.also::<T>(&self.state).await.map(Some)
     }
 
-    /// Whether strict access keeps exact figures on the whole council from the caller, who reads only some cases or none.
+    /// Whether exact figures on the whole council are kept from the caller, who reads only some cases or none.
     pub async fn needs_rounding(&self) -> Result<bool, Problem> {
-        if !self.services().access.strict {
-            return Ok(false);
-        }
         let reading = self.if_permitted::<scope::CasesRead>().await?;
         Ok(!reading.is_some_and(|reading| reading.scope_of(Right::CasesRead).all))
     }

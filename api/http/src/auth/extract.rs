@@ -87,7 +87,7 @@ impl<S: Scope> PendingAuthz<S> {
             narrower: who.narrower_scopes(),
             case_id: self.case_id,
             chairing: who.limits.chairing.clone(),
-            strict_for: who.services().is_strict().then(|| caller.actor.id.clone()),
+            caller_id: caller.actor.id.clone(),
             allocated: CaseScope {
                 cases: Vec::new(),
                 hidden: Vec::new(),

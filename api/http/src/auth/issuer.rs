@@ -20,6 +20,7 @@ pub(super) struct Issuer {
     pub(super) algorithms: Vec<Algorithm>,
     keys: Keys,
     pub(super) claims: Claims,
+    pub(super) teams: config::Teams,
 }
 
 enum Keys {
@@ -35,6 +36,7 @@ impl Issuer {
             algorithms: vec![Algorithm::EdDSA],
             keys: Keys::Own(key.verifying.clone()),
             claims: Claims::development(),
+            teams: config::Teams::default(),
         }
     }
 
@@ -52,6 +54,7 @@ impl Issuer {
             algorithms: settings.algorithms.iter().copied().map(algorithm_of).collect(),
             keys: Keys::Fetched(Jwks::new(source, pause, Arc::clone(checked))),
             claims: Claims::configured(settings),
+            teams: settings.teams.clone(),
         }
     }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use jsonwebtoken::dangerous::insecure_decode_claims;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::{DecodingKey, Validation, decode};
-use permanence_service::config::{Auth, IssuerTeams, Limits};
+use permanence_service::config::{Auth, Limits};
 use permanence_store::clock::Clock;
 use serde_json::Value;
 
@@ -32,7 +32,6 @@ pub fn install_crypto() {
 #[derive(Clone)]
 pub struct Authenticator {
     issuers: Arc<HashMap<String, Issuer>>,
-    teams: IssuerTeams,
     checked: Arc<TokenCache>,
     limiter: Arc<Limiter>,
 }
@@ -49,16 +48,9 @@ impl Authenticator {
             issuers: Arc::new(
                 others.chain(own).map(|issuer| (issuer.name.clone(), issuer)).collect(),
             ),
-            teams: IssuerTeams::default(),
             checked,
             limiter: Arc::new(Limiter::new(limits)),
         }
-    }
-
-    /// The same, translating the teams in tokens. Call it before the first token, because checked tokens are cached.
-    #[must_use]
-    pub fn with_teams(self, teams: IssuerTeams) -> Self {
-        Self { teams, ..self }
     }
 
     /// Returns the caller named by a token, and what is left of their rate limit if they have one.
@@ -103,7 +95,7 @@ impl Authenticator {
         let claims = verified(token, &key, &presented, issuer).map_err(refused)?;
         let expires = claims.get("exp").and_then(Value::as_f64).unwrap_or_default();
         let principal = issuer.claims.principal(&issuer.name, &claims).map_err(refused)?;
-        let teams = principal.teams.into_iter().map(|it| self.teams.translate(&issuer.name, it));
+        let teams = principal.teams.into_iter().map(|it| issuer.teams.translate(it));
         Ok((Principal { teams: teams.collect(), ..principal }, whole_seconds(expires)))
     }
 }

@@ -2,8 +2,7 @@
 //!
 //! A blank is null or false: what the generated client for C# sends for a member that was not set.
 
-mod released;
-mod strict;
+mod nulls;
 
 use serde_json::{Map, Value, json};
 
@@ -20,12 +19,8 @@ pub struct Members {
     pub booleans: &'static [&'static str],
     /// Those of a dictionary, where every client sends only the nulls that it means.
     pub open: &'static [&'static str],
-    /// Those that the C# client of every release always sends. No other client sends the nested ones together.
+    /// Those that the C# client always sends. Only a patch whose nullable members can all be cleared needs them.
     pub generated: &'static [&'static str],
-    /// Those that only the C# clients of later releases always send.
-    pub generated_later: &'static [&'static str],
-    /// The number of nulls from which version 0.2.0 took them as not set; `None` if it never did.
-    pub unset_from: Option<usize>,
 }
 
 impl Members {
@@ -34,8 +29,6 @@ impl Members {
         booleans: &[],
         open: &[],
         generated: &[],
-        generated_later: &[],
-        unset_from: None,
     };
 }
 
@@ -78,7 +71,7 @@ impl Sent {
         Ok(patch)
     }
 
-    pub(super) fn without_blanks(&self) -> Value {
+    fn without_blanks(&self) -> Value {
         self.without(is_blank)
     }
 

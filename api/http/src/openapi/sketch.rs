@@ -238,9 +238,6 @@ impl Sketch {
 
     /// Completes the description of an operation.
     pub fn into_paths(mut self, endpoint: &Endpoint) -> Paths {
-        if endpoint.method == "PATCH" {
-            self.answer_header(200, "Ignored-Nulls");
-        }
         let Endpoint { id, path, deprecated, .. } = *endpoint;
         let method = match endpoint.method {
             Method::POST => HttpMethod::Post,
@@ -325,10 +322,6 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
         "Export-Complete" => (
             "`false` if children may be missing: some cannot be sent, the caller's scope is not the whole council, or some cases are hidden.",
             "true",
-        ),
-        "Ignored-Nulls" => (
-            "Only without strict mode: the fields that kept their value although the patch has null for them; absent if there are none. A patch that names every field, or has the `User-Agent` of the generated C# client, may need `clear`.",
-            "/socialWorker, /team",
         ),
         "Unprintable-Characters" => (
             "Number of different characters that the PDF file shows as a mark, because its fonts lack them; absent if there are none. The HTML page has the full text.",

@@ -64,7 +64,7 @@ impl Watcher {
         thread::Builder::new().name("import folders".to_owned()).spawn(move || {
             runtime.block_on(async {
                 let mut folders: Vec<Folder> =
-                    folders.into_iter().map(|it| Folder::new(it, &services)).collect();
+                    folders.into_iter().map(Folder::new).collect();
                 loop {
                     for folder in &mut folders {
                         folder.scan(&services.latest()).await;
@@ -85,7 +85,7 @@ struct Folder {
     council: CouncilCode,
     path: PathBuf,
     declared: Declared,
-    keeps_files: bool,
+    keep_files: bool,
     keep_days: Option<u16>,
     seen: Vec<ScannedFile>,
     /// Files that the server has read and not yet moved or deleted, and the folder of their import.
@@ -95,16 +95,15 @@ struct Folder {
 }
 
 impl Folder {
-    fn new(folder: ImportFolder, services: &Services) -> Self {
+    fn new(folder: ImportFolder) -> Self {
         let open = unreported(&folder.path.join(DONE));
         let declared = Declared { complete: folder.complete, store_names: folder.store_names };
-        let keeps_files = !services.access.report_only.contains(&folder);
-        let ImportFolder { council, path, keep_days, .. } = folder;
+        let ImportFolder { council, path, keep_files, keep_days, .. } = folder;
         Self {
             council,
             path,
             declared,
-            keeps_files,
+            keep_files,
             keep_days,
             seen: Vec::new(),
             taken: None,
@@ -116,7 +115,7 @@ impl Folder {
         let actor = Actor { id: ACTOR.to_owned(), role: None };
         let caller = Caller { actor, operation: "createImport", ..Caller::of_jobs(&self.council) };
         let outcome = self.take_files(services, &caller).await;
-        services.failures().note_scan(&self.path, outcome.is_err());
+        services.failures.note_scan(&self.path, outcome.is_err());
         if let Err(cause) = outcome {
             self.warn("files in an import folder not imported; the next scan will retry", &cause);
         }
@@ -160,7 +159,7 @@ impl Folder {
         let mut arriving = Arriving::begin(services, caller)?;
         let new_id = arriving.id;
         // The files of the earlier import are gone, so their sender cannot see that these are the same.
-        (arriving.declared, arriving.again) = (self.declared, !self.keeps_files);
+        (arriving.declared, arriving.again) = (self.declared, !self.keep_files);
         let is_dry = self.seen.iter().any(|it| it.marker() == Some(Marker::DryRun));
         let sent = send(&self.path, &self.seen, &mut arriving).await;
         let made = async {
@@ -188,7 +187,7 @@ impl Folder {
     fn clear_away(&mut self) -> Result<(), StoreError> {
         let Some((taken, done)) = &self.taken else { return Ok(()) };
         for file in files::list(&self.path)?.iter().filter(|it| taken.contains(it)) {
-            if self.keeps_files {
+            if self.keep_files {
                 let to = done.join(&file.name);
                 fs::create_dir_all(to.parent().unwrap_or(done))?;
                 fs::rename(self.path.join(&file.name), &to)?;
@@ -205,7 +204,7 @@ impl Folder {
         for (id, folder) in self.open.clone() {
             let import = &service::get(services, caller, id).await?.import;
             if matches!(import.status, ImportStatus::Succeeded | ImportStatus::Failed) {
-                Report { services, caller, import, has_files: self.keeps_files }
+                Report { services, caller, import, has_files: self.keep_files }
                     .write(&folder)
                     .await?;
                 self.open.remove(&id);

@@ -72,18 +72,17 @@ pub struct UndoResult {
 /// # Errors
 ///
 /// [`ServiceError::NotFound`] if the council has no import with this id, [`ServiceError::Conflict`] if it has not ended, there
-/// is nothing to undo, or strict access hides one of its cases from the caller, [`ServiceError::BuiltOn`] if later changes depend on it.
+/// is nothing to undo, or one of its cases is hidden from the caller, [`ServiceError::BuiltOn`] if later changes depend on it.
 pub async fn undo(
     services: &Services,
     caller: &Caller,
     id: ImportId,
     reason: String,
 ) -> Result<Followed, ServiceError> {
-    let strict = services.access.strict;
     let found = services.work(caller).list(async move |conn, caller| {
         let Followed { import, undo: known } = with_undo(conn, caller, id).await?;
         if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
-            may_be_undone(conn, caller, &import, strict).await?;
+            may_be_undone(conn, caller, &import).await?;
         }
         Ok::<_, ServiceError>((import, known))
     });
@@ -141,7 +140,6 @@ async fn may_be_undone(
     conn: &mut Conn,
     caller: &Caller,
     import: &Import,
-    strict: bool,
 ) -> Result<(), ServiceError> {
     let conflict = |text: &str| Err(ServiceError::Conflict(text.to_owned()));
     if import.kind == SYNC {
@@ -153,7 +151,7 @@ async fn may_be_undone(
     if [ImportStatus::Queued, ImportStatus::Running].contains(&import.status) {
         return conflict("This import has not ended yet. Undo it afterwards.");
     }
-    if strict && changed_hidden_case(conn, caller, import.id).await? {
+    if changed_hidden_case(conn, caller, import.id).await? {
         return conflict(
             "This import changed a case that you may not read. Only a caller with access to all its cases can undo it. Ask someone with the permission access.manage.",
         );

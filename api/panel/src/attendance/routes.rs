@@ -212,7 +212,7 @@ impl AttendanceRecord {
 ///
 /// If you name no `chair`, or the chair is away for a booking, the chair is the person present whose role comes first under
 /// `chair` in the rulebook. If several people present have that role, the quorum may be unknown, so list all but one of them in
-/// another role. Once the minutes are approved, a chair cannot add themselves to the list. In strict mode, a chair who is not
+/// another role. Once the minutes are approved, a chair cannot add themselves to the list. A chair who is not
 /// appointed to the panel cannot do so after the day of the sitting.
 #[op(put "/v1/councils/{council}/sittings/{sittingId}/attendance", tag = "Panel", also(409, 503))]
 async fn record_attendance(

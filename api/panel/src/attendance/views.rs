@@ -38,7 +38,7 @@ pub struct InterestRecord {
     #[rule(len(1, 2000))]
     #[schema(example = "Knows the carers.")]
     pub interest: String,
-    /// Whether the person stands down for this booking. They then do not count for its quorum. In strict mode their seats and their
+    /// Whether the person stands down for this booking. They then do not count for its quorum. Their seats and their
     /// chairing no longer open the child at any sitting.
     pub stands_down: bool,
 }

@@ -55,9 +55,7 @@ pub async fn withdraw(
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
-    if context.services.is_strict() {
-        refuse_only_named(&context.caller, &item.child.case, context.services.today())?;
-    }
+    refuse_only_named(&context.caller, &item.child.case, context.services.today())?;
     // A client that closes a case and then withdraws its booking does not expect the server to have changed that.
     let is_by_closure = is_deferred_by_closure(&item.booking);
     let admits: Admits =

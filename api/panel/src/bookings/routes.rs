@@ -306,7 +306,7 @@ async fn get_booking(
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
     let mut judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
-    let kept = Kept::of(&context, &who.present_scope(), &judged.item);
+    let kept = Kept::of(&who.present_scope(), &judged.item);
     judged.item.papers = judged.item.papers.drain(..).filter_map(|it| kept.paper(it)).collect();
     BookingView::with_outcomes(&context, &judged).await
 }

@@ -106,13 +106,13 @@ async fn of_tasks(
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids =
         cases_of(tasks.iter().filter(|task| task.due_on.is_some()).filter_map(|task| task.case_id));
-    let (work, as_of) = (context.work(), context.services.access_as_of());
+    let (work, as_of) = (context.work(), context.services.today());
     let claims = work
         .list(async move |conn, caller| claims_on_cases(conn, &caller.council, &ids, as_of).await);
     let mut claims = claims.await?;
     claims.retain(|it| {
         it.sitting_id.is_none()
-            && it.holds_on(as_of.today)
+            && it.holds_on(as_of)
             && Some(&it.person) == person.reference.as_ref()
     });
     let own: BTreeSet<CaseId> = claims.iter().map(|it| it.case_id).collect();

@@ -60,6 +60,6 @@ pub(super) async fn log(services: &Services, council: &CouncilCode, id: Calendar
     let line = [RevokedCalendar { council: council.clone(), revokes_calendar: id }];
     let added = async { LogFile::read(folder, council)?.add(&services.store, &line).await };
     if added.await.is_err() {
-        services.logs().with(council, |it| it.alerts.is_failing = true);
+        services.logs.with(council, |it| it.alerts.is_failing = true);
     }
 }

@@ -38,7 +38,7 @@ pub struct WithKey {
 ///
 /// # Errors
 /// [`ServiceError::Invalid`] if the panel or the person does not exist, or if the person is another one and the caller does not
-/// manage the panel; with strict access also if the person has left.
+/// manage the panel, or if the person has left.
 pub async fn create(
     context: &CouncilContext,
     new: NewFeed,
@@ -81,7 +81,7 @@ async fn whose(context: &CouncilContext, new: &NewFeed) -> Result<CalendarOf, Se
         let message = "Only those who manage panels can create calendars of others.";
         return Err(ServiceError::invalid("/personId", "not_yourself", message));
     }
-    if context.services.access.strict && person.has_left(context.services.today()) {
+    if person.has_left(context.services.today()) {
         let message = "This person has left, so their calendar would not work.";
         return Err(ServiceError::invalid("/personId", "has_left", message));
     }

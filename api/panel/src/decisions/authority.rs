@@ -4,7 +4,6 @@
 use permanence_cases::record::Case;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
-use permanence_core::{Code, Effect, Finding};
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::access::covers;
@@ -12,7 +11,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::hearing::Hearing;
 use super::history::is_history;
@@ -28,14 +27,6 @@ pub(crate) struct Authority(PanelFile);
 impl Authority {
     /// For the offers of these decisions, each with whether the caller can open its case.
     pub(crate) async fn load<'a>(
-        context: &CouncilContext,
-        all: impl Iterator<Item = (&'a Decision, bool)>,
-    ) -> Result<Self, ServiceError> {
-        let can_be_refused = all.filter(|(it, is_readable)| is_refused(context, it, *is_readable));
-        Self::of(context, can_be_refused).await
-    }
-
-    async fn of<'a>(
         context: &CouncilContext,
         all: impl Iterator<Item = (&'a Decision, bool)>,
     ) -> Result<Self, ServiceError> {
@@ -57,20 +48,19 @@ impl Authority {
         file.map(Self)
     }
 
-    /// Checks that the caller may withdraw or correct a decision. Returns whether that needs a warning.
+    /// Checks that the caller may withdraw or correct a decision.
     pub(crate) fn may_change(
         &self,
         context: &CouncilContext,
         decision: &Decision,
         case: Option<&Case>,
         is_readable: bool,
-    ) -> Result<bool, ServiceError> {
+    ) -> Result<(), ServiceError> {
         if needs_no_post(context, decision, is_readable) || self.overrules(context, decision, case)
         {
-            return Ok(false);
+            return Ok(());
         }
         let message = match post_of(decision).as_str() {
-            _ if !is_refused(context, decision, is_readable) => return Ok(true),
             post if means_the_chair(post) => "Only the chair for this booking or the head of service can change what the panel decided or recommended.".to_owned(),
             post => format!("This is a decision of the post `{post}`. Ask its holder or the head of service to change it."),
         };
@@ -102,27 +92,15 @@ impl Authority {
     }
 }
 
-/// Checks that the caller may change a decision, and adds the warning if they may only because the mode is not strict.
-pub(super) async fn note_change(
+/// Checks that the caller may change a decision.
+pub(super) async fn check_authority(
     context: &CouncilContext,
-    decision: &mut Decision,
-    (case, is_readable): (&Case, bool),
+    decision: &Decision,
+    case: &Case,
+    is_readable: bool,
 ) -> Result<(), ServiceError> {
-    let authority = Authority::of(context, std::iter::once((&*decision, is_readable))).await?;
-    if authority.may_change(context, decision, Some(case), is_readable)?
-        && let (Value::Array(findings), Ok(code)) = (&mut decision.findings, Code::new(NOT_HELD))
-    {
-        let message =
-            "This was withdrawn or corrected by a user who does not hold the post that decided.";
-        findings.push(json!(Finding::new(code, Effect::Flag, message)));
-    }
-    Ok(())
-}
-
-/// Whether a caller without authority is refused, and not only warned. Without strict mode that is only one who cannot open the
-/// case, for the decision of a sitting.
-fn is_refused(context: &CouncilContext, decision: &Decision, is_readable: bool) -> bool {
-    context.services.is_strict() || (!is_readable && decision.booking_id.is_some())
+    let authority = Authority::load(context, std::iter::once((decision, is_readable))).await?;
+    authority.may_change(context, decision, Some(case), is_readable)
 }
 
 /// Those who oversee imports correct history, whose posts may no longer exist. An administrator without the permission to decide

@@ -81,39 +81,29 @@ fn with_facts(
     Ok(outcomes)
 }
 
-/// The allowed outcomes as a text, if this one is not among them.
-///
-/// # Errors
-/// In strict mode [`ServiceError::Invalid`], instead of the text.
-pub(super) fn instead_of(
-    context: &CouncilContext,
+/// Refuses an outcome that is not among the allowed ones, and names these.
+pub(super) fn require_among(
     allowed: &[AllowedOutcome],
     outcome: &Code,
-) -> Result<Option<String>, ServiceError> {
+) -> Result<(), ServiceError> {
     let codes: Vec<&str> = allowed.iter().map(|it| it.code.as_str()).collect();
     if codes.is_empty() || codes.contains(&outcome.as_str()) {
-        return Ok(None);
+        return Ok(());
     }
-    let codes = codes.join(", ");
-    if context.services.is_strict() {
-        let message = format!("The policy does not have this outcome. Use one of: {codes}.");
-        return Err(ServiceError::invalid("/outcome", UNKNOWN_OUTCOME, message));
-    }
-    Ok(Some(codes))
+    let message =
+        format!("The policy does not have this outcome. Use one of: {}.", codes.join(", "));
+    Err(ServiceError::invalid("/outcome", UNKNOWN_OUTCOME, message))
 }
 
-/// In strict mode, refuses an outcome that the policy does not offer for these facts, even if no clause forbids it.
+/// Refuses an outcome that the policy does not offer for these facts, even if no clause forbids it.
 pub(super) fn refuse_unknown(
     context: &CouncilContext,
     on: NaiveDate,
     facts: &Facts,
     outcome: &Code,
 ) -> Result<(), ServiceError> {
-    if context.services.is_strict() {
-        let question = context.council.ask(on, facts.clone()).question;
-        instead_of(context, &allowed(context.policy(on)?, &question), outcome)?;
-    }
-    Ok(())
+    let question = context.council.ask(on, facts.clone()).question;
+    require_among(&allowed(context.policy(on)?, &question), outcome)
 }
 
 /// Whether a decision with this outcome would ask for another decision.

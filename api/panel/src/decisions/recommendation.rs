@@ -9,7 +9,7 @@ use permanence_store::ids::{BookingId, DecisionId};
 
 use super::hearing::Hearing;
 use super::judgement::{check, not_before_sitting};
-use super::outcomes::{UNKNOWN_OUTCOME, instead_of, outcomes_of};
+use super::outcomes::{UNKNOWN_OUTCOME, outcomes_of, require_among};
 use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
@@ -109,9 +109,8 @@ async fn plan(
     made.booking_id = Some(item.booking.id);
     made.sitting_id = Some(item.sitting.id);
     made.operation = permanence_core::Capability::Quorum.as_str().to_owned();
-    let unknown = unknown_outcome(context, &item, &new.outcome)?;
-    let findings: Vec<&Finding> = judged.answer.findings.iter().chain(&unknown).collect();
-    made.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
+    require_among(&outcomes_of(context, &item)?, &new.outcome)?;
+    made.findings = serde_json::to_value(&judged.answer.findings).map_err(StoreError::from)?;
     made.quorum = serde_json::to_value(&judged.answer).map_err(StoreError::from)?;
     let recorded_by = recorder(context).await?;
     made.note(|details| {
@@ -121,21 +120,6 @@ async fn plan(
     });
     note_posts(context, &mut made, &item.child.case, Some(&item)).await?;
     Ok((item, made))
-}
-
-/// A warning if the policy does not have the outcome, because no decision can then follow the recommendation.
-fn unknown_outcome(
-    context: &CouncilContext,
-    item: &Item,
-    outcome: &Code,
-) -> Result<Option<Finding>, ServiceError> {
-    let Some(codes) = instead_of(context, &outcomes_of(context, item)?, outcome)? else {
-        return Ok(None);
-    };
-    let message = format!(
-        "The policy does not have this outcome. Withdraw the recommendation, and record it as one of: {codes}."
-    );
-    Ok(Code::new(UNKNOWN_OUTCOME).ok().map(|code| Finding::new(code, Effect::Flag, message)))
 }
 
 /// Removes a withdrawn recommendation from its booking.

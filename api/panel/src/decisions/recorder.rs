@@ -109,7 +109,7 @@ pub(super) async fn note_posts(
             post if ratifier == Some(post) => "/facts/ratifiedBy",
             _ => "/decidedBy",
         };
-        OnBehalf::check(context, std::slice::from_ref(note), pointer)?;
+        OnBehalf::check(std::slice::from_ref(note), pointer)?;
     }
     if let Value::Array(findings) = &mut decision.findings {
         findings.extend(notes.iter().filter_map(OnBehalf::finding).map(|finding| json!(finding)));

@@ -158,7 +158,7 @@ async fn get_urgent_decision_form(
 ///
 /// For requests that cannot wait for the next sitting. The council's policy determines which requests qualify, who may
 /// decide and for which reasons; any other decision returns 422 with the clause. If the policy names no post for
-/// the request, the head of service decides, and strict mode refuses any other post. Such a decision awaits ratification, and
+/// the request, the head of service decides, and any other post is refused. Such a decision awaits ratification, and
 /// until then it ends no finding and no postponed request.
 #[op(post "/v1/councils/{council}/urgent-decisions", tag = "Panel", also(409, 503))]
 async fn record_urgent_decision(

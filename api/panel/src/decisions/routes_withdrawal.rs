@@ -48,7 +48,7 @@ pub struct DecisionCorrection {
 /// tasks are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Tasks that are already
 /// completed stay completed.
 ///
-/// In strict mode, you must have recorded the decision, have chaired its booking, hold the post that decided or be the head of
+/// You must have recorded the decision, have chaired its booking, hold the post that decided or be the head of
 /// service. Otherwise the response is 422 with `post_not_held`. The panel administrator who recorded the decision needs no
 /// permission, until its minutes are approved or a letter is issued.
 ///
@@ -82,7 +82,7 @@ async fn withdraw_decision(
 /// If the decision was imported as `history`, its correction is history too, and is not checked. The correction keeps the date,
 /// the panel and the type of request, unless you send `decidedOn`, `facts.panel` or `facts.requestType`.
 ///
-/// In strict mode, you must have recorded the decision, have chaired its booking, hold the post that decided or be the head of
+/// You must have recorded the decision, have chaired its booking, hold the post that decided or be the head of
 /// service. Otherwise the response is 422 with `post_not_held`. The panel administrator who recorded the decision needs no
 /// permission, until its minutes are approved or a letter is issued.
 ///

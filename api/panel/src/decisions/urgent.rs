@@ -165,7 +165,7 @@ async fn plan(
     refuse(policy, &[&judged.answer, &outcomes], &members, "/outcome")?;
     refuse_unknown(context, decided_on, &with, &new.decision.outcome)?;
     let is_named = names_posts(context, (&with, decided_on), &new.decided_by, &members).await?;
-    let mut warnings = Vec::from_iter(refuse_unnamed(context, &new.decided_by, is_named)?);
+    refuse_unnamed(context, &new.decided_by, is_named)?;
     let actions = &new.decision.actions;
     let needs_panel = code.filter(|_| !is_named);
     let mut ratification = asked_for([&judged.answer, &outcomes]);
@@ -188,15 +188,15 @@ async fn plan(
     let (kind, by_role) = (DecisionKind::Urgent, new.decided_by.to_string());
     let mut decided = decision(context, case_id, kind, &new.decision, decided_on, by_role, &judged);
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
+    let mut warning = None;
     if needs_panel.is_some() {
         let message = "The policy names no post that may decide this request outside panel. The decision counts once the panel has agreed.";
-        warnings.extend(
-            Code::new("awaits_panel").map(|code| Finding::new(code, Effect::Flag, message)),
-        );
+        warning =
+            Code::new("awaits_panel").ok().map(|code| Finding::new(code, Effect::Flag, message));
         decided.details.as_object_mut().map(|it| it.insert(NEEDS_PANEL.to_owned(), true.into()));
     }
     let findings: Vec<_> =
-        judged.answer.findings.iter().chain(&outcomes.findings).chain(&warnings).collect();
+        judged.answer.findings.iter().chain(&outcomes.findings).chain(&warning).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     let recorded_by = recorder(context).await?;
     decided.note(|details| {
@@ -234,21 +234,18 @@ async fn names_posts(
     Ok(false)
 }
 
-/// Refuses anyone but the head of service if the rules name no post. Without strict mode it returns a warning.
+/// Refuses anyone but the head of service if the rules name no post.
 fn refuse_unnamed(
     context: &CouncilContext,
     decided_by: &Code,
     is_named: bool,
-) -> Result<Option<Finding>, ServiceError> {
+) -> Result<(), ServiceError> {
     let message = "The policy names no post that may decide this request outside panel, so only the head of service can.";
     let mut heads =
         roles_in_post(context.policy(context.services.today())?, Role::HeadOfService.as_str());
     match is_named || heads.any(|it| *decided_by == *it) {
-        true => Ok(None),
-        false if context.services.is_strict() => {
-            Err(ServiceError::invalid("/decidedBy", NOT_HELD, message))
-        }
-        false => Ok(Code::new(NOT_HELD).ok().map(|code| Finding::new(code, Effect::Flag, message))),
+        true => Ok(()),
+        false => Err(ServiceError::invalid("/decidedBy", NOT_HELD, message)),
     }
 }
 

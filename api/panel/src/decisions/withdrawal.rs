@@ -14,7 +14,7 @@ use permanence_service::{
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId};
 
-use super::authority::{is_readable, note_change};
+use super::authority::{check_authority, is_readable};
 use super::continued::Continued;
 use super::decision_maker::decides_later;
 use super::history::{corrected, is_history};
@@ -119,7 +119,7 @@ pub(super) async fn correct_as(
         if is_history(&decision) {
             let mut past =
                 corrected(context, &decision, new).map_err(|error| error.below("/decision"))?;
-            note_change(context, &mut past, (&case, true)).await?;
+            check_authority(context, &past, &case, true).await?;
             let by = recorder(context).await?;
             past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
             return Ok((decision, Replacement::Past(Box::new(past))));
@@ -267,7 +267,7 @@ async fn withdrawn(
     let Decided { decision, case, .. } = get(context, id).await?;
     let mut decision = current(Some(decision), admits)?;
     withdrawable(&decision)?;
-    note_change(context, &mut decision, (&case, is_readable(readable, Some(&case)))).await?;
+    check_authority(context, &decision, &case, is_readable(readable, Some(&case))).await?;
     decision.withdrawn_on = Some(context.services.today());
     Ok((decision, case))
 }

@@ -1,13 +1,15 @@
-//! The administrator's task to appoint the chair of a panel that is going to sit. In strict mode a chair's access follows from that.
+//! The administrator's task to appoint the chair of a panel that is going to sit. A chair's access follows from that.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::task::APPOINT_CHAIR;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER, SUBJECT};
+use permanence_core::{Code, CouncilCode};
+use permanence_service::access::chairs::ChairPosts;
 use permanence_service::codes::{in_sentence, label};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::Conn;
+use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
 use super::store::panels_sitting_from;
@@ -15,28 +17,58 @@ use crate::follow_ups::engine::{self, Lock, own_work};
 use crate::follow_ups::record::{Verdict, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::actions_with_code;
-use crate::members::record::PanelMember;
+use crate::members::record::{MemberFilter, PanelMember};
+use crate::members::store::panel_member_list;
 use crate::panel_file::record::{PanelFile, Part};
+
+/// A panel has no appointed chair, now or to come.
+struct Vacancy {
+    /// The last day of its last chair, if it has had one.
+    since: Option<NaiveDate>,
+}
+
+/// The panels of a policy that have no appointed chair.
+pub async fn panels_without_chair<'a>(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    policy: &'a Policy,
+    today: NaiveDate,
+) -> Result<Vec<&'a Code>, StoreError> {
+    let all = MemberFilter::default();
+    let terms = panel_member_list(conn, council, &all, None, i64::from(i32::MAX)).await?;
+    let (posts, panels) =
+        (ChairPosts::of(policy), policy.rulebook.panels.iter().map(|it| &it.code));
+    Ok(panels.filter(|it| vacancy(&terms, &posts, it.as_str(), today).is_some()).collect())
+}
+
+fn vacancy(
+    terms: &[PanelMember],
+    posts: &ChairPosts,
+    panel: &str,
+    today: NaiveDate,
+) -> Option<Vacancy> {
+    let is_chair = |it: &&PanelMember| {
+        it.panel == *panel && it.person_ref.is_some() && posts.has(panel, it.role.as_str())
+    };
+    let ends: Vec<NaiveDate> =
+        terms.iter().filter(is_chair).map(|it| it.to_on).collect::<Option<_>>()?;
+    let since = ends.into_iter().max();
+    (since < Some(today)).then_some(Vacancy { since })
+}
 
 pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
     let (today, council) = (context.services.today(), &context.caller.council);
-    let Some(posts) = context.services.chair_posts(council) else { return Ok(()) };
+    let Ok(policy) = context.policy(today) else { return Ok(()) };
+    let posts = ChairPosts::of(policy);
     let panels = async |conn: &mut Conn| panels_sitting_from(conn, council, today).await;
     let tasks = async |conn: &mut Conn| actions_with_code(conn, council, APPOINT_CHAIR).await;
     let (panels, tasks) = context.read(async |conn, _| conn.both(panels, tasks).await).await?;
     let (file, mut wanted) =
         (PanelFile::default().fetch(context, [Part::Terms]).await?, Vec::new());
     for panel in panels {
-        let is_chair = |it: &&PanelMember| {
-            it.panel == *panel && it.person_ref.is_some() && posts.has(&panel, it.role.as_str())
-        };
-        let ends: Option<Vec<NaiveDate>> =
-            file.terms.iter().filter(is_chair).map(|it| it.to_on).collect();
-        let Some(last) = ends.map(|it| it.into_iter().max()).filter(|last| *last < Some(today))
-        else {
+        let Some(Vacancy { since: last }) = vacancy(&file.terms, &posts, &panel, today) else {
             continue;
         };
-        let policy = context.policy(today)?;
         let mut members = policy.panel(Some(&panel)).into_iter().flat_map(|it| &it.members);
         let post = members.find(|it| posts.has(&panel, it.role.as_str()));
         let post = post.map_or(PANEL_CHAIR, |it| it.role.as_str());

@@ -5,7 +5,7 @@
 //! council. So no response depends on when the job last ran.
 
 mod bookings;
-mod chairs;
+pub mod chairs;
 mod children;
 pub(crate) mod closed;
 mod memory;

@@ -32,9 +32,7 @@ pub async fn approve(
     approvable(&minutes)?;
     let on = on.unwrap_or_else(|| context.services.today());
     let approval = Approval::of(context, minutes, on).await?;
-    if context.services.is_strict() {
-        Approving::of_task(&approval.minutes, on).check(context).await?;
-    }
+    Approving::of_task(&approval.minutes, on).check(context).await?;
     let mut of_children = Vec::new();
     if let Some(id) = approval.minutes.sitting_id.filter(|_| approval.minutes.case_id.is_none()) {
         let progress =

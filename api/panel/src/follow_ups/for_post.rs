@@ -122,7 +122,7 @@ pub(crate) fn may_change(
     Ok(())
 }
 
-/// For a signature in strict mode, the file needs the caller's posts.
+/// For a signature, the file needs the caller's posts.
 pub(crate) fn may_close(
     context: &CouncilContext,
     (file, on): (&PanelFile, NaiveDate),
@@ -139,7 +139,7 @@ pub(crate) fn may_close(
         return Err(lacks(right));
     }
     let Some(post) = signing_post(context, task) else { return Ok(()) };
-    Posts::in_file(context, file, on)?.require(context, post.as_str(), case)
+    Posts::in_file(context, file, on)?.require(post.as_str(), case)
 }
 
 /// The post whose signature a task stands for.

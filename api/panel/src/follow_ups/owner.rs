@@ -102,7 +102,7 @@ impl<'a> Owner<'a> {
         file: PanelFile,
         guards: Part,
     ) -> Result<Self, ServiceError> {
-        let (today, claims) = (context.services.today(), context.services.access_as_of());
+        let (today, claims) = (context.services.today(), context.services.today());
         let file = file.read(context, [guards, Part::Claims(claims), Part::Staff, Part::Terms]);
         let (file, policy) = (file.await?, context.policy(today)?);
         let me = Candidate::calling(&file, &context.caller);
@@ -156,11 +156,9 @@ impl<'a> Owner<'a> {
             (context.services.chair_posts(&context.caller.council), context.services.now());
         let cases = file.case_ids().to_vec();
         let read = context.work().list(async move |conn, caller| {
-            let mut accounts = Accounts::default();
-            if let Some(posts) = &posts {
-                accounts.business =
-                    Some(business(conn, &caller.council, posts, Wanted::Cases(&cases), now).await?);
-            }
+            let chaired =
+                business(conn, &caller.council, &posts, Wanted::Cases(&cases), now).await?;
+            let mut accounts = Accounts { business: Some(chaired), ..Accounts::default() };
             for person in distinct(chairs) {
                 let roles = roles_used(conn, &caller.council, &person).await?;
                 accounts.heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));

@@ -98,8 +98,6 @@ pub struct FollowUpUpdate {
 impl Clearable for FollowUpUpdate {
     const MEMBERS: Members = Members {
         clearable: &["/assigneeId", "/assigneeRef", "/remindOn", "/dueOn"],
-        generated: &["/assigneeId", "/assigneeRef", "/remindOn", "/dueOn"],
-        unset_from: Some(2),
         ..Members::NONE
     };
 }
@@ -195,10 +193,7 @@ async fn update_follow_up(
     body: Changes<FollowUpUpdate>,
 ) -> Reply<Tagged<FollowUpView>> {
     let (context, id) = (who.context()?, path.follow_up_id.into());
-    let stored = async |_: &_| {
-        Ok(FollowUpView::new(&load_any(&context, id).await?, context.services.today()))
-    };
-    let body = body.read(stored).await?;
+    let body = body.0;
     let by_id = body.assignee_id.into_change().map(|id| id.map(|id| Named::Id(id.into())));
     let by_reference = body.assignee_ref.into_change().map(|text| text.map(Named::Reference));
     // Clearing both is no contradiction.

@@ -107,13 +107,8 @@ pub struct FormSubmissionUpdate {
 }
 
 impl Clearable for FormSubmissionUpdate {
-    const MEMBERS: Members = Members {
-        clearable: &["/bookingId"],
-        open: &["/content/*"],
-        generated: &["/content", "/bookingId", "/why"],
-        unset_from: Some(2),
-        ..Members::NONE
-    };
+    const MEMBERS: Members =
+        Members { clearable: &["/bookingId"], open: &["/content/*"], ..Members::NONE };
 }
 
 /// List the submitted forms of a case
@@ -236,9 +231,7 @@ async fn update_form_submission(
     body: Changes<FormSubmissionUpdate>,
 ) -> Reply<Tagged<FormSubmissionDetail>> {
     let (context, id) = (who.context()?, path.submission_id.into());
-    let stored =
-        async |_: &_| Ok(FormSubmissionDetail::from(&service::get(&context, id).await?).submission);
-    let body = body.read(stored).await?;
+    let body = body.0;
     let change = FormChange {
         content: body.content.unwrap_or_default(),
         booking_id: body.booking_id.into_change().map(|id| id.map(Into::into)),

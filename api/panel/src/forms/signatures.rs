@@ -10,21 +10,18 @@ use serde_json::{Map, Value};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 
-/// In strict mode, refuses a new or changed signature for a post that the caller does not hold.
+/// Refuses a new or changed signature for a post that the caller does not hold.
 pub(super) async fn check_signatures(
     context: &CouncilContext,
     case: Option<&Case>,
     before: &Map<String, Value>,
     after: &Map<String, Value>,
 ) -> Result<(), ServiceError> {
-    if !context.services.is_strict() {
-        return Ok(());
-    }
     for post in Role::ALL.iter().filter_map(|role| Code::new(role.as_str()).ok()) {
         let field = camel(&format!("{post}_signature"));
         if after.get(&field).is_some_and(|it| !it.is_null() && before.get(&field) != Some(it)) {
             let note = Posts::of(context, context.services.today()).await?.on_behalf(&post, case);
-            OnBehalf::check(context, note.as_slice(), &format!("/content/{field}"))?;
+            OnBehalf::check(note.as_slice(), &format!("/content/{field}"))?;
         }
     }
     Ok(())

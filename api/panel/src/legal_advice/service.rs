@@ -190,7 +190,7 @@ async fn plan(
     }
     let on_behalf =
         Posts::of(context, given_on).await?.on_behalf(&new.given_by, Some(&item.child.case));
-    OnBehalf::check(context, on_behalf.as_slice(), "/givenBy")?;
+    OnBehalf::check(on_behalf.as_slice(), "/givenBy")?;
     let advice = LegalAdvice {
         id: LegalAdviceId::generate(),
         case_id: item.booking.case_id,

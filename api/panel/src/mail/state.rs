@@ -4,7 +4,6 @@ use chrono::{DateTime, Days, NaiveDate, NaiveDateTime, Utc};
 use permanence_core::calendar::london;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::access::store_claims::AsOf;
 use permanence_service::case_people;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, CaseId, FollowUpId, SittingId};
@@ -89,7 +88,7 @@ impl<'a> State<'a> {
     pub(super) async fn load(context: &'a CouncilContext) -> Result<Self, ServiceError> {
         let work = context.work();
         let (now, today) = (work.now, london::local(work.now).date());
-        let as_of = context.services.access_as_of();
+        let as_of = context.services.today();
         let policy = context.policy(today)?;
         let undated = undated::load(context, policy, today).await?;
         let mut cases: Vec<CaseId> = undated.iter().filter_map(|it| it.case_id).collect();
@@ -211,7 +210,7 @@ async fn with_cases(
     council: &CouncilCode,
     file: PanelFile,
     (days, of_tasks): (&[Day], Vec<CaseId>),
-    (now, as_of): (DateTime<Utc>, AsOf),
+    (now, as_of): (DateTime<Utc>, NaiveDate),
 ) -> Result<PanelFile, StoreError> {
     let cases_of = |day: &Day| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
     let file = file.for_cases(days.iter().filter(|day| day.is_upcoming).flat_map(cases_of));

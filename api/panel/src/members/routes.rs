@@ -127,8 +127,6 @@ impl Clearable for MemberUpdate {
     const MEMBERS: Members = Members {
         clearable: &["/personRef", "/toOn", "/note", "/independent", "/qualifiedOn"],
         booleans: &["/independent"],
-        generated: &["/name", "/personRef", "/fromOn", "/toOn", "/note"],
-        unset_from: Some(3),
         ..Members::NONE
     };
 }
@@ -220,7 +218,7 @@ async fn list_members(
 /// defines the posts; a post that the panel does not have returns 422.
 ///
 /// `independent` applies only to this panel. `qualifiedOn` applies to all the person's appointments, and experience counts up
-/// to the day of the sitting. In strict mode a chair cannot appoint themselves, or a chair.
+/// to the day of the sitting. A chair cannot appoint themselves, or a chair.
 #[op(post "/v1/councils/{council}/members", tag = "Panel", also(409, 503))]
 async fn appoint_member(
     who: Authz<scope::PanelManage>,
@@ -246,11 +244,11 @@ async fn appoint_member(
         qualified_on: body.qualified_on,
     };
     let is_own = new.person_ref.as_ref() == Some(&context.caller.actor.id);
-    let warnings = check_authority(&context, is_own.then_some("/personRef").as_slice())?;
+    check_authority(&context, is_own.then_some("/personRef").as_slice())?;
     // The response is stored with the appointment, so its findings are needed first. `appoint` reports what is invalid.
     let planned: Vec<PanelMember> =
         service::plan(&context, new.clone(), context.work().now).into_iter().collect();
-    let findings = [on_members(&context, &planned).await?.concat(), warnings].concat();
+    let findings = on_members(&context, &planned).await?.concat();
     let council = context.caller.council.clone();
     let answer = move |member: &PanelMember| {
         let location = format!("/v1/councils/{council}/members/{}", member.id);
@@ -289,8 +287,7 @@ async fn update_member(
     body: Changes<MemberUpdate>,
 ) -> Reply<Tagged<MemberView>> {
     let (context, id) = (who.context()?, path.member_id.into());
-    let stored = async |_: &_| Ok(MemberView::new(&service::get(&context, id).await?, Vec::new()));
-    let body = body.read(stored).await?;
+    let body = body.0;
     if who.chairing().is_some() {
         let member = service::get(&context, id).await?;
         refuse_to_chair(&who, &member.panel, member.role.as_str())?;
@@ -304,15 +301,13 @@ async fn update_member(
         independent: body.independent,
         qualified_on: body.qualified_on.into_change(),
     };
-    let mut warnings = Vec::new();
     if context.caller.rights.manages_only_as_chair() {
         let member = service::get(&context, id).await?;
         let field = own_appointment(&member, &change, &context.caller.actor.id);
-        warnings = check_authority(&context, field.as_slice())?;
+        check_authority(&context, field.as_slice())?;
     }
     let member = service::update(&context, id, admits(version), change).await?;
-    let mut findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
-    findings.extend(warnings);
+    let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
     Ok(Tagged::new(MemberView::new(&member, findings), member.version))
 }
 
@@ -336,7 +331,7 @@ fn refuse_to_chair(
     post: &str,
 ) -> Result<(), ServiceError> {
     who.chairing().map_or(Ok(()), |it| it.require_panel(panel))?;
-    if who.services().chair_posts(who.council()).is_some_and(|it| it.has(panel.as_str(), post)) {
+    if who.services().chair_posts(who.council()).has(panel.as_str(), post) {
         let message = "Only the panel administrator or the head of service can appoint a chair, or change their term.";
         return Err(ServiceError::invalid("", "post_not_held", message));
     }

@@ -247,16 +247,7 @@ async fn update_minutes(
 ) -> Reply<Tagged<MinutesView>> {
     let (context, id) = (who.context()?, path.minutes_id.into());
     let privileged = privileged(&who).await?;
-    let stored = async |patch: &MinutesUpdate| {
-        let mut view =
-            MinutesView::from(&service::get_for_caller(&context, id, privileged.clone()).await?);
-        let named = |item: &MinutesItemUpdate| {
-            view.entries.iter().find(|entry| entry.booking_id == item.booking_id).cloned()
-        };
-        view.entries = patch.entries.iter().filter_map(named).collect();
-        Ok(view)
-    };
-    let body = body.read(stored).await?;
+    let body = body.0;
     let for_siblings = body.entries.iter().map(|item| item.for_siblings).collect();
     let items = body.entries.into_iter().map(|item| ItemChanges {
         booking_id: item.booking_id.into(),

@@ -52,7 +52,7 @@ pub struct MinutesDistribution {
 /// the code `minutes` that the decisions of the sitting require, and creates what the policy requires after that.
 ///
 /// The person who chaired the sitting approves. Once they have left, or after twelve weeks, the panel's present chair does. After
-/// twelve weeks a chair no longer sees a closed case, so in strict mode the administrator records the approval of such minutes.
+/// twelve weeks a chair no longer sees a closed case, so the administrator records the approval of such minutes.
 #[op(post "/v1/councils/{council}/minutes/{minutesId}/approval", tag = "Panel", also(409, 503))]
 async fn approve_sitting_minutes(
     who: Authz<scope::PanelRecord>,

@@ -264,11 +264,7 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
         let (Ok(requested_by), Ok(decided_by)) = (Code::new(TEAM_MANAGER), Code::new(post)) else {
             continue;
         };
-        let held = OnBehalf::check(
-            context,
-            posts.overriding(&decided_by, &item.child.case).as_slice(),
-            "",
-        );
+        let held = OnBehalf::check(posts.overriding(&decided_by, &item.child.case).as_slice(), "");
         let keeping = Keeping { requested_by, decided_by, reason: "Any reason.".to_owned() };
         let allowed = match judge_keeping(context, item, &keeping).await {
             // The caller chooses the other fields.

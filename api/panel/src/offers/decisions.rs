@@ -103,8 +103,7 @@ impl DecisionOffers {
 
     pub(crate) fn checks(&self, decision: &Decision, case: Option<&Case>) -> Checks {
         let is_readable = is_readable(&self.readable, case);
-        let changes =
-            self.authority.may_change(&self.context, decision, case, is_readable).map(drop);
+        let changes = self.authority.may_change(&self.context, decision, case, is_readable);
         let decides = |id: BookingId| self.hearings.decides(id);
         let mut ratifying = self.ratifying(decision).map(|it| decides(it.id)).peekable();
         let ratifies = match ratifying.peek() {

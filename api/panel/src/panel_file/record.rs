@@ -8,7 +8,6 @@ use permanence_service::Caller;
 use permanence_service::access::claims::Claim;
 use permanence_service::access::cover::Cover;
 use permanence_service::access::readers::Guards;
-use permanence_service::access::store_claims::AsOf;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::of_cases::distinct;
 
@@ -37,7 +36,7 @@ pub(crate) enum Part {
     /// The same for all cases of the council.
     AllGuards(DateTime<Utc>),
     /// The posts and seats that give access to the cases.
-    Claims(AsOf),
+    Claims(NaiveDate),
     /// The sittings, and those of the bookings and tasks that are loaded.
     Sittings,
     /// The bookings of the sittings.

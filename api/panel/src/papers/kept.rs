@@ -1,7 +1,6 @@
-//! With strict access, a seat that has ended keeps only the papers and files that it had.
+//! A seat that has ended keeps only the papers and files that it had.
 
 use chrono::NaiveDate;
-use permanence_service::CouncilContext;
 use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::access::covers;
 use permanence_service::fact_sheet::local_day;
@@ -17,10 +16,9 @@ pub struct Kept(Option<NaiveDate>);
 impl Kept {
     /// `present` is the reader's scope without the seats that have ended.
     #[must_use]
-    pub fn of(context: &CouncilContext, present: &CaseScope, item: &Item) -> Self {
+    pub fn of(present: &CaseScope, item: &Item) -> Self {
         let case = &item.child.case;
-        let has_ended = context.services.access.strict
-            && !covers(present, case.id, case.social_worker.as_ref(), case.team.as_ref());
+        let has_ended = !covers(present, case.id, case.social_worker.as_ref(), case.team.as_ref());
         Self(item.sitting.held_on.checked_add_days(SEAT_LASTS).filter(|_| has_ended))
     }
 

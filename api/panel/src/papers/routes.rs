@@ -172,7 +172,7 @@ async fn withdraw_paper(
 /// roles may request and approve this; any other role returns 422 with the clause. A panel administrator records it for the
 /// post in `decidedBy`.
 ///
-/// In strict mode, any other caller must hold the post in `decidedBy`, or be the head of service. If that post is the chair's,
+/// Any other caller must hold the post in `decidedBy`, or be the head of service. If that post is the chair's,
 /// they must be the chair for this booking.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/removal-override", tag = "Panel", also(409, 503))]
 async fn override_paperwork_removal(

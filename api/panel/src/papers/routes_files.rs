@@ -212,7 +212,7 @@ async fn download_paper_file(
 ) -> Reply<About<Attachment>> {
     let context = who.context()?;
     let (paper, item) = files::load(&context, path.paper_id.into()).await?;
-    let kept = Kept::of(&context, &who.present_scope(), &item);
+    let kept = Kept::of(&who.present_scope(), &item);
     let paper = kept.paper(paper).ok_or_else(Problem::not_found)?;
     if paper.is_privileged() {
         check_privilege(&who, paper.case_id).await?;

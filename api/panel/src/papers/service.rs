@@ -243,10 +243,10 @@ pub(super) async fn note_approvals(
     // A second approver names the first too, because a rule may read only the latest paper.
     let approves =
         paper.approvals.iter().any(|post| posts.holds(post.as_str(), Some(&item.child.case)));
-    if approves && context.services.is_strict() {
+    if approves {
         added.retain(|note| !is_confirmed(&item.papers, &paper.document, &note.post));
     }
-    OnBehalf::check(context, &added, "/approvals")?;
+    OnBehalf::check(&added, "/approvals")?;
     notes.extend(added);
     OnBehalf::set_in(&mut paper.details, &notes);
     Ok(())
@@ -320,7 +320,7 @@ pub async fn keep_on_list(
     let Keeping { requested_by, decided_by, reason } = keeping;
     let posts = keeping_posts(context, &item).await?;
     let note = posts.overriding(&decided_by, &item.child.case);
-    OnBehalf::check(context, note.as_slice(), "/decidedBy")?;
+    OnBehalf::check(note.as_slice(), "/decidedBy")?;
     let maintained = Maintained { requested_by, decided_by, on: today, edition };
     change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;

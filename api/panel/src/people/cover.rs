@@ -104,7 +104,7 @@ pub(super) async fn warnings(
 ) -> Result<Vec<Finding>, ServiceError> {
     let today = context.services.today();
     let Some(cover) = person.cover().filter(|it| today <= it.until) else { return Ok(Vec::new()) };
-    let (absent, as_of) = (cover.absent.clone(), context.services.access_as_of());
+    let (absent, as_of) = (cover.absent.clone(), context.services.today());
     let read = context.work().list(async move |conn, caller| {
         let terms = panel_member_list_of_person(conn, &caller.council, &absent).await?;
         let has_cases = opens_a_case(conn, &caller.council, &absent, as_of).await?;

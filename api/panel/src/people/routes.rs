@@ -185,18 +185,6 @@ impl Clearable for PersonUpdate {
             "/coveredUntil",
         ],
         booleans: &["/dailySummary"],
-        generated: &[
-            "/reference",
-            "/team",
-            "/email",
-            "/phone",
-            "/note",
-            "/leftOn",
-            "/name",
-            "/roles",
-            "/externalRefs",
-        ],
-        unset_from: Some(4),
         ..Members::NONE
     };
 }
@@ -230,7 +218,7 @@ async fn list_people(
 /// to them.
 ///
 /// An `integration_client` gets no post from a person's record, a case or an appointment, because it could write those records
-/// itself. In strict mode a chair cannot set `reference`, `externalRefs`, `roles` or `leftOn`.
+/// itself. A chair cannot set `reference`, `externalRefs`, `roles` or `leftOn`.
 #[op(post "/v1/councils/{council}/people", tag = "People", also(409))]
 async fn create_person(
     who: Authz<scope::PanelManage>,
@@ -241,11 +229,10 @@ async fn create_person(
     let council = context.caller.council.clone();
     body.cleared()?;
     let new = new_person(body.0)?;
-    let findings = check_authority(&context, &authority::set_by(&new))?;
+    check_authority(&context, &authority::set_by(&new))?;
     let answer = move |person: &Person| {
         let location = format!("/v1/councils/{council}/people/{}", person.id);
-        let view = PersonView { findings: findings.clone(), ..PersonView::from(person) };
-        Ok(Created::new(view, location, person.version))
+        Ok(Created::new(PersonView::from(person), location, person.version))
     };
     let (reference, (once, created)) = (new.reference.clone(), once(&key, &context.caller, answer));
     created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
@@ -282,8 +269,8 @@ async fn get_person(
 /// Update a person
 ///
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. A person who has left keeps their
-/// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record. In strict
-/// mode a chair cannot change `reference`, `externalRefs`, `roles`, `leftOn`, or the `team` of a manager.
+/// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record. A chair
+/// cannot change `reference`, `externalRefs`, `roles`, `leftOn`, or the `team` of a manager.
 ///
 /// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts, tasks and mail, for example
 /// during leave. The person, the manager of their team, the panel administrator and the head of service can set them. Cover lasts
@@ -300,8 +287,7 @@ async fn update_person(
     body: Changes<PersonUpdate>,
 ) -> Reply<Tagged<PersonView>> {
     let (context, id) = (who.context()?, path.person_id.into());
-    let stored = async |_: &_| Ok(PersonView::from(&service::get(&context, id).await?));
-    let body = body.read(stored).await?;
+    let body = body.0;
     let mut changes = PersonChanges {
         reference: body.reference.into_change(),
         name: kept("/name", body.name)?,
@@ -341,18 +327,15 @@ async fn update_person(
                 changes.only_own(&person).filter(is_allowed).ok_or_else(|| forbidden(detail))?;
         }
     }
-    let mut findings = Vec::new();
     if rights.manages_only_as_chair() {
         let person = service::get(&context, id).await?;
         let changed = authority::changed_by(&changes, &person, &context.caller);
-        findings = check_authority(&context, &changed)?;
+        check_authority(&context, &changed)?;
     }
     let reference = changes.reference.clone().flatten();
     let sends_cover = cover.by.is_some() || cover.until.is_some();
     let updated = service::update_with_cover(&context, id, admits(version), changes, cover).await;
     let person = naming_other(&context, reference, updated).await?;
-    if sends_cover {
-        findings.extend(warnings(&context, &person).await?);
-    }
+    let findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
     Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))
 }

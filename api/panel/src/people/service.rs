@@ -115,9 +115,9 @@ pub async fn get(context: &CouncilContext, id: PersonId) -> Result<Person, Servi
     found.filter(|person| may_see(context, person.kind)).ok_or(ServiceError::NotFound)
 }
 
-/// Carers belong to no case, so with strict access they are only for callers whose scope is the council.
+/// Carers belong to no case, so they are only for callers whose scope is the council.
 fn may_see(context: &CouncilContext, kind: PersonKind) -> bool {
-    kind != PersonKind::Carer || context.caller.scope.all || !context.services.access.strict
+    kind != PersonKind::Carer || context.caller.scope.all
 }
 
 /// Finds the person whom a request names.

@@ -48,7 +48,7 @@ impl Approving {
         self.check_in(context, &PanelFile::of_sittings(self.sitting).fetch(context, parts).await?)
     }
 
-    /// Strict mode refuses an approval that would have a warning.
+    /// Refuses a caller who may not approve, or record the approval.
     pub(crate) fn check_in(
         self,
         context: &CouncilContext,
@@ -70,7 +70,7 @@ impl Approving {
             true => Some(posts.declared(&post)),
             false => posts.on_behalf(&post, None),
         });
-        OnBehalf::check(context, note.as_slice(), "")?;
+        OnBehalf::check(note.as_slice(), "")?;
         Ok(Approver { note, is_successor: false })
     }
 

@@ -4,8 +4,8 @@ use permanence_core::contract::code::PANEL;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Effect, Finding};
+use permanence_service::ServiceError;
 use permanence_service::codes::label;
-use permanence_service::{CouncilContext, ServiceError};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
@@ -62,10 +62,15 @@ impl OnBehalf {
         details
     }
 
-    /// The warning, unless it is the user's job to record for others and they do not name the child's social worker.
+    /// Whether it is the user's job to record for others, and they do not name the child's social worker.
+    const fn is_allowed(&self) -> bool {
+        self.permitted && !self.names_worker
+    }
+
+    /// The warning on a note that is not allowed. Only records from before version 2.0 have one.
     #[must_use]
     pub fn finding(&self) -> Option<Finding> {
-        let code = Code::new(NOT_HELD).ok().filter(|_| !self.permitted || self.names_worker)?;
+        let code = Code::new(NOT_HELD).ok().filter(|_| !self.is_allowed())?;
         let message = match self.names_worker {
             true => NAMES_WORKER,
             false => "This was recorded for a post by a user who does not hold it.",
@@ -75,14 +80,9 @@ impl OnBehalf {
         Some(finding)
     }
 
-    /// In strict mode, refuses a request with a note that would have a warning. `pointer` is the field that names the post.
-    pub fn check(
-        context: &CouncilContext,
-        notes: &[Self],
-        pointer: &str,
-    ) -> Result<(), ServiceError> {
-        let unfit = notes.iter().find(|note| note.finding().is_some());
-        match unfit.filter(|_| context.services.is_strict()) {
+    /// Refuses a request with a note that is not allowed. `pointer` is the field that names the post.
+    pub fn check(notes: &[Self], pointer: &str) -> Result<(), ServiceError> {
+        match notes.iter().find(|note| !note.is_allowed()) {
             None => Ok(()),
             Some(note) if note.names_worker => {
                 Err(ServiceError::invalid("/onBehalfOf", NOT_HELD, NAMES_WORKER))

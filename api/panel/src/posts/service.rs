@@ -31,7 +31,6 @@ pub struct Posts<'a> {
     chair: Chair,
     recorder: Recorder,
     records_for_others: bool,
-    is_strict: bool,
     on: NaiveDate,
 }
 
@@ -67,7 +66,7 @@ impl<'a> Posts<'a> {
     /// Whether a request of this caller can be refused for a post that they do not hold.
     #[must_use]
     pub fn are_required(context: &CouncilContext) -> bool {
-        context.services.is_strict() && !records_for_others(context.caller.rights)
+        !records_for_others(context.caller.rights)
     }
 
     pub fn new(
@@ -87,7 +86,6 @@ impl<'a> Posts<'a> {
             me: me.clone(),
             covers: covers.clone(),
             chair: Chair::default(),
-            is_strict: context.services.is_strict(),
             on,
             records_for_others: records_for_others(context.caller.rights),
         })
@@ -114,15 +112,10 @@ impl<'a> Posts<'a> {
         Self { chair: chair(self.policy), ..self }
     }
 
-    /// In strict mode, refuses a caller who may not act for a post.
-    pub(crate) fn require(
-        &self,
-        context: &CouncilContext,
-        post: &str,
-        case: Option<&Case>,
-    ) -> Result<(), ServiceError> {
+    /// Refuses a caller who may not act for a post.
+    pub(crate) fn require(&self, post: &str, case: Option<&Case>) -> Result<(), ServiceError> {
         let note = Code::new(post).ok().and_then(|post| self.on_behalf(&post, case));
-        OnBehalf::check(context, note.as_slice(), "")
+        OnBehalf::check(note.as_slice(), "")
     }
 
     /// Whether the caller holds a post: for this child, if the case names them in it, or the post is its worker's or manager's.
@@ -143,14 +136,11 @@ impl<'a> Posts<'a> {
         (!self.holds(post.as_str(), case)).then(|| self.note(post, self.records_for_others))
     }
 
-    /// The note for a record whose request names the person who acted, as `panel.record` allows. In strict mode a
-    /// name does not replace the post.
+    /// The note for a record whose request names the person who acted, as `panel.record` allows. A name
+    /// does not replace the post.
     #[must_use]
     pub fn declared(&self, post: &Code) -> OnBehalf {
-        self.note(
-            post,
-            !self.is_strict || self.records_for_others || self.holds(post.as_str(), None),
-        )
+        self.note(post, self.records_for_others || self.holds(post.as_str(), None))
     }
 
     /// Whether the caller may undo or override the act of a post: as the head of service, or as its holder. For an item, the post of

@@ -76,16 +76,6 @@ impl Clearable for SittingUpdate {
             "/chairRole",
             "/location",
         ],
-        generated: &[
-            "/heldOn",
-            "/startTime",
-            "/endTime",
-            "/chairRole",
-            "/location",
-            "/status",
-            "/reason",
-        ],
-        unset_from: Some(5),
         ..Members::NONE
     };
 }
@@ -136,10 +126,7 @@ async fn update_sitting(
     body: Changes<SittingUpdate>,
 ) -> Reply<Tagged<SittingView>> {
     let (context, id) = (who.context()?, path.sitting_id.into());
-    let stored = async |_: &_| {
-        Ok(SittingView::new(&service::get(&context, id).await?, &[], context.services.today()))
-    };
-    let body = body.read(stored).await?;
+    let body = body.0;
     let changes = body.read()?;
     let mut sitting = changes::update(&context, id, admits(version), changes).await?;
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;

@@ -1,9 +1,8 @@
-//! Text that is typed about a whole sitting can name any child on it. With strict access it is only for callers whose scope is
+//! Text that is typed about a whole sitting can name any child on it. It is only for callers whose scope is
 //! the council, for its chair, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
 
 use permanence_service::access::chairs::Chairing;
-use permanence_service::{CouncilContext, ServiceError, Services};
-use permanence_store::CaseScope;
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 use serde_json::Value;
 
@@ -11,14 +10,10 @@ use super::record::Sitting;
 use crate::attendance::store::attendance_whole_sittings;
 use crate::minutes::record::Minutes;
 
-/// The operations whose reason is about a whole sitting, and is also in the events of its cases.
+/// The operations whose reason is about a whole sitting, and is also in the events of its cases. Stored events have the second,
+/// although the API no longer has that operation.
 pub const ON_WHOLE_SITTINGS: [&str; 4] =
     ["recordAttendance", "recordAttendanceLists", "updateSitting", "reinstateSitting"];
-
-/// Whether `panel.read` with this scope covers the texts of every sitting.
-pub fn reads_all_texts(services: &Services, scope: &CaseScope) -> bool {
-    scope.all || !services.access.strict
-}
 
 /// The sittings whose texts a caller may read; `None` for all.
 #[derive(Debug)]
@@ -28,7 +23,7 @@ impl SittingTexts {
     /// Those of the caller.
     pub async fn of(context: &CouncilContext) -> Result<Self, ServiceError> {
         let caller = &context.caller;
-        if reads_all_texts(&context.services, &caller.scope) {
+        if caller.scope.all {
             return Ok(Self(None));
         }
         let me = &caller.actor.id;

@@ -71,7 +71,7 @@ const LISTS: &[List] = &[
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
-            next_episode_missing not_in_office open_without_strict_mode person_unknown
+            next_episode_missing not_in_office person_unknown
             placement_order_without_plan placement_unknown
             plan_day_unknown plan_outside_care plan_past_its_date post_not_held postponed_request_overdue record_after_end_of_care
             reopened_without_care repeated_moves review_after_end_of_care review_outside_care reviews_within_a_week

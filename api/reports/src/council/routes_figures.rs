@@ -161,7 +161,7 @@ async fn calculated(
 ///
 /// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity` and
 /// `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For
-/// others, numbers from 1 to 4 are null. In strict mode, callers who read only some cases or none get whole quarters and rounded
+/// others, numbers from 1 to 4 are null. Callers who read only some cases or none get whole quarters and rounded
 /// numbers.
 ///
 /// If a total would give away a hidden count, a second count is null too. A mean or share is null if a count in its group is

@@ -42,7 +42,7 @@ pub struct ReportFigures {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
     pub clauses: Vec<String>,
-    /// Whether numbers of children are rounded up to a multiple of 5, as strict access requires for callers who read only some
+    /// Whether numbers of children are rounded up to a multiple of 5, as they are for callers who read only some
     /// cases or none.
     #[value(reader.rounded)]
     pub rounded: bool,
@@ -182,7 +182,7 @@ impl Reader {
         // A mean or a percentage would give away a number that is hidden or rounded.
         let is_exact = !self.rounded && counts.iter().all(Option::is_some);
         let seen = |(count, figure): (Option<u64>, &Figure)| match figure.children {
-            Some(_) if self.rounded => count.map(|count| coarse(count, true)),
+            Some(_) if self.rounded => count.map(coarse),
             _ => count.filter(|_| is_exact || !figure.is_ratio()),
         };
         counts.into_iter().zip(&group.figures).map(seen).collect()

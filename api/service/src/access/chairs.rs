@@ -1,4 +1,4 @@
-//! The business of the role `panel_chair` in strict mode: the panels that a person is appointed to chair, and the sittings that
+//! The business of the role `panel_chair`: the panels that a person is appointed to chair, and the sittings that
 //! they chaired. The sittings of a panel that has never had an appointed chair are those of everyone with the role.
 
 use std::cell::RefCell;
@@ -9,7 +9,7 @@ use chrono::{Days, NaiveDate};
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::panel::Capacity;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Code, CouncilCode, Effect, Finding};
+use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{CaseId, SittingId};
 
 use super::store_stood_down::StoodDown;
@@ -83,16 +83,12 @@ impl ChairPosts {
 }
 
 impl Services {
-    /// `None` without strict mode, where the role covers every case.
+    /// The posts that can chair the council's panels today.
     #[must_use]
-    pub fn chair_posts(&self, council: &CouncilCode) -> Option<ChairPosts> {
-        self.is_strict().then(|| self.strict_chair_posts(council)).flatten()
-    }
-
-    /// The same as strict mode has them.
-    #[must_use]
-    pub fn strict_chair_posts(&self, council: &CouncilCode) -> Option<ChairPosts> {
-        self.councils.get(council.as_str())?.policy().on(self.today()).map(ChairPosts::of)
+    pub fn chair_posts(&self, council: &CouncilCode) -> ChairPosts {
+        let policy =
+            self.councils.get(council.as_str()).and_then(|it| it.policy().on(self.today()));
+        policy.map(ChairPosts::of).unwrap_or_default()
     }
 }
 
@@ -269,23 +265,14 @@ pub fn not_in_the_chair(pointer: &str) -> ServiceError {
     ServiceError::invalid(pointer, "post_not_held", message)
 }
 
-/// Checks a request that changes someone's authority with these fields. Strict mode refuses a caller who manages the panel only as
-/// its chair; without it, they get a warning.
-pub fn check_authority(
-    context: &CouncilContext,
-    pointers: &[&str],
-) -> Result<Vec<Finding>, ServiceError> {
+/// Refuses a request that changes someone's authority with these fields, if the caller manages the panel only as its chair.
+pub fn check_authority(context: &CouncilContext, pointers: &[&str]) -> Result<(), ServiceError> {
     if pointers.is_empty() || !context.caller.rights.manages_only_as_chair() {
-        return Ok(Vec::new());
+        return Ok(());
     }
-    let code = "post_not_held";
-    if context.services.is_strict() {
-        let message = "A chair cannot set a person's posts, user ids or last day, or appoint themselves. Ask the panel administrator.";
-        let faults = pointers.iter().map(|it| Fault::new(*it, code, message));
-        return Err(ServiceError::Invalid(faults.collect()));
-    }
-    let message = "A chair set a person's posts, user ids or last day, or appointed themselves. Strict mode leaves that to the panel administrator.";
-    Ok(Code::new(code).map(|code| Finding::new(code, Effect::Flag, message)).into_iter().collect())
+    let message = "A chair cannot set a person's posts, user ids or last day, or appoint themselves. Ask the panel administrator.";
+    let faults = pointers.iter().map(|it| Fault::new(*it, "post_not_held", message));
+    Err(ServiceError::Invalid(faults.collect()))
 }
 
 #[cfg(test)]

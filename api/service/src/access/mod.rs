@@ -32,7 +32,7 @@ use self::record::Loan;
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_chairs::{Wanted, chairs};
-use self::store_claims::{AsOf, OfPerson, claims_of_person, sitting_of_record, still_heard};
+use self::store_claims::{OfPerson, claims_of_person, sitting_of_record, still_heard};
 use self::store_readers::access_list_of;
 use crate::rights::{Principal, Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
@@ -83,20 +83,20 @@ impl Limits {
             if !right.is_about_children() && right != Right::AccessManage {
                 return Ok(own);
             }
-            let (now, person, as_of) =
-                (services.now(), &principal.subject, services.access_as_of());
+            let (now, person, today) =
+                (services.now(), &principal.subject, services.today());
             // A claim adds nothing to a permission that another role gives for the whole council.
             let narrow = own.reaches(principal).into_iter().filter(|(_, it)| !it.council);
             let Reach { own: posts, sittings: seats, .. } =
                 narrow.fold(Reach::NONE, |all, (_, it)| all.and(it));
             let read = async |conn: &mut Conn| {
                 let post = principal.reach(Right::ImportsWrite).is_none();
-                let changing = Ways { post, emergency: !as_of.is_strict, reading: false };
+                let changing = Ways { post, emergency: false, reading: false };
                 let ways =
                     if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
                 let list = match list {
                     Some(list) => list,
-                    None => access_list_of(conn, council, person, as_of.today).await?,
+                    None => access_list_of(conn, council, person, today).await?,
                 };
                 let Withheld { hidden, sealed, has_left, read_only, lent } =
                     withheld_by(conn, council, (person, &list), now, [ways, changing]).await?;
@@ -127,17 +127,17 @@ impl Limits {
                     };
                     let wanted = OfPerson { person, posts, seats, sitting_id };
                     limits.claims =
-                        Box::pin(claims_of_person(conn, council, wanted, as_of)).await?;
+                        Box::pin(claims_of_person(conn, council, wanted, today)).await?;
                     let there = limits
                         .claims
                         .iter()
                         .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
                     let there =
-                        Box::pin(still_heard(conn, council, there.cloned().collect(), as_of))
+                        Box::pin(still_heard(conn, council, there.cloned().collect(), today))
                             .await?;
                     (limits.heard, limits.sitting_id) =
                         (there.iter().map(|it| it.case_id).collect(), sitting_id);
-                    limits.claims.retain(|it| it.holds_on(as_of.today));
+                    limits.claims.retain(|it| it.holds_on(today));
                 }
                 Box::pin(limits.stand_down(conn, council, principal, right)).await?;
                 let scope = limits.scope(principal, limits.reach(principal, right), right);
@@ -192,7 +192,7 @@ impl Limits {
         let counts = |it: &&Claim| if it.sitting_id.is_some() { has_seats } else { reach.own };
         let mut cases: Vec<CaseId> =
             self.claims.iter().filter(counts).map(|it| it.case_id).collect();
-        // In strict mode, a chair's seat that has ended keeps no legal advice.
+        // A chair's seat that has ended keeps no legal advice.
         let keeps_advice = right == Right::PrivilegedRead && self.chairing.is_none();
         if has_seats && (right == Right::PanelRead || keeps_advice) {
             cases.extend(&self.heard);
@@ -272,7 +272,7 @@ fn of_other_roles(principal: &Principal, right: Right) -> Reach {
     others.fold(Reach::NONE, |all, role| all.and(reach(*role, right)))
 }
 
-/// The business of a caller who is a chair, if strict mode limits them to it. A head of service has every permission of a chair.
+/// The business of a caller who is a chair. A head of service has every permission of a chair.
 async fn chairing(
     services: &Services,
     council: &CouncilCode,
@@ -283,19 +283,11 @@ async fn chairing(
     if !has(Role::PanelChair) || has(Role::HeadOfService) || right == Right::PolicyRead {
         return Ok(None);
     }
-    let Some(posts) = services.chair_posts(council) else { return Ok(None) };
+    let posts = services.chair_posts(council);
     let (person, now) = (&principal.subject, services.now());
     let read =
         async |conn: &mut Conn| chairs(conn, council, &posts, Wanted::Person(person), now).await;
     Ok(Some(Arc::new(Box::pin(services.store.read(read)).await?.of(person))))
-}
-
-impl Services {
-    /// What today's claims depend on.
-    #[must_use]
-    pub fn access_as_of(&self) -> AsOf {
-        AsOf { today: self.today(), is_strict: self.access.strict }
-    }
 }
 
 /// The posts that a person has on cases today, also as cover. Being the social worker in one's own right is not among them.
@@ -304,11 +296,11 @@ pub async fn posts_on_cases(
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<(CaseId, String)>, ServiceError> {
-    let (wanted, as_of) =
-        (OfPerson { person, posts: true, seats: false, sitting_id: None }, services.access_as_of());
-    let read = async |conn: &mut Conn| claims_of_person(conn, council, wanted, as_of).await;
+    let (wanted, today) =
+        (OfPerson { person, posts: true, seats: false, sitting_id: None }, services.today());
+    let read = async |conn: &mut Conn| claims_of_person(conn, council, wanted, today).await;
     let claims = services.store.read(read).await?.into_iter();
-    Ok(claims.filter(|it| it.holds_on(as_of.today)).map(|it| (it.case_id, it.post)).collect())
+    Ok(claims.filter(|it| it.holds_on(today)).map(|it| (it.case_id, it.post)).collect())
 }
 
 /// Returns the cases that a person may not read now, regardless of their roles.

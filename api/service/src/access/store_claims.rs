@@ -47,13 +47,6 @@ type Term = (Option<String>, String, String, NaiveDate, Option<NaiveDate>);
 /// A person with their kind, their last day, and the last day on which someone covers for them.
 type PersonRow = (Option<String>, String, Option<NaiveDate>, Option<NaiveDate>);
 
-/// The day of a list, and whether access is strict.
-#[derive(Debug, Clone, Copy)]
-pub struct AsOf {
-    pub today: NaiveDate,
-    pub is_strict: bool,
-}
-
 /// The claims of one person that a request needs.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct OfPerson<'a> {
@@ -118,11 +111,11 @@ pub(super) async fn claims_of_person(
     conn: &mut Conn,
     council: &CouncilCode,
     OfPerson { person, posts, seats, sitting_id }: OfPerson<'_>,
-    as_of: AsOf,
+    today: NaiveDate,
 ) -> Result<Vec<Claim>, StoreError> {
     // A comparison with null is never true, so the database skips what is not wanted.
     let key = posts.then(|| format!("%{}%", case_people::key_of(person)));
-    let since = as_of.today.checked_sub_days(SEAT_LASTS).filter(|_| seats);
+    let since = today.checked_sub_days(SEAT_LASTS).filter(|_| seats);
     let recent = diesel::alias!(sittings as recent);
     let (held_on, id) = (recent.field(sittings::held_on), recent.field(sittings::id));
     let wanted = || {
@@ -140,10 +133,10 @@ pub(super) async fn claims_of_person(
     );
     let is_wanted = |id, on| Some(id) == sitting_id || since.is_some_and(|since| on >= since);
     Box::pin(rows.add_adjourned(conn, council, is_wanted)).await?;
-    let covers = posts && rows.has_cover(as_of.today);
-    let mut claims = rows.claims(conn, council, as_of, Some(person)).await?;
+    let covers = posts && rows.has_cover(today);
+    let mut claims = rows.claims(conn, council, today, Some(person)).await?;
     if covers {
-        claims.extend(Box::pin(cover_claims(conn, council, Covered::By(person), as_of)).await?);
+        claims.extend(Box::pin(cover_claims(conn, council, Covered::By(person), today)).await?);
     }
     claims.retain(|it| it.person == person);
     Ok(claims)
@@ -154,7 +147,7 @@ pub fn claims_on_cases<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
     ids: &'a [CaseId],
-    as_of: AsOf,
+    today: NaiveDate,
 ) -> BoxFuture<'a, Result<Vec<Claim>, StoreError>> {
     Box::pin(async move {
         let (own, mut all) = (diesel::alias!(bookings as own), Vec::new());
@@ -172,12 +165,12 @@ pub fn claims_on_cases<'a>(
                 people::kind.ne(STAFF).or(people::left_on.is_not_null()).or(people::covered_by.is_not_null())
             );
             Box::pin(rows.add_adjourned(conn, council, |_, _| true)).await?;
-            if rows.has_cover(as_of.today) {
+            if rows.has_cover(today) {
                 all.extend(
-                    Box::pin(cover_claims(conn, council, Covered::Cases(ids), as_of)).await?,
+                    Box::pin(cover_claims(conn, council, Covered::Cases(ids), today)).await?,
                 );
             }
-            let claims = rows.claims(conn, council, as_of, None).await?;
+            let claims = rows.claims(conn, council, today, None).await?;
             all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
         }
         Ok(all)
@@ -185,12 +178,12 @@ pub fn claims_on_cases<'a>(
 }
 
 /// Those of these seats that still give the papers and minutes of their sitting. After a seat has ended, an adoption takes the case
-/// from it, because the agenda would show the new name. With strict access so does any other change of the name.
+/// from it, and so does any other change of the name, because the agenda would show the new one.
 pub async fn still_heard(
     conn: &mut Conn,
     council: &CouncilCode,
     mut seats: Vec<Claim>,
-    AsOf { today, is_strict }: AsOf,
+    today: NaiveDate,
 ) -> Result<Vec<Claim>, StoreError> {
     let ended: Vec<CaseId> =
         seats.iter().filter(|it| !it.holds_on(today)).map(|it| it.case_id).unique().collect();
@@ -200,7 +193,7 @@ pub async fn still_heard(
     let signs = signs_of_cases(conn, council, &ended, &[], today).await?;
     let is_adopted =
         |id: CaseId| signs.get(&Some(id)).into_iter().flatten().any(|it| it.adopted().is_some());
-    let renamed = if is_strict { renamed_on(conn, council, &ended).await? } else { HashMap::new() };
+    let renamed = renamed_on(conn, council, &ended).await?;
     seats.retain(|it| {
         it.holds_on(today) || !(is_adopted(it.case_id) || renamed.get(&it.case_id).copied() > it.to)
     });
@@ -256,7 +249,7 @@ pub(super) async fn of_posts(
     conn: &mut Conn,
     council: &CouncilCode,
     naming: &[Naming],
-    as_of: AsOf,
+    today: NaiveDate,
     is_wanted: impl Fn(&str) -> bool,
 ) -> Result<Vec<Claim>, StoreError> {
     let mut staff: Vec<_> =
@@ -264,10 +257,10 @@ pub(super) async fn of_posts(
     for (_, people) in &mut staff {
         people.retain(|it| it.staff().is_some_and(|it| is_wanted(it)));
     }
-    let moves = moves_of_cases(conn, council, &staff, as_of.today).await?;
+    let moves = moves_of_cases(conn, council, &staff, today).await?;
     let mut all = Vec::new();
     for ((id, worker, Document(details)), moves) in naming.iter().zip(&moves) {
-        let last_day = moves.adopted_on.filter(|_| as_of.is_strict).and_then(|it| it.pred_opt());
+        let last_day = moves.adopted_on.and_then(|it| it.pred_opt());
         for mut claim in of_named(*id, worker.as_ref(), details, moves) {
             // The first day of staff from a source is only the day on which it sent them, which can be long after an adoption.
             if last_day.is_some()
@@ -323,21 +316,21 @@ impl Rows {
         self.people.iter().any(|it| it.3 >= Some(today))
     }
 
-    /// The claims of one person, or of all. With strict access no seat gives a child for whom its holder stood down.
+    /// The claims of one person, or of all. No seat gives a child for whom its holder stood down.
     async fn claims(
         self,
         conn: &mut Conn,
         council: &CouncilCode,
-        as_of: AsOf,
+        today: NaiveDate,
         person: Option<&str>,
     ) -> Result<Vec<Claim>, StoreError> {
         let is_wanted = |it: &str| person.is_none_or(|own| own == it);
-        let mut claims = self.seats(as_of);
-        if as_of.is_strict && claims.iter().any(|it| is_wanted(&it.person)) {
+        let mut claims = self.seats(today);
+        if claims.iter().any(|it| is_wanted(&it.person)) {
             let lost = stood_down(conn, council, person).await?;
             claims.retain(|it| !lost.iter().any(|one| one.is_of(&it.person, it.case_id)));
         }
-        claims.extend(of_posts(conn, council, &self.naming, as_of, is_wanted).await?);
+        claims.extend(of_posts(conn, council, &self.naming, today, is_wanted).await?);
         for (reference, kind, left_on, _) in &self.people {
             let is_own = |it: &Claim| Some(&it.person) == reference.as_ref();
             // An independent member and an agency's social worker need not be staff.
@@ -348,9 +341,9 @@ impl Rows {
         Ok(claims)
     }
 
-    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. With strict access
-    /// a seat covers only open cases whose booking is not withdrawn, and only the items that the person attends for.
-    fn seats(&self, AsOf { today, is_strict }: AsOf) -> Vec<Claim> {
+    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. A seat covers
+    /// only open cases whose booking is not withdrawn, and only the items that the person attends for.
+    fn seats(&self, today: NaiveDate) -> Vec<Claim> {
         let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
         let items =
             self.booked.iter().filter_map(|it| Some(((it.5, it.1?), it.0))).into_group_map();
@@ -358,12 +351,9 @@ impl Rows {
         for (id, item_id, status, case_id, case_status, sitting_id, panel, held_on, state) in
             &self.booked
         {
-            // A withdrawn booking must not give a seat to someone who stood down for the child's real one.
-            let withdrawn = BookingStatus::Withdrawn.as_str();
-            let is_real =
-                |it: &BookedRow| (it.3, it.5) == (*case_id, *sitting_id) && it.2 != withdrawn;
-            let is_gone = status == withdrawn && (is_strict || self.booked.iter().any(is_real));
-            if is_gone || (is_strict && case_status == CaseStatus::Closed.as_str()) {
+            if status == BookingStatus::Withdrawn.as_str()
+                || case_status == CaseStatus::Closed.as_str()
+            {
                 continue;
             }
             let seat = |person: &String, post: &str| Claim {
@@ -379,9 +369,7 @@ impl Rows {
             let list = lists.get(sitting_id).map(Vec::as_slice).unwrap_or_default();
             let item = item_id.and_then(|item| items.get(&(*sitting_id, item)));
             let item = item.map_or(std::slice::from_ref(id), Vec::as_slice);
-            let hears = |entry: &Attendance| {
-                !is_strict || entry.booking_id.is_none_or(|it| item.contains(&it))
-            };
+            let hears = |entry: &Attendance| entry.booking_id.is_none_or(|it| item.contains(&it));
             for entry in list.iter().filter(|it| it.person_ref.is_some() && hears(it)) {
                 let is_for_other_child = entry.booking_id.is_some_and(|it| it != *id);
                 claims.extend(
@@ -393,7 +381,7 @@ impl Rows {
             }
             let has_no_final_list = state == SittingStatus::Scheduled.as_str()
                 || (state == SittingStatus::Held.as_str() && list.is_empty());
-            if !has_no_final_list || status == withdrawn {
+            if !has_no_final_list {
                 continue;
             }
             for (person, own_panel, role, from, to) in &self.terms {

@@ -11,7 +11,7 @@ use permanence_store::{Conn, Document, Filters as _, StoreError, load};
 
 use super::claims::Claim;
 use super::cover::{Allocation, Cover};
-use super::store_claims::{AsOf, Naming, of_posts};
+use super::store_claims::{Naming, of_posts};
 use crate::case_people;
 
 /// The absent person with their roles and team, the one who covers, and the last day.
@@ -30,9 +30,9 @@ pub async fn opens_a_case(
     conn: &mut Conn,
     council: &CouncilCode,
     absent: &str,
-    as_of: AsOf,
+    today: NaiveDate,
 ) -> Result<bool, StoreError> {
-    Ok(!Box::pin(cover_claims(conn, council, Covered::For(absent), as_of)).await?.is_empty())
+    Ok(!Box::pin(cover_claims(conn, council, Covered::For(absent), today)).await?.is_empty())
 }
 
 /// A claim for each post that cover gives today.
@@ -40,9 +40,8 @@ pub(super) async fn cover_claims(
     conn: &mut Conn,
     council: &CouncilCode,
     wanted: Covered<'_>,
-    as_of: AsOf,
+    today: NaiveDate,
 ) -> Result<Vec<Claim>, StoreError> {
-    let today = as_of.today;
     let mut covers = current(conn, council, today).await?;
     let only = match wanted {
         Covered::By(person) => {
@@ -77,7 +76,7 @@ pub(super) async fn cover_claims(
                 .filter_some(only, |ids| cases::id.eq_any(ids))
         )?;
         let naming: Vec<Naming> = rows.iter().map(|it| it.0.clone()).collect();
-        let mut held = of_posts(conn, council, &naming, as_of, |it| it == cover.absent).await?;
+        let mut held = of_posts(conn, council, &naming, today, |it| it == cover.absent).await?;
         held.retain(|it| it.person == cover.absent && it.holds_on(today));
         for ((case_id, worker, _), team, is_restricted) in &rows {
             let case = Allocation {

@@ -54,6 +54,12 @@ impl Config {
         let is_one_word = |scope: &str| !scope.is_empty() && !scope.contains(char::is_whitespace);
         let is_one_scope = issuer.required_scope.as_deref().is_none_or(is_one_word);
         check(is_one_scope, "required_scope", "must be one scope, without spaces")?;
+        let cause = "set `teams_claim` too, or callers have no teams to translate";
+        check(
+            issuer.teams.names().next().is_none() || issuer.teams_claim.is_some(),
+            "teams",
+            cause,
+        )?;
         let cause = "set councils or councils_claim, so that callers have access to a council";
         check(!issuer.councils.is_empty() || issuer.councils_claim.is_some(), "councils", cause)?;
         let cause = "must be an https:// URL for discovery of the keys, unless jwks_url is set";

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use toml::{Table, Value};
 
-use super::{Config, ConfigError, IssuerTeams, ReportOnlyFolders, bad};
+use super::{Config, ConfigError, bad, removed};
 
 /// The default file, which documents every key.
 pub const DEFAULTS: &str = include_str!("../../../../permanence.toml");
@@ -30,26 +30,14 @@ impl Config {
         for (name, value) in overrides(environment)? {
             set(&mut whole, &name, &value)?;
         }
-        let [strict, copy] = ["strict", "copy"].map(|key| {
-            whole
-                .remove(key)
-                .map_or(Some(false), |it| it.as_bool())
-                .ok_or_else(|| bad(key, "must be true or false"))
-        });
-        let teams = IssuerTeams::take(&mut whole);
-        let keep_files = ReportOnlyFolders::take(&mut whole);
+        removed::discard(&mut whole)?;
         let mut config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
                 // The whole error would quote the file.
                 refused(&error.path().to_string(), error.inner().message())
             })?;
-        config.access.teams = IssuerTeams::read(&config.auth.issuers, teams)?;
-        config.access.report_only = ReportOnlyFolders::read(&config.imports.folders, keep_files)?;
-        if strict? {
-            config.make_strict();
-        }
-        if copy? {
-            config.make_copy();
+        if config.copy {
+            config.cut_off_from_live_server();
         }
         config.check()?;
         Ok(config)
@@ -83,7 +71,7 @@ fn overrides(
 /// A top-level key at the end of a file belongs to the last section, which is easy to miss.
 fn refused(key: &str, cause: &str) -> ConfigError {
     match key.rsplit_once('.') {
-        Some((_, name @ ("strict" | "copy" | "mode"))) if key != "access.strict" => {
+        Some((_, name @ ("copy" | "mode"))) => {
             bad(key, format!("put `{name}` above all sections of the file ({})", cause.trim_end()))
         }
         _ => bad(key, cause),
@@ -176,12 +164,16 @@ mod tests {
     }
 
     #[test]
-    fn strict_mode_includes_strict_access_but_not_the_reverse() {
-        let with = |name| load(&[(name, "true")]).map(|it| (it.is_strict(), it.access.strict)).ok();
-        assert_eq!(with("PERMANENCE__STRICT"), Some((true, true)));
-        assert_eq!(with("PERMANENCE__ACCESS__STRICT"), Some((false, true)));
-        assert_eq!(with("OTHER"), Some((false, false)));
-        assert!(complaint(&[("PERMANENCE__STRICT", "yes")]).contains("`strict`"));
+    fn a_removed_key_is_accepted_unless_it_asks_for_what_is_gone() {
+        for value in ["true", "false"] {
+            assert!(load(&[("PERMANENCE__ACCESS__STRICT", value)]).is_ok(), "{value}");
+        }
+        assert!(load(&[("PERMANENCE__STRICT", "true")]).is_ok());
+        for value in ["false", "no"] {
+            let said = complaint(&[("PERMANENCE__STRICT", value)]);
+            assert!(said.contains("`strict`") && said.contains("Delete this key"), "{said}");
+        }
+        assert!(complaint(&[("PERMANENCE__ACCESS__STRIKT", "true")]).contains("`access`"));
     }
 
     #[test]

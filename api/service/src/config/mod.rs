@@ -3,9 +3,9 @@
 mod calendar;
 mod check;
 mod councils;
-mod folders;
 mod layers;
 mod mail;
+mod removed;
 mod serving;
 mod teams;
 mod webhooks;
@@ -23,16 +23,18 @@ use serde::Deserialize;
 use crate::rights::Role;
 
 pub use councils::CouncilSettings;
-pub use folders::ReportOnlyFolders;
 pub use layers::DEFAULTS;
 pub use mail::{Mail, MailRoute, MailTls, Password};
-pub use teams::IssuerTeams;
+pub use teams::Teams;
 pub use webhooks::Webhooks;
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
     pub mode: Mode,
+    /// Whether the database is a copy, which must reach nothing that the live server uses.
+    #[serde(default)]
+    pub copy: bool,
     pub server: Server,
     pub database: Database,
     pub backup: Backup,
@@ -49,7 +51,6 @@ pub struct Config {
     pub cors: Cors,
     pub log: Log,
     pub auth: Auth,
-    pub access: Access,
     pub limits: Limits,
 }
 
@@ -193,6 +194,9 @@ pub struct ImportFolder {
     /// Whether the children's names in an SSD extract are stored.
     #[serde(default)]
     pub store_names: bool,
+    /// Whether the files stay after their import; its report always does.
+    #[serde(default = "yes")]
+    pub keep_files: bool,
     /// Days for which imported files stay in the folder; for ever if absent.
     pub keep_days: Option<u16>,
 }
@@ -267,6 +271,8 @@ pub struct Issuer {
     /// Maps the issuer's role names to roles. Names that are not listed are ignored.
     pub roles: BTreeMap<String, Role>,
     pub teams_claim: Option<String>,
+    #[serde(default)]
+    pub teams: Teams,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -277,32 +283,16 @@ pub enum SigningAlgorithm {
     EdDSA,
 }
 
+const fn yes() -> bool {
+    true
+}
+
 fn subject_claim() -> String {
     "sub".to_owned()
 }
 
 fn roles_claim() -> String {
     "roles".to_owned()
-}
-
-/// Who sees a child.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Access {
-    /// Whether the narrower rules of `docs/permissions.md` apply.
-    pub strict: bool,
-    /// The top-level key `strict`. It is here because a new field of [`Config`] would break code that builds one.
-    #[serde(skip)]
-    pub(crate) strict_mode: bool,
-    /// The top-level key `copy`, for the same reason.
-    #[serde(skip)]
-    pub(crate) is_copy: bool,
-    /// The tables `auth.issuers.teams`, for the same reason.
-    #[serde(skip)]
-    pub teams: IssuerTeams,
-    /// The keys `imports.folders.keep_files`, for the same reason.
-    #[serde(skip)]
-    pub report_only: ReportOnlyFolders,
 }
 
 /// Rate limits for each caller.
@@ -354,23 +344,7 @@ impl Config {
         self.mode == Mode::Development
     }
 
-    pub fn is_strict(&self) -> bool {
-        self.access.strict_mode
-    }
-
-    /// Turns on strict mode, which includes strict access.
-    pub fn make_strict(&mut self) {
-        self.access.strict = true;
-        self.access.strict_mode = true;
-    }
-
-    /// Whether the database is a copy, which must reach nothing that the live server uses.
-    pub fn is_copy(&self) -> bool {
-        self.access.is_copy
-    }
-
-    fn make_copy(&mut self) {
-        self.access.is_copy = true;
+    fn cut_off_from_live_server(&mut self) {
         self.database.checkpoints.clear();
         if !self.database.reads.is_empty() {
             self.database.reads += "/copy";

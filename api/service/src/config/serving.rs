@@ -44,7 +44,7 @@ impl Config {
     /// Warns of settings that a live server must not have.
     pub fn warnings(&self) -> impl Iterator<Item = &'static str> {
         let is_fixed = !self.is_development() && !self.clock.fixed.is_empty();
-        is_fixed.then_some(FIXED_CLOCK).into_iter().chain(self.is_copy().then_some(COPY))
+        is_fixed.then_some(FIXED_CLOCK).into_iter().chain(self.copy.then_some(COPY))
     }
 
     /// A file that was last modified when the newest backup was complete. It has the folder of that backup, or is empty.

@@ -51,14 +51,9 @@ impl LogStates {
 }
 
 impl Services {
-    #[must_use]
-    pub fn logs(&self) -> &LogStates {
-        &self.reloads.logs
-    }
-
     /// The folder of checkpoints, once this process may write to it.
     #[must_use]
     pub fn log_folder(&self, council: &CouncilCode) -> Option<&Path> {
-        self.checkpoints.as_deref().filter(|_| self.logs().with(council, |it| it.has_begun))
+        self.checkpoints.as_deref().filter(|_| self.logs.with(council, |it| it.has_begun))
     }
 }

@@ -86,7 +86,7 @@ impl Right {
         )
     }
 
-    /// Whether it only reads a case, so that a loan for reading and strict access in an emergency include it.
+    /// Whether it only reads a case, so that a loan for reading and access in an emergency include it.
     pub fn is_for_emergencies(self) -> bool {
         matches!(
             self,
@@ -178,7 +178,7 @@ impl Role {
     }
 }
 
-/// The cases covered by a permission for a role. A permission missing from the table is denied. Strict mode limits a chair to
+/// The cases covered by a permission for a role. A permission missing from the table is denied. `Limits` narrows a chair to
 /// [their business](crate::access::chairs).
 pub fn reach(role: Role, right: Right) -> Reach {
     if right == Right::ExceptionsCount {

@@ -13,8 +13,6 @@ use permanence_store::ids::BookingId;
 use super::dropped::dropped;
 use super::kept::record;
 use crate::board::Board;
-use crate::destruction_log::state::LogStates;
-use crate::failures::Failures;
 use crate::kept::Kept;
 use crate::{BookingVersion, ServiceError, Services};
 
@@ -23,10 +21,6 @@ pub struct Reloads {
     /// `None` before the first reload.
     last: Mutex<Option<Rules>>,
     has_failed: AtomicBool,
-    /// It outlives each reload. A new field of [`Services`] would break code that builds one.
-    pub(crate) logs: LogStates,
-    /// Here for the same reason.
-    pub(crate) failures: Failures,
 }
 
 /// The councils, and everything that is computed from their rules.

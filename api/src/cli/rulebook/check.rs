@@ -30,9 +30,9 @@ pub struct Options {
     /// Run the story in this file, or those in this folder, in place of the rulebook's own
     #[arg(long, value_name = "PATH")]
     stories: Option<PathBuf>,
-    /// Run the stories on a server in strict mode
-    #[arg(long)]
-    strict: bool,
+    /// Has no effect; scripts may still pass it
+    #[arg(long = "strict", hide = true)]
+    _strict: bool,
     /// Show every request of the stories with its response
     #[arg(long)]
     verbose: bool,
@@ -137,7 +137,7 @@ pub(super) fn prove(
             .map_err(|cause| format!("--stories {}: {cause}", path.display()))?,
         None => Book::of(&council),
     };
-    let passed = run_stories(Book { strict: options.strict, ..book }, options, out)?;
+    let passed = run_stories(book, options, out)?;
     Ok(writeln!(
         out,
         "No mistakes. {} and {} passed.{to_read}",

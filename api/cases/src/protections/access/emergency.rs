@@ -21,7 +21,7 @@ const DURATION: TimeDelta = TimeDelta::hours(24);
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the caller could not see a case with this reference even if it was not restricted;
-/// [`ServiceError::Conflict`] if the caller already has access, or strict access does not allow it.
+/// [`ServiceError::Conflict`] if the caller already has access, is another system, or has had their access revoked.
 pub async fn take(
     services: &Services,
     caller: &Caller,
@@ -29,8 +29,7 @@ pub async fn take(
     reason: String,
     once: Idempotent<CaseAccess>,
 ) -> Result<Creation<CaseAccess>, ServiceError> {
-    let strict = services.access.strict;
-    if strict && caller.actor.role.as_deref() == Some(Role::IntegrationClient.as_str()) {
+    if caller.actor.role.as_deref() == Some(Role::IntegrationClient.as_str()) {
         let reason = "Only a person can take access in an emergency, not another system.";
         return Err(ServiceError::Conflict(reason.into()));
     }
@@ -39,7 +38,7 @@ pub async fn take(
         caller.scope.worker.is_some() && services.allows_emergency_outside_scope(&caller.council);
     let taken = services.work(caller).create(once, async move |unit| {
         let (case_id, loan) = hidden_case(unit, &reference, may_borrow).await?;
-        if strict && was_revoked(unit, case_id).await? {
+        if was_revoked(unit, case_id).await? {
             let reason = "Your access to this case was revoked. Ask for it to be granted.";
             return Err(ServiceError::Conflict(reason.into()));
         }
@@ -47,12 +46,10 @@ pub async fn take(
         let new = NewAccess { person, reason, until_at, excluded: false };
         let access = CaseAccess { emergency: true, loan, ..granted(unit, case_id, new) };
         unit.create(&access, Some(access.reason.clone())).await?;
-        if strict || loan.is_some() {
-            // The notice to review it names no case, so the feed and webhooks have it.
-            let id = access.id.untyped();
-            let notice = Subject { kind: EMERGENCY_ACCESS.name, id, version: 1, case_id: None };
-            unit.audit_as(notice, &json!({ "id": id, "version": 1 }), None)?;
-        }
+        // The notice to review it names no case, so the feed and webhooks have it.
+        let id = access.id.untyped();
+        let notice = Subject { kind: EMERGENCY_ACCESS.name, id, version: 1, case_id: None };
+        unit.audit_as(notice, &json!({ "id": id, "version": 1 }), None)?;
         Ok(access)
     });
     taken.await

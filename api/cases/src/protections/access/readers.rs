@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_service::access::chairs::{ChairPosts, Chairs};
+use permanence_service::access::chairs::Chairs;
 use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::{Guard, Ways};
 use permanence_service::access::record::CaseAccess;
 use permanence_service::access::store_chairs::{Wanted, chairs};
-use permanence_service::access::store_claims::{AsOf, claims_on_cases, still_heard};
+use permanence_service::access::store_claims::{claims_on_cases, still_heard};
 use permanence_service::access::store_readers::not_at_work;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::{Right, Role, reach};
@@ -37,8 +37,6 @@ pub(super) struct Reader {
     pub sitting_id: Option<SittingId>,
     pub from_on: Option<NaiveDate>,
     pub to_on: Option<NaiveDate>,
-    /// Whether strict mode would end this access.
-    pub ends_if_strict: bool,
 }
 
 pub(super) async fn readers(
@@ -46,17 +44,7 @@ pub(super) async fn readers(
     caller: &Caller,
     case: &Case,
 ) -> Result<Readers, ServiceError> {
-    let as_of = services.access_as_of();
-    let posts = services.chair_posts(&caller.council);
-    let (mut all, guard) = load(services, caller, case, as_of, posts).await?;
-    if !services.is_strict() {
-        let as_of = AsOf { is_strict: true, ..as_of };
-        let posts = services.strict_chair_posts(&caller.council);
-        let (strict, _) = Box::pin(load(services, caller, case, as_of, posts)).await?;
-        for one in &mut all {
-            one.ends_if_strict = !strict.iter().any(|it| it.has_reason_of(one));
-        }
-    }
+    let (all, guard) = load(services, caller, case).await?;
     let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
     let unknown = unknown(services, caller, case.id, &guard).await?;
     Ok(Readers { lasting, all, unknown })
@@ -66,32 +54,28 @@ async fn load(
     services: &Services,
     caller: &Caller,
     case: &Case,
-    as_of: AsOf,
-    posts: Option<ChairPosts>,
 ) -> Result<(Vec<Reader>, Guard), ServiceError> {
     let id = case.id;
-    let now = services.now();
+    let (now, today) = (services.now(), services.today());
+    let posts = services.chair_posts(&caller.council);
     let read = services.work(caller).list(async move |conn, caller| {
         let council = &caller.council;
-        let mut claims = claims_on_cases(conn, council, &[id], as_of).await?;
-        claims.retain(|it| it.holds_on(as_of.today) || it.sitting_id.is_some());
-        let claims = still_heard(conn, council, claims, as_of).await?;
-        let mut in_chair = None;
-        if let Some(posts) = &posts {
-            in_chair = Some(chairs(conn, council, posts, Wanted::Cases(&[id]), now).await?);
-        }
-        let (gone, _) = not_at_work(conn, council, as_of.today).await?;
+        let mut claims = claims_on_cases(conn, council, &[id], today).await?;
+        claims.retain(|it| it.holds_on(today) || it.sitting_id.is_some());
+        let claims = still_heard(conn, council, claims, today).await?;
+        let in_chair = chairs(conn, council, &posts, Wanted::Cases(&[id]), now).await?;
+        let (gone, _) = not_at_work(conn, council, today).await?;
         Ok::<_, ServiceError>((claims, in_chair, gone, guard_of(conn, council, id, now).await?))
     });
     let (mut claims, chairs, gone, guard) = read.await?;
     let admits = |person: &String| !gone.contains(person) && guard.admits(person, Ways::ALL);
     claims.retain(|it| admits(&it.person));
-    let mut all: Vec<Reader> = claims.into_iter().map(|it| of_claim(it, as_of.today)).collect();
+    let mut all: Vec<Reader> = claims.into_iter().map(|it| of_claim(it, today)).collect();
     let opens =
         |it: &&CaseAccess| it.loan.is_some() || (case.restricted && !it.grant.ends_with_post);
     all.extend(guard.current().filter(opens).map(Reader::from));
     all.extend(Role::ALL.iter().filter_map(|role| of_role(*role, case)));
-    all.extend(of_chairs(chairs.as_ref(), id));
+    all.extend(of_chairs(&chairs, id));
     // A role opens a restricted case only with a grant, which has its own entry.
     all.retain(|it| it.person.as_ref().map_or(!case.restricted || it.sitting_id.is_some(), admits));
     all.dedup();
@@ -118,20 +102,7 @@ async fn unknown(
 impl Reader {
     fn new(basis: ReadingBasis, person: Option<String>, role: Role) -> Self {
         let post = Some(role.as_str().to_owned());
-        Self {
-            basis,
-            person,
-            post,
-            sitting_id: None,
-            from_on: None,
-            to_on: None,
-            ends_if_strict: false,
-        }
-    }
-
-    fn has_reason_of(&self, other: &Self) -> bool {
-        (self.basis, &self.person, &self.post, self.sitting_id)
-            == (other.basis, &other.person, &other.post, other.sitting_id)
+        Self { basis, person, post, sitting_id: None, from_on: None, to_on: None }
     }
 }
 
@@ -144,11 +115,9 @@ fn of_role(role: Role, case: &Case) -> Option<Reader> {
     Some(Reader::new(basis, None, role))
 }
 
-/// Without `chairs`, the role covers the papers and minutes of every case.
-fn of_chairs(chairs: Option<&Chairs>, id: CaseId) -> Vec<Reader> {
+fn of_chairs(chairs: &Chairs, id: CaseId) -> Vec<Reader> {
     let reader =
         |basis, person: &Option<String>| Reader::new(basis, person.clone(), Role::PanelChair);
-    let Some(chairs) = chairs else { return vec![reader(ReadingBasis::Role, &None)] };
     let of_case = chairs.cases.iter().filter(|it| it.of.0 == id).map(|it| match it.person {
         Some(_) => {
             Reader { sitting_id: it.of.1, to_on: it.to, ..reader(ReadingBasis::Chair, &it.person) }
@@ -180,7 +149,6 @@ fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
         sitting_id,
         from_on: from,
         to_on: to.filter(|_| basis != ReadingBasis::Papers),
-        ends_if_strict: false,
     }
 }
 
@@ -197,7 +165,6 @@ impl From<&CaseAccess> for Reader {
             sitting_id: None,
             from_on: Some(local_day(access.created_at)),
             to_on: access.until_at.map(local_day),
-            ends_if_strict: false,
         }
     }
 }

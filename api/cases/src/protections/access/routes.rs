@@ -253,7 +253,7 @@ async fn revoke_case_access(
 /// is recorded with its reason, and `listCaseAccess` shows it to those who manage access. `caseId` in the response is the id
 /// of the case.
 ///
-/// In strict mode, emergency access allows only reading, and the response is 409 if the caller is another system or their access
+/// Emergency access allows only reading, and the response is 409 if the caller is another system or their access
 /// was revoked. Ending a loan does not count as that. With the setting `emergency_outside_scope`, a social worker or team manager
 /// can also read an unrestricted case outside their scope.
 ///

@@ -131,17 +131,11 @@ pub struct CaseReader {
     pub from_on: Option<NaiveDate>,
     /// Last day; null if no end is known yet.
     pub to_on: Option<NaiveDate>,
-    /// The warning `open_without_strict_mode` if strict mode would end this access.
+    /// Warnings about this access. The server has none.
     #[rule(items(0, 10))]
     #[schema(example = json!([]))]
-    #[value(warnings(reader))]
+    #[value(Vec::new())]
     pub findings: Vec<Finding>,
-}
-
-fn warnings(reader: &Reader) -> Vec<Finding> {
-    let message = "This access lasts only because strict mode is off. Turn it on, or exclude the person from the case.";
-    let code = Code::new("open_without_strict_mode").ok().filter(|_| reader.ends_if_strict);
-    code.map(|code| Finding::new(code, Effect::Flag, message)).into_iter().collect()
 }
 
 pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<CaseRestriction> {

@@ -79,7 +79,7 @@ impl<'a> Page<'a> {
         let recommends = policy.rulebook.panels.iter().any(|panel| panel.recommends.is_some());
         let mut parts = vec![Part::Sittings, Part::Decisions];
         parts.extend(recommends.then_some(Part::Recommendations));
-        let claims = Part::Claims(context.services.access_as_of());
+        let claims = Part::Claims(context.services.today());
         let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, plans_all);
         let needed: Vec<Case> = panel.cases.values().filter(needs_facts).cloned().collect();
         let second = context.work().list(async move |conn, caller| {

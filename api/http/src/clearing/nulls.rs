@@ -1,4 +1,4 @@
-//! In strict mode a null clears its field, or the patch is refused.
+//! A null clears its field, or the patch is refused.
 
 use serde_json::Value;
 
@@ -17,7 +17,7 @@ const IN_DOUBT: &str = "This patch looks like one of the generated C# client, bu
 
 impl Sent {
     /// The patch that clears each field which is null or is named under `clear`.
-    pub(crate) fn strict(&self) -> Reply<Value> {
+    pub(crate) fn patch(&self) -> Reply<Value> {
         if self.is_csharp {
             let missing = || FieldError::body("/clear", "required", NEEDS_CLEAR);
             self.clear().ok_or_else(|| Problem::invalid(vec![missing()]))?;
@@ -54,9 +54,8 @@ impl Sent {
 
     /// In a patch whose nullable fields can all be cleared, a flag that is false is the only sign of the C# client.
     fn has_unset_flag(&self) -> bool {
-        let mut fixed =
-            self.members.generated.iter().filter(|at| !is_among(at, self.members.clearable));
-        self.may_be_generated()
-            && fixed.any(|at| self.body.pointer(at) == Some(&Value::Bool(false)))
+        let generated = self.members.generated;
+        generated.iter().all(|at| self.body.pointer(at).is_some())
+            && generated.iter().any(|at| self.body.pointer(at) == Some(&Value::Bool(false)))
     }
 }
