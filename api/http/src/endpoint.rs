@@ -8,7 +8,7 @@ use futures_util::future::LocalBoxFuture;
 use serde_json::Value;
 
 use crate::openapi::Sketch;
-use crate::{Deprecated, Discloses, Disclosure, Permissions, Reference};
+use crate::{Discloses, Disclosure, Permissions, Reference};
 
 /// Reads the arguments of a handler from the request, in their order, and calls it.
 pub type Call = fn(HttpRequest, Payload) -> LocalBoxFuture<'static, Result<HttpResponse, Error>>;
@@ -20,8 +20,6 @@ pub struct Endpoint {
     pub method: Method,
     /// The path, with its variables in braces.
     pub path: &'static str,
-    /// The day and the successor, if it is deprecated.
-    pub deprecated: Option<Deprecated>,
     pub call: Call,
     pub sketch: fn() -> Sketch,
 }

@@ -146,7 +146,7 @@ async fn get_open_api(description: web::Data<Description>) -> Reply<OpenApiJson>
 
 /// Get the API description for new clients
 ///
-/// Returns the description of `getOpenApi` with the groups of `/docs/` as its tags, without deprecated operations, and with types for
+/// Returns the description of `getOpenApi` with the groups of `/docs/` as its tags, and with types for
 /// open objects of a known shape, such as the `details` of a task. Generate a new client from this one.
 #[op(get "/openapi-grouped.json", tag = "Service", public)]
 async fn get_grouped_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {

@@ -12,7 +12,6 @@ pub mod clearing;
 mod conditional;
 mod cursor;
 pub mod date_format;
-mod deprecation;
 mod description;
 mod disclosure;
 mod docs;
@@ -55,7 +54,6 @@ pub mod values;
 
 pub use body::{BodyLimit, given};
 pub use conditional::{ETag, IfMatch, MaybeMatch, PutCondition, RemovalCondition};
-pub use deprecation::Deprecated;
 pub use disclosure::{About, Discloses, Disclosure};
 pub use download::Download;
 pub use endpoint::{Configure, Endpoint, Routes, respond};

@@ -89,11 +89,6 @@ pub async fn edge(
                 if let Some(allowance) = allowance {
                     allowance.stamp(response.headers_mut());
                 }
-                let deprecated =
-                    response.request().extensions().get::<Matched>().and_then(|it| it.deprecated);
-                if let Some(deprecated) = deprecated {
-                    deprecated.stamp(response.headers_mut());
-                }
                 finish(response.response_mut());
                 Ok(response)
             }

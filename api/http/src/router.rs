@@ -14,10 +14,10 @@ use matchit::InsertError;
 use permanence_service::access::sealed::withholding;
 use permanence_service::audit::changed::noting_changes;
 
+use crate::Endpoint;
 use crate::audited::audited;
 use crate::body_errors::BodySchema;
 use crate::problem::{Problem, ProblemCode};
-use crate::{Deprecated, Endpoint};
 
 /// The operations of each path. A fixed segment takes precedence over a variable: `PATCH /cases/searches` does not update a case
 /// with the id `searches`.
@@ -36,8 +36,6 @@ pub struct Matched {
     pub variables: Vec<(String, String)>,
     /// The operation id; `None` if the path does not support the method.
     pub operation: Option<&'static str>,
-    /// The day and the successor, if the operation is deprecated.
-    pub deprecated: Option<Deprecated>,
 }
 
 impl Matched {
@@ -73,7 +71,6 @@ impl Router {
             pattern: resource.pattern,
             variables: variables.collect(),
             operation: chosen.map(|(endpoint, _)| endpoint.id),
-            deprecated: chosen.and_then(|(endpoint, _)| endpoint.deprecated),
         });
         let (endpoint, schema) =
             chosen.ok_or_else(|| Problem::method_not_allowed(&resource.methods()))?;

@@ -119,7 +119,6 @@ fn cors(origins: &[String], allows_local: bool) -> Cors {
         .allow_any_header()
         .expose_headers([
             "content-disposition",
-            "deprecation",
             "etag",
             "export-complete",
             "location",
@@ -128,7 +127,6 @@ fn cors(origins: &[String], allows_local: bool) -> Cors {
             "x-request-id",
             "ratelimit",
             "ratelimit-policy",
-            "successor-operation",
             "unprintable-characters",
             "www-authenticate",
         ])

@@ -29,8 +29,7 @@ use proc_macro::TokenStream;
 /// A handler must take `Authz<..>` or `Permitted<..>`, or be declared `public`.
 /// `also(409, 503)` adds statuses that the handler itself can return; those of its extractors and return type are included
 /// automatically.
-/// `deprecated = "2026-12-30 for listTasks"` gives the day of a deprecation and the successor. Any other operation is `stable`,
-/// unless it has a `status = "..."`.
+/// An operation is `stable`, unless it has a `status = "..."`.
 #[proc_macro_attribute]
 pub fn op(attribute: TokenStream, item: TokenStream) -> TokenStream {
     op::expand(attribute.into(), item.into()).unwrap_or_else(syn::Error::into_compile_error).into()

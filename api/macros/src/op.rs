@@ -13,7 +13,6 @@ struct Attribute {
     tag: LitStr,
     id: Option<LitStr>,
     status: Option<LitStr>,
-    deprecated: Option<LitStr>,
     public: bool,
     also: Vec<LitInt>,
     example: Option<TokenStream>,
@@ -31,7 +30,7 @@ impl Parse for Attribute {
         let path: LitStr = input.parse()?;
         let (mut tag, mut id, mut status, mut public, mut also) =
             (None, None, None, false, Vec::new());
-        let (mut example, mut deprecated) = (None, None);
+        let mut example = None;
         while input.peek(Token![,]) {
             input.parse::<Token![,]>()?;
             if input.is_empty() {
@@ -42,7 +41,6 @@ impl Parse for Attribute {
                 "tag" => tag = Some(value(input)?),
                 "id" => id = Some(value(input)?),
                 "status" => status = Some(value(input)?),
-                "deprecated" => deprecated = Some(value(input)?),
                 "public" => public = true,
                 "also" => {
                     let content;
@@ -58,14 +56,14 @@ impl Parse for Attribute {
                 _ => {
                     return Err(syn::Error::new(
                         word.span(),
-                        "expected tag, id, status, deprecated, public, also(..) or example(..)",
+                        "expected tag, id, status, public, also(..) or example(..)",
                     ));
                 }
             }
         }
         let tag =
             tag.ok_or_else(|| syn::Error::new(path.span(), "add the tag of the operation"))?;
-        Ok(Self { method, path, tag, id, status, deprecated, public, also, example })
+        Ok(Self { method, path, tag, id, status, public, also, example })
     }
 }
 
@@ -97,16 +95,11 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
         quote!(::permanence_http::check_entry(&request, <#returned as ::permanence_http::openapi::Answers>::PRODUCES, #queries)?;),
     );
 
-    let Attribute { method, path, tag, status, deprecated, also, example, .. } = &attribute;
+    let Attribute { method, path, tag, status, also, example, .. } = &attribute;
     let example =
         example.iter().map(|example| quote!(sketch.body_example(::serde_json::json!(#example));));
     let method = format_ident!("{}", method.to_string().to_uppercase());
-    let usual = if deprecated.is_some() { "deprecated" } else { "stable" };
-    let status = status.as_ref().map_or_else(|| usual.to_owned(), LitStr::value);
-    let deprecated = match deprecated {
-        Some(since) => quote!(Some(::permanence_http::Deprecated(#since))),
-        None => quote!(None),
-    };
+    let status = status.as_ref().map_or_else(|| "stable".to_owned(), LitStr::value);
     let visibility = &function.vis;
     Ok(quote! {
         #[doc = #summary]
@@ -117,7 +110,6 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
                 id: #id,
                 method: ::actix_web::http::Method::#method,
                 path: #path,
-                deprecated: #deprecated,
                 call: |request, mut payload| Box::pin(async move {
                     #(#steps)*
                     Ok(::permanence_http::respond(#name(#(#values),*).await?, &request))

@@ -2,7 +2,6 @@
 
 pub mod attendance;
 pub mod bookings;
-pub mod bulk;
 pub mod calendars;
 pub mod decisions;
 pub mod due_work;

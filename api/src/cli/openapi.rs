@@ -32,7 +32,7 @@ enum Format {
     /// OpenAPI 3.1
     #[value(name = "3.1")]
     Current,
-    /// OpenAPI 3.1 for new clients: grouped as at /docs/, and without deprecated operations
+    /// OpenAPI 3.1 for new clients: grouped as at /docs/, and with more types
     Grouped,
     /// OpenAPI 3.1 with only the core operations
     Core,

@@ -19,7 +19,6 @@ pub fn configure(routes: &mut Routes) {
         .add(update_note)
         .add(remove_note)
         .add(count_notes)
-        .add(get_number_of_notes)
         .add(break_down);
 }
 
@@ -184,14 +183,6 @@ async fn remove_note(
 #[op(post "/v1/councils/{council}/notes/counts", tag = "Cases", status = "alpha")]
 async fn count_notes(_who: Authz<scope::CasesRead>) -> Reply<Accepted<SeenPerson>> {
     Ok(Accepted::new(SeenPerson { age: 1 }, "/v1/counts/1", 2))
-}
-
-/// Get the number of notes
-///
-/// There is one note. The operation is there to test what the response of a deprecated one says.
-#[op(get "/v1/councils/{council}/number-of-notes", tag = "Cases", deprecated = "2026-12-22 for listNotes")]
-async fn get_number_of_notes(_who: Authz<scope::CasesRead>) -> Reply<Json<SeenPerson>> {
-    Ok(Json(SeenPerson { age: 1 }))
 }
 
 /// Panic

@@ -97,15 +97,9 @@ impl<S: Scope> Authz<S> {
         }
         let changes =
             matches!(S::RIGHT, Right::PanelManage | Right::PanelRecord | Right::PanelDecide);
-        let is_listed = self.operation == "recordAttendanceLists";
         match self.limits.sitting_id {
             _ if self.reach.council || !changes => Ok(self),
-            None if S::RIGHT != Right::PanelManage
-                || is_listed
-                || self.address.of_sitting.is_some() =>
-            {
-                Ok(self)
-            }
+            None if S::RIGHT != Right::PanelManage || self.address.of_sitting.is_some() => Ok(self),
             id if own.has(id) => Ok(self),
             // A refusal would show that the booking exists.
             Some(id) if self.address.of_sitting != Some(id.untyped()) => Err(Problem::not_found()),

@@ -25,7 +25,6 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - New fields and codes can be added to responses at any time; requests with unknown fields are rejected.\n\
      - `PATCH` takes a JSON merge patch, as `application/merge-patch+json` or `application/json`. Null clears a field, and so does naming it under `clear`. The generated C# client must send `clear`.\n\
      - Every request accepts the header `X-Request-ID`, your id for it. The response returns it if it has at most 64 letters, digits, `.`, `-` or `_`.\n\
-     - The `x-status` of an operation is `stable` or `deprecated`. A deprecated operation keeps working; its description and the header `Successor-Operation` name the one to use instead.\n\
      - Begin with the core operations, which have `x-core`. `/openapi-core.json` describes only these. Generate a new client from `/openapi-grouped.json`.\n\n\
      Some records have more than one name:\n\n\
      - A *task* is an action, a letter, a record, a distribution or a notice. Names in the API also call it a *follow-up*: `getFollowUp` returns its record, and `getTask` adds the child, under the same id. `listTasks` and `completeTask` work for every kind.\n\

@@ -12,7 +12,7 @@ use crate::{Configure, Routes};
 /// without a dot is a further schema.
 const SHAPES: &str = include_str!("shapes.json");
 
-/// The description with the groups of `/docs/` as its tags, without deprecated operations, and with more types.
+/// The description with the groups of `/docs/` as its tags, and with more types.
 #[must_use]
 pub fn grouped(mut document: Value, routes: Configure) -> Value {
     let Routes { endpoints, reference, .. } = Routes::configured(routes);
@@ -37,8 +37,6 @@ pub fn grouped(mut document: Value, routes: Configure) -> Value {
     for webhook in members_mut(document.get_mut("webhooks")).flat_map(|it| members_mut(Some(it))) {
         set(webhook, "tags", json!([of_webhooks.and_then(|it| it.get("name"))]));
     }
-    let mut document =
-        super::subset::only(document, |it| it.get("deprecated").is_none_or(|it| it != true));
     if let Some(Value::Object(schemas)) = document.pointer_mut("/components/schemas") {
         add_shapes(schemas);
     }

@@ -238,7 +238,7 @@ impl Sketch {
 
     /// Completes the description of an operation.
     pub fn into_paths(mut self, endpoint: &Endpoint) -> Paths {
-        let Endpoint { id, path, deprecated, .. } = *endpoint;
+        let Endpoint { id, path, .. } = *endpoint;
         let method = match endpoint.method {
             Method::POST => HttpMethod::Post,
             Method::PUT => HttpMethod::Put,
@@ -266,9 +266,6 @@ impl Sketch {
         for (status, mut response) in self.responses {
             crate::plain_text::describe(&mut response);
             response.headers.insert("X-Request-ID".to_owned(), RefOr::T(header("X-Request-ID")));
-            for name in deprecated.iter().flat_map(|_| ["Deprecation", "Successor-Operation"]) {
-                response.headers.insert(name.to_owned(), RefOr::T(header(name)));
-            }
             responses.responses.insert(status.to_string(), RefOr::T(response));
         }
         for status in &self.problems {
@@ -280,14 +277,12 @@ impl Sketch {
             None => Vec::new(),
         };
         let public = || "Permission: none; this operation is public.".to_owned();
-        let mut paragraphs = vec![self.description, self.permission.unwrap_or_else(public)];
-        paragraphs.extend(deprecated.map(|deprecated| deprecated.sentence()));
+        let paragraphs = [self.description, self.permission.unwrap_or_else(public)];
         let mut operation = OperationBuilder::new()
             .tag(self.tag)
             .operation_id(Some(id))
             .summary(Some(self.summary))
             .description(Some(paragraphs.join("\n\n")))
-            .deprecated(deprecated.map(|_| utoipa::openapi::Deprecated::True))
             .securities(Some(security))
             .responses(responses)
             .request_body(self.body);
@@ -317,8 +312,6 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
             "The next page, as `rel=\"next\"` (RFC 8288); absent on the last page.",
             "</v1/councils/anytown/cases?cursor=eyJ2IjoxfQ>; rel=\"next\"",
         ),
-        "Deprecation" => ("Day since which the operation is deprecated (RFC 9745).", "@1797897600"),
-        "Successor-Operation" => ("Id of the operation to use instead.", "listTasks"),
         "Export-Complete" => (
             "`false` if children may be missing: some cannot be sent, the caller's scope is not the whole council, or some cases are hidden.",
             "true",

@@ -20,9 +20,7 @@ pub(crate) mod owner;
 pub mod record;
 pub mod reopening;
 pub mod routes;
-pub mod routes_completion;
 pub mod routes_management;
-pub mod routes_notices;
 mod routes_staff;
 pub mod service;
 pub(crate) mod siblings;
@@ -32,5 +30,3 @@ pub mod store;
 pub(crate) mod store_job_runs;
 pub mod upgraded;
 pub mod views;
-
-pub use crate::letters::issuing as letters;

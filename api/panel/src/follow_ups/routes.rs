@@ -1,147 +1,69 @@
-//! Lists of follow-ups: actions, letters, records and distribution. Permission: `panel.read`, within the caller's
-//! scope.
+//! The record of a task, and the changes that only some kinds have: the draft of a letter, the approval of minutes, and
+//! reopening. Permissions: `panel.read` and `actions.write`, within the caller's scope.
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::filters::Filters;
-use permanence_http::{Listing, Page, Path, Query, Reply, Routes, Tagged};
+use permanence_http::outcome::admits;
+use permanence_http::values::Reason;
+use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use permanence_service::CouncilContext;
-use permanence_store::ids::FollowUpId;
+use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
-use super::routes_completion::shown;
-use super::routes_notices::FollowUpPath;
+use super::approval::approve;
+use super::record::FollowUp;
+use super::reopening::reopen;
 use super::service;
 use super::views::FollowUpView;
+use crate::letters::issuing::{self, LetterDraft as Draft};
 use crate::offers::tasks::TaskOffers;
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
-    routes
-        .add(list_actions)
-        .add(list_letters)
-        .add(list_records)
-        .add(list_distribution)
-        .add(get_follow_up);
+    routes.add(get_follow_up).add(approve_minutes).add(reopen_follow_up).add(draft_letter);
 }
 
-/// Filters of a list of follow-ups.
-#[dto(query, paged)]
-pub struct ListFollowUps {
-    /// Only tasks of this case.
-    pub case_id: Option<Uuid>,
-    /// Only tasks of this booking.
-    pub booking_id: Option<Uuid>,
-    /// Only tasks of this sitting.
-    pub sitting_id: Option<Uuid>,
-    /// Only tasks of this decision.
-    pub decision_id: Option<Uuid>,
-    /// Only tasks with this status. Repeat the parameter for several.
-    #[rule(items(0, 6))]
-    pub status: Vec<FollowUpStanding>,
-    /// Only tasks assigned to this person.
-    pub assignee_id: Option<Uuid>,
-    /// Only tasks for which this role is responsible. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["social_worker"]))]
-    pub role: Vec<String>,
-    /// Only tasks with this code. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["visit_child"]))]
-    pub code: Vec<String>,
-    /// Only overdue tasks.
+/// Path of a follow-up of any kind.
+#[dto(path)]
+pub struct FollowUpPath {
+    /// Id of the task, of any kind.
+    pub follow_up_id: Uuid,
+}
+
+/// Path of a letter.
+#[dto(path)]
+pub struct LetterPath {
+    /// Id of the letter.
+    pub letter_id: Uuid,
+}
+
+/// Path of a record.
+#[dto(path)]
+pub struct RecordPath {
+    /// Id of the record.
+    pub record_id: Uuid,
+}
+
+/// Approval of minutes.
+#[dto(input)]
+pub struct MinutesApproval {
+    /// Date of the approval, not in the future. Default: today.
+    #[schema(example = "2026-02-27")]
+    pub approved_on: Option<NaiveDate>,
+}
+
+/// Draft of a letter.
+#[dto(input)]
+pub struct LetterDraft {
+    /// Facts stated in the letter, named as in the council's fact dictionary.
     #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub overdue: bool,
-}
-
-pub(super) async fn page(
-    who: Authz<scope::PanelRead>,
-    query: Query<ListFollowUps>,
-    listing: Listing,
-    kind: FollowUpKind,
-) -> Reply<Page<FollowUpView>> {
-    let after = listing.after::<(NaiveDate, FollowUpId)>(&query.0)?;
-    let today = who.services().today();
-    let context = who.context()?;
-    let mut named = Filters::of_records(&context.council);
-    let filter = FollowUpFilter {
-        case_id: query.case_id.map(Into::into),
-        booking_id: query.booking_id.map(Into::into),
-        sitting_id: query.sitting_id.map(Into::into),
-        decision_id: query.decision_id.map(Into::into),
-        status: query.status.clone(),
-        today,
-        assignee: query.assignee_id.map(Into::into),
-        whose: None,
-        role: named.responsible("role", &query.role),
-        code: named.any_codes("code", &query.code),
-        overdue_on: query.overdue.then_some(today),
-    };
-    named.check()?;
-    let (found, next) = service::list(&context, kind, filter, after, query.limit).await?;
-    let names = names(&context, &found).await?;
-    let offers = TaskOffers::of_list(&context, &found, |id| names.case(id)).await?;
-    let view = |one: &FollowUp| FollowUpView::listed(one, today, &names, &offers);
-    listing.complete(who.sees_all()).page(found.iter().map(view), next)
-}
-
-pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names> {
-    let cases = found.iter().filter_map(|one| one.case_id);
-    let people = found.iter().filter_map(|one| one.assignee_id);
-    Ok(Names::load(context, cases, people, []).await?)
-}
-
-/// List actions
-///
-/// Returns actions, earliest due date first; actions without a due date come last. Each has the responsible role and
-/// the clauses that require it.
-#[op(get "/v1/councils/{council}/actions", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
-async fn list_actions(
-    who: Authz<scope::PanelRead>,
-    query: Query<ListFollowUps>,
-    listing: Listing,
-) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, FollowUpKind::Action).await
-}
-
-/// List letters
-///
-/// Returns the letters required by decisions, earliest due date first, with their recipients and missing content.
-#[op(get "/v1/councils/{council}/letters", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
-async fn list_letters(
-    who: Authz<scope::PanelRead>,
-    query: Query<ListFollowUps>,
-    listing: Listing,
-) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, FollowUpKind::Letter).await
-}
-
-/// List records
-///
-/// Returns the records to create in the case management system after a decision, such as minutes or a summary, earliest
-/// due date first.
-#[op(get "/v1/councils/{council}/records", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
-async fn list_records(
-    who: Authz<scope::PanelRead>,
-    query: Query<ListFollowUps>,
-    listing: Listing,
-) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, FollowUpKind::Record).await
-}
-
-/// List distribution
-///
-/// Returns the documents to distribute after a decision, with recipients and due dates, earliest due date first.
-#[op(get "/v1/councils/{council}/distribution", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
-async fn list_distribution(
-    who: Authz<scope::PanelRead>,
-    query: Query<ListFollowUps>,
-    listing: Listing,
-) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, FollowUpKind::Distribution).await
+    #[schema(value_type = Object, example = json!({}))]
+    pub facts: Map<String, Value>,
+    /// Text of the letter.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The panel met on 25 March and agreed to the match.")]
+    pub text: Option<String>,
 }
 
 /// Get a task's own record
@@ -173,4 +95,82 @@ async fn get_follow_up(
 ) -> Reply<Tagged<FollowUpView>> {
     let context = who.context()?;
     shown(&context, &service::get(&context, path.follow_up_id.into()).await?).await
+}
+
+/// Approve minutes that are kept in another system
+///
+/// Records that the chair approved the minutes in a record with the code `minutes`. Some policies allow the distribution
+/// of minutes only after that, and some require further records then; these are created. For minutes that were written with
+/// `draftMinutes`, use `approveSittingMinutes`, which does this for the whole sitting.
+#[op(post "/v1/councils/{council}/records/{recordId}/approval", tag = "Panel", also(409, 503))]
+async fn approve_minutes(
+    who: Authz<scope::ActionsWrite>,
+    path: Path<RecordPath>,
+    version: IfMatch,
+    body: Json<MinutesApproval>,
+) -> Reply<Tagged<FollowUpView>> {
+    let context = who.context()?;
+    let id = path.record_id.into();
+    shown(&context, &approve(&context, id, admits(version), body.approved_on).await?).await
+}
+
+/// Reopen a task
+///
+/// For a task of any kind that was completed by mistake, or that a person dropped with `cancelFollowUp`. That stays in the history,
+/// with the reason. A task that the server cancelled returns 409: it comes back by itself if the records need it again.
+///
+/// A notice is complete once the mail server has accepted it for all recipients. If you reopen it, the server sends it again,
+/// at most once a day.
+#[op(post "/v1/councils/{council}/follow-ups/{followUpId}/reopening", tag = "Panel", also(409))]
+async fn reopen_follow_up(
+    who: Authz<scope::ActionsWrite>,
+    path: Path<FollowUpPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<Tagged<FollowUpView>> {
+    let context = who.context()?;
+    let id = path.follow_up_id.into();
+    shown(&context, &reopen(&context, id, admits(version), body.0.reason).await?).await
+}
+
+/// Draft a letter
+///
+/// Stores a draft of the letter and replaces any earlier one. `details.draft.missing` in the response lists the content
+/// that the council's policy still requires; the letter cannot be issued until it is complete. The names of the child, the
+/// chair and the addressees come from the records; state them only if they are missing or wrong.
+///
+/// The addressees are the people of the case. If it names none, they come from the facts under the letter's `names` in the
+/// rulebook, or else from the people who attended for this child only. Carers of an earlier placement are not used. Each
+/// sibling's case keeps only their own part of a joint letter. Only a redaction can change the text of a sent letter.
+#[op(put "/v1/councils/{council}/letters/{letterId}/draft", tag = "Panel", also(409, 503))]
+async fn draft_letter(
+    who: Authz<scope::ActionsWrite>,
+    path: Path<LetterPath>,
+    version: IfMatch,
+    body: Json<LetterDraft>,
+) -> Reply<Tagged<FollowUpView>> {
+    let context = who.context()?;
+    let LetterDraft { facts, text } = body.0;
+    let id = path.letter_id.into();
+    let letter = issuing::draft(&context, id, admits(version), Draft { facts, text }).await?;
+    shown(&context, &letter).await
+}
+
+pub(crate) async fn shown(
+    context: &CouncilContext,
+    done: &FollowUp,
+) -> Reply<Tagged<FollowUpView>> {
+    let names = names(context, std::slice::from_ref(done)).await?;
+    let offers =
+        Box::pin(TaskOffers::of_one(context, done, done.case_id.and_then(|id| names.case(id))))
+            .await?;
+    let mut view = FollowUpView::listed(done, context.services.today(), &names, &offers);
+    view.not_offered = Some(view.operations.not_offered());
+    Ok(Tagged::computed(view, done.version))
+}
+
+pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names> {
+    let cases = found.iter().filter_map(|one| one.case_id);
+    let people = found.iter().filter_map(|one| one.assignee_id);
+    Ok(Names::load(context, cases, people, []).await?)
 }

@@ -19,7 +19,7 @@ use super::marks::Marks;
 use super::minutes_steps::Step;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::reopening::reopenable;
-use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
+use crate::offers::tasks::{COMPLETE, TaskOffers};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::views::OnBehalfView;
@@ -180,7 +180,6 @@ fn operations(one: &FollowUp) -> Operations {
     // A task that a record has completed accepts a second completion, but does not offer it.
     let is_done = one.is_completed_by_record();
     Operations::checked([
-        (completed_by(one.kind), write, can(FollowUpMove::Complete).and(refuse_approval(one))),
         (
             COMPLETE,
             if is_approval { Right::PanelDecide } else { write },
@@ -196,7 +195,6 @@ fn operations(one: &FollowUp) -> Operations {
     .of_case(one.case_id)
     .without_if(one.kind != FollowUpKind::Letter || is_done, "draftLetter")
     .without_if(one.kind != FollowUpKind::Record, "approveMinutes")
-    .without_if(is_done, completed_by(one.kind))
     .without_if(is_done, COMPLETE)
     .without_if(is_done, "updateFollowUp")
     .without_if(is_done, "escalateFollowUp")

@@ -16,7 +16,6 @@ use crate::follow_ups::for_post::{may_change, may_close, signing_post};
 use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
 use crate::follow_ups::management::may_cancel;
 use crate::follow_ups::minutes_steps::Step;
-use crate::follow_ups::of_council::is_of_council;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::reopening::refuse_if_withdrawn;
@@ -158,7 +157,6 @@ impl TaskOffers {
             _ => closes.clone().and(self.allowed(task)),
         };
         let mut checks = vec![
-            (completed_by(task.kind), completes.clone()),
             (COMPLETE, completes),
             ("approveMinutes", if takes_approval(task) { chairs() } else { Ok(()) }),
             ("updateFollowUp", changes.clone()),
@@ -169,12 +167,7 @@ impl TaskOffers {
         if task.case_id.is_none() && !context.caller.scope.all {
             let reason =
                 "This task is about no child, and your permission covers only some children.";
-            let is_allowed = |operation: &str| {
-                is_own
-                    && (operation == COMPLETE
-                        || (operation == completed_by(task.kind) && is_of_council(task)))
-            };
-            for (_, check) in checks.iter_mut().filter(|it| !is_allowed(it.0)) {
+            for (_, check) in checks.iter_mut().filter(|it| !(is_own && it.0 == COMPLETE)) {
                 *check = Err(ServiceError::Conflict(reason.into()));
             }
         }
@@ -195,17 +188,6 @@ impl TaskOffers {
             }
             None => Ok(()),
         }
-    }
-}
-
-/// The deprecated operation that completes a follow-up of this kind.
-pub(crate) const fn completed_by(kind: FollowUpKind) -> &'static str {
-    match kind {
-        FollowUpKind::Action => "completeAction",
-        FollowUpKind::Letter => "issueLetter",
-        FollowUpKind::Record => "completeRecord",
-        FollowUpKind::Distribution => "completeDistribution",
-        FollowUpKind::Notice => "completeNotice",
     }
 }
 

@@ -18,9 +18,9 @@ use super::views::TaskView;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::routes::FollowUpPath;
 use crate::follow_ups::routes::names;
-use crate::follow_ups::routes_completion::shown;
-use crate::follow_ups::routes_notices::FollowUpPath;
+use crate::follow_ups::routes::shown;
 use crate::follow_ups::service as follow_ups;
 
 pub fn configure(routes: &mut Routes) {

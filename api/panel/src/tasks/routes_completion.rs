@@ -19,8 +19,7 @@ use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     CHECK_ACCESS, Disclosure, FollowUp, FollowUpDetails, FollowUpKind,
 };
-use crate::follow_ups::routes_completion::{Evidence, shown};
-use crate::follow_ups::routes_notices::FollowUpPath;
+use crate::follow_ups::routes::{FollowUpPath, shown};
 use crate::follow_ups::views::FollowUpView;
 use crate::letters::issuing::{LetterDraft, issue_as};
 use crate::minutes::sign_off::take_step;
@@ -65,6 +64,19 @@ pub struct TaskCompletion {
     #[rule(len(1, 20000))]
     #[schema(example = json!(null))]
     pub text: Option<String>,
+}
+
+/// A document that shows that an action was done.
+#[dto(both)]
+pub struct Evidence {
+    /// Title of the document.
+    #[rule(len(1, 200))]
+    #[schema(example = "Record of the visit")]
+    pub title: String,
+    /// Its reference in the council's own systems.
+    #[rule(len(1, 200))]
+    #[schema(example = "DOC-20988")]
+    pub reference: String,
 }
 
 /// Complete a task

@@ -25,7 +25,7 @@ use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpState};
 use crate::follow_ups::stand_ins::without_minutes;
 use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
-use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
+use crate::offers::tasks::{COMPLETE, TaskOffers};
 use crate::people::names::Names;
 
 /// A task with its child.
@@ -39,9 +39,9 @@ pub struct TaskView {
     pub etag: String,
     /// The record of the task.
     pub follow_up: FollowUpView,
-    /// Like `nextOperation`, but it can name a deprecated operation.
+    /// The same as `nextOperation`.
     #[rule(len(1, 80))]
-    #[schema(example = "completeAction")]
+    #[schema(example = "completeTask")]
     pub operation: String,
     /// The council's reference for the child's case; null if the task is about a sitting.
     #[rule(len(1, 100))]
@@ -113,8 +113,9 @@ impl TaskView {
                     && context.caller.rights.has(Right::LegalAdvice));
             // A person who cannot give access arranges for another one to act.
             if only_completes || (task.follow_up.code == *CASE_HIDDEN && !grants_access) {
-                (view.operation, view.next_operation) = (COMPLETE.to_owned(), COMPLETE.to_owned());
+                COMPLETE.clone_into(&mut view.next_operation);
             }
+            view.operation.clone_from(&view.next_operation);
             // Those who manage access learn only the reference of a hidden child.
             if task.case.as_ref().is_some_and(|it| context.caller.scope.hidden.contains(&it.id)) {
                 (view.given_name, view.family_name) = (None, None);
@@ -156,7 +157,7 @@ impl TaskView {
             etag: view.etag.clone(),
             title: titles.of(follow_up),
             follow_up: view,
-            operation: step.clone().unwrap_or_else(|| completed_by(follow_up.kind).to_owned()),
+            operation: String::new(),
             next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),

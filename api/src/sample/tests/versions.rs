@@ -37,17 +37,6 @@ async fn a_created_resource_has_a_location_and_a_version() {
 }
 
 #[actix_web::test]
-async fn a_deprecated_operation_names_its_successor() {
-    let served = serve().await;
-    let read = send(served.by_head(Method::GET, "/v1/councils/anytown/number-of-notes")).await;
-    assert_eq!((read.status, &read.body["age"]), (200, &json!(1)));
-    let headers = (read.header("deprecation"), read.header("successor-operation"));
-    assert_eq!(headers, ("@1797897600", "listNotes"));
-    let other = send(served.by_head(Method::GET, NOTE)).await;
-    assert_eq!((other.header("deprecation"), other.header("successor-operation")), ("", ""));
-}
-
-#[actix_web::test]
 async fn a_read_returns_304_for_an_unchanged_version() {
     let served = serve().await;
     let read = send(served.by_head(Method::GET, NOTE)).await;
