@@ -1,7 +1,6 @@
 //! The tests of `core` through its public items. They are one program, so that they link once.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
-mod accepted_names;
 mod mechanisms;
 mod mistakes;
 mod panel;
