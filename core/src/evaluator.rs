@@ -7,7 +7,6 @@ mod certainty;
 mod compose;
 mod first_day;
 mod follow_ups;
-mod inferred;
 mod last_day;
 mod one_rule;
 mod prepared;

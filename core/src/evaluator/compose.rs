@@ -6,7 +6,7 @@ use serde_json::map::Entry;
 use serde_json::{Map, Value};
 
 use super::follow_ups::Created;
-use super::{Extent, Part, inferred};
+use super::{Extent, Part};
 use crate::code::{ClauseId, FactName};
 use crate::contract::Output;
 use crate::evaluation::{Answer, Capability, Question};
@@ -28,7 +28,7 @@ pub(super) fn compose(
     if extent != Extent::Findings {
         parts.iter_mut().for_each(|part| add_due_on(&mut part.said.results));
     }
-    let created = (whole && policy.states_follow_ups()).then(|| Created::by(&parts));
+    let created = whole.then(|| Created::by(&parts));
     let doubts =
         |part: &Part<'_>| part.applies && part.said.results.get(QUORATE) == Some(&Value::Null);
     let is_quorum_in_doubt = parts.iter().any(doubts);
@@ -83,11 +83,8 @@ pub(super) fn compose(
         statute: BTreeMap::new(),
         follow_ups: Vec::new(),
     };
-    if whole {
-        answer.follow_ups = match created {
-            Some(created) => created.with_details(&answer),
-            None => inferred::follow_ups(policy, capability, &answer),
-        };
+    if let Some(created) = created {
+        answer.follow_ups = created.with_details(&answer);
     }
     answer
 }
@@ -175,8 +172,5 @@ fn combined(policy: &Policy, name: &str) -> Option<Combined> {
     if name == "accepted" || name == QUORATE {
         return Some(Combined::All);
     }
-    if policy.states_follow_ups() {
-        return policy.combined(name);
-    }
-    inferred::needs_every_yes(name).then_some(Combined::All)
+    policy.combined(name)
 }

@@ -82,7 +82,7 @@ fn is_given(value: &Value) -> bool {
 }
 
 /// The roles in a result: codes, or records that name a role as the receiver.
-pub(super) fn roles(list: &Value) -> Vec<Code> {
+fn roles(list: &Value) -> Vec<Code> {
     let role = |entry: &Value| {
         let named = entry.as_str().or_else(|| {
             let mut members = ["to", "role", "recipient"].iter();

@@ -22,7 +22,6 @@ pub type Applying = BTreeMap<ClauseId, BTreeSet<NaiveDate>>;
 
 /// What a clause does in one case.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Verdict {
     /// Its conditions hold, and its clock has started if it has one.
     pub applies: bool,

@@ -3,8 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::Rule;
 use super::mistakes::Checker;
-use super::{Rule, Rulebook};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::FollowUpKind;
@@ -101,13 +101,5 @@ impl Rule {
         let unmet = self.unmet.iter().map(|unmet| &unmet.result);
         self.complete.iter().chain(unmet).for_each(|name| self.check_result(name, found));
         self.creates.iter().for_each(|creates| creates.check(self, found));
-    }
-}
-
-impl Rulebook {
-    /// Whether its rules state the follow-ups that they create. Rulebooks of earlier versions do not.
-    #[must_use]
-    pub fn states_follow_ups(&self) -> bool {
-        self.rules.iter().any(|rule| rule.creates.is_some())
     }
 }

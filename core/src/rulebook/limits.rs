@@ -47,7 +47,6 @@ impl Step {
 
     /// Whether a fact shows a child's progress towards a court order or a family. It is not a step of the council: staff are not
     /// expected to record it unless they are asked, so it is unknown until they do.
-    #[doc(hidden)]
     pub fn is_progress(name: &str) -> bool {
         PROGRESS.contains(&name)
     }

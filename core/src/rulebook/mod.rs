@@ -18,9 +18,9 @@ mod reads;
 mod recorded;
 mod recorded_in;
 mod records;
-mod released;
 mod unheard;
 mod unmet;
+mod unstated;
 
 use std::collections::BTreeMap;
 
@@ -42,10 +42,8 @@ pub use panel::{Panel, PapersDue, Session};
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
 pub use policy::{CouncilPolicy, Policy};
 pub use recorded::{Hearings, Recorded, Take, current_facts};
-#[doc(hidden)]
 pub use recorded_in::RecordedIn;
 pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
-pub use released::recorded_facts;
 pub use unmet::Unmet;
 
 pub(crate) use policy::SURROUNDINGS;

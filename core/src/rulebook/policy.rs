@@ -7,6 +7,7 @@ use chrono::NaiveDate;
 
 use super::{
     Clause, Council, Limit, Panel, PolicyDocument, Problem, Rule, Rulebook, Step, check, reads,
+    unstated,
 };
 use crate::code::{ClauseId, Code, FactName};
 use crate::contract::{Names, fact, name_papers};
@@ -33,8 +34,19 @@ pub struct CouncilPolicy {
 }
 
 impl CouncilPolicy {
-    /// Checks every edition, and that their dates neither overlap nor leave gaps.
+    /// Checks every edition, that their dates neither overlap nor leave gaps, and that their rules state their tasks.
     pub fn new(document: PolicyDocument) -> Result<Self, Vec<Problem>> {
+        let unstated: Vec<Problem> =
+            document.editions.iter().flat_map(unstated::problems).collect();
+        match Self::archived(document) {
+            Ok(policy) if unstated.is_empty() => Ok(policy),
+            Ok(_) => Err(unstated),
+            Err(problems) => Err([problems, unstated].concat()),
+        }
+    }
+
+    /// A policy that was in service earlier, to read and not to evaluate. One stored before 2.0 need not state its tasks.
+    pub fn archived(document: PolicyDocument) -> Result<Self, Vec<Problem>> {
         let mut problems = check::editions(&document);
         let mut editions = Vec::with_capacity(document.editions.len());
         for rulebook in document.editions {
@@ -84,7 +96,6 @@ pub struct Policy {
     coded_reads: HashMap<Code, BTreeSet<FactName>>,
     limits: Vec<Option<Limit>>,
     combined: HashMap<String, Combined>,
-    states_follow_ups: bool,
     names: Names,
 }
 
@@ -98,7 +109,7 @@ impl Rulebook {
         let mut dictionary = Dictionary::new(vocabulary, &self.facts)
             .with_older_forms(&self.older_forms)
             .with_recorded(&self.recorded);
-        super::released::free_own_names(self, &mut dictionary);
+        self.free_own_names(&mut dictionary);
         for rule in &self.rules {
             for name in rule.rule.works().answers() {
                 if !self.derived.contains_key(&name) {
@@ -115,6 +126,26 @@ impl Rulebook {
             |name: &str| fact::OF_TIMELINE.contains(&name) || fact::ON_DEMAND.contains(&name);
         dictionary.keep_shared_types(self.facts.keys().filter(|name| !is_own(name.as_str())));
         dictionary
+    }
+
+    /// A rulebook may use a name for a derived fact, or as an older name, that has since become a shared fact.
+    fn free_own_names(&self, dictionary: &mut Dictionary) {
+        let aliases = self.facts.values().flat_map(|fact| &fact.aliases);
+        for name in self.derived.keys().chain(aliases) {
+            let is_newer =
+                fact::OF_TIMELINE.contains(&name.as_str()) || *name == fact::UNDATED_PLAN_SEEN_ON;
+            if is_newer && !self.facts.contains_key(name) {
+                dictionary.remove(name.as_str());
+            }
+        }
+    }
+
+    /// The yes-or-no results that are combined if several rules return them.
+    pub(super) fn combined(&self) -> impl Iterator<Item = (&FactName, Combined)> {
+        self.rules.iter().flat_map(|rule| {
+            let stated = rule.complete.iter().map(|name| (name, Combined::All));
+            stated.chain(rule.rule.works().combined())
+        })
     }
 }
 
@@ -160,15 +191,10 @@ impl Policy {
                 reads.extend(FactName::all(SURROUNDINGS));
             }
         }
-        let results = rulebook.rules.iter().flat_map(|rule| {
-            let stated = rule.complete.iter().map(|name| (name, Combined::All));
-            stated.chain(rule.rule.works().combined())
-        });
-        let combined = results.map(|(name, how)| (name.camel(), how)).collect();
+        let combined = rulebook.combined().map(|(name, how)| (name.camel(), how)).collect();
         let mut policy = Self {
             council: council.clone(),
             combined,
-            states_follow_ups: rulebook.states_follow_ups(),
             rulebook,
             dictionary,
             by_capability,
@@ -252,11 +278,6 @@ impl Policy {
     /// that.
     pub(crate) fn combined(&self, name: &str) -> Option<Combined> {
         self.combined.get(name).copied()
-    }
-
-    /// Whether the rules of this edition state the follow-ups that they create.
-    pub(crate) fn states_follow_ups(&self) -> bool {
-        self.states_follow_ups
     }
 
     /// Whether questions of a capability need the plugin's own code.

@@ -12,10 +12,8 @@ use crate::{Code, FactName};
 const KEY: &str = "recorded_in";
 
 /// The value of `states.recorded_in`, such as `{ form: care_plan }`.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum RecordedIn {
     /// A fact that staff set by name.
     Fact(FactName),
@@ -39,7 +37,6 @@ pub enum RecordedIn {
 
 impl Rule {
     /// `None` if the rule does not state it, or states it wrongly.
-    #[doc(hidden)]
     pub fn recorded_in(&self) -> Option<RecordedIn> {
         RecordedIn::deserialize(self.states.get(KEY)?).ok()
     }

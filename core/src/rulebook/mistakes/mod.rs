@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 pub(super) use panels::hours;
 pub use periods::periods_in;
 
-use super::{Problem, Rulebook, check};
+use super::{Problem, Rulebook, check, unstated};
 use crate::code::FactName;
 use crate::facts::Dictionary;
 use crate::vocabulary::Vocabulary;
@@ -31,7 +31,7 @@ pub struct Mistake {
     pub word: Option<String>,
     /// What is wrong and how to correct it, for an officer.
     pub text: String,
-    /// Whether [`Policy::new`](super::Policy::new) refuses the rulebook because of it.
+    /// Whether [`CouncilPolicy::new`](super::CouncilPolicy::new) refuses the rulebook because of it.
     pub is_fatal: bool,
 }
 
@@ -40,6 +40,10 @@ pub struct Mistake {
 pub fn mistakes(rulebook: &Rulebook) -> Vec<Mistake> {
     let mut dictionary = rulebook.dictionary();
     let mut found = check::fatal(rulebook, &mut dictionary);
+    for (place, text) in unstated::mistakes(rulebook) {
+        found.at(place);
+        found.say(text);
+    }
     found.is_fatal = false;
     entries::check(&mut found);
     panels::check(&mut found);

@@ -1,11 +1,9 @@
-//! Which follow-ups an answer asks for: those that rules state, and those of rulebooks that state none.
+//! Which follow-ups an answer asks for: those that rules state. A rulebook that leaves them unstated is refused.
 
 use permanence_core::evaluation::{Effect, FollowUp, FollowUpKind};
 use permanence_core::evaluator::{Extent, evaluate_several};
 use permanence_core::rulebook::{CouncilPolicy, Policy, Problem};
-use permanence_core::{
-    Answer, Capability, Facts, NoCodedRules, PolicyDocument, Question, evaluate,
-};
+use permanence_core::{Answer, Capability, Facts, NoCodedRules, PolicyDocument, Question};
 use serde_json::{Value, json};
 
 /// An edition with clauses of these topics, `ANY-RULE-01` and so on, all answered by questions on follow-up.
@@ -15,6 +13,11 @@ fn compile(topics: &[&str], rules: Value) -> Result<Policy, Vec<Problem>> {
 
 /// The same for questions of another capability.
 fn compile_for(capability: &str, topics: &[&str], rules: Value) -> Result<Policy, Vec<Problem>> {
+    let council = CouncilPolicy::new(document(capability, topics, rules))?;
+    Ok(council.editions()[0].clone())
+}
+
+fn document(capability: &str, topics: &[&str], rules: Value) -> PolicyDocument {
     let clauses: Vec<Value> = topics
         .iter()
         .zip(1..)
@@ -23,12 +26,11 @@ fn compile_for(capability: &str, topics: &[&str], rules: Value) -> Result<Policy
                 "says": "A rule.", "capability": capability })
         })
         .collect();
-    let document: PolicyDocument = serde_json::from_value(json!({
+    serde_json::from_value(json!({
         "council": { "code": "anytown", "name": "Anytown", "gss": "E06000099" },
         "editions": [{ "edition": { "id": "1", "title": "Policy of Anytown" }, "clauses": clauses, "rules": rules }]
     }))
-    .unwrap();
-    CouncilPolicy::new(document).map(|council| council.editions()[0].clone())
+    .unwrap()
 }
 
 fn ask(policy: &Policy, extent: Extent, facts: Value) -> Answer {
@@ -183,8 +185,16 @@ fn a_follow_up_that_depends_on_a_result_of_another_rule_is_refused() {
     }
 }
 
+/// The keys that the errors of a rulebook ask for, in the order of its rules.
+fn asked_for(compiled: Result<Policy, Vec<Problem>>) -> Vec<String> {
+    let keys =
+        |it: Problem| it.text.split_once("{ ").unwrap().1.split_once(" }").unwrap().0.to_owned();
+    compiled.err().into_iter().flatten().map(keys).collect()
+}
+
 #[test]
-fn a_rulebook_that_states_no_follow_ups_is_read_by_its_topics_and_names() {
+fn a_rulebook_that_leaves_its_tasks_to_topics_and_names_is_refused_but_can_be_read_from_an_archive()
+{
     let rules = json!([
         gives("ANY-RULE-01", json!({ "wording": "Approve" }), Value::Null),
         gives("ANY-RULE-02", json!({ "to": ["foster_carer"] }), Value::Null),
@@ -200,66 +210,73 @@ fn a_rulebook_that_states_no_follow_ups_is_read_by_its_topics_and_names() {
     ]);
     let topics =
         ["letter", "distribution", "minutes", "distribution", "record", "booking", "record"];
-    let policy = compile(&topics, rules).unwrap();
-    let all = follow_ups(&policy, json!({ "panelDate": "2025-05-20", "outcome": "approved" }));
-    let told: Vec<_> = all
-        .iter()
-        .map(|one| (one.kind.as_str(), one.code.as_str(), one.clauses.len(), one.due_on))
-        .collect();
-    let day = |text: &str| text.parse().ok();
     assert_eq!(
-        told,
+        asked_for(compile(&topics, rules.clone())),
         [
-            ("letter", "decision_letter", 2, None),
-            ("record", "minutes", 1, day("2025-05-23")),
-            ("distribution", "minutes", 1, day("2025-05-23")),
-            ("record", "summary", 1, day("2025-05-21")),
-            ("notice", "reminder", 1, day("2025-05-06")),
+            "kind: letter, code: decision_letter",
+            "kind: letter, code: decision_letter",
+            "kind: record, code: minutes, due: minutes_due_on",
+            "kind: distribution, code: minutes, due: minutes_due_on",
+            "kind: record, code: summary, due: summary_due_on",
+            "kind: notice, code: reminder, due: reminder_on, if_given: reminder_on, to: sent_to",
         ]
     );
+    let archived = CouncilPolicy::archived(document("follow_up", &topics, rules)).unwrap();
+    assert_eq!(archived.editions()[0].rulebook.rules.len(), 7);
 }
 
 #[test]
-fn a_rulebook_that_states_no_follow_ups_still_returns_urgent_decisions_and_removes_cases() {
-    let asked = |capability: Capability, topic: &str, results: Value| {
+fn an_unstated_ratification_or_removal_is_refused() {
+    let asked = |capability: &str, topic: &str, results: Value| {
         let rules = json!([gives("ANY-RULE-01", results, Value::Null)]);
-        let policy = compile_for(capability.as_str(), &[topic], rules).unwrap();
-        let facts = json!({ "outcome": "approved" });
-        let question = Question {
-            as_of: "2025-05-20".parse().unwrap(),
-            facts: Facts::read(facts.as_object().unwrap(), policy.dictionary()).unwrap(),
-        };
-        evaluate(&policy, capability, &question, &NoCodedRules).unwrap().follow_ups
+        asked_for(compile_for(capability, &[topic], rules))
     };
     let back = json!({ "target_panel_on": "2025-06-03" });
-    let all = asked(Capability::UrgentDecision, "retrospective", back.clone());
-    let [action] = all.as_slice() else { panic!("{all:?}") };
     assert_eq!(
-        (action.kind, action.code.as_str()),
-        (FollowUpKind::Action, "ratify_urgent_decision")
+        asked("urgent_decision", "retrospective", back.clone()),
+        ["kind: action, code: ratify_urgent_decision, due: target_panel_on"]
     );
-    assert_eq!(action.due_on, "2025-06-03".parse().ok());
-    assert!(asked(Capability::UrgentDecision, "decision", back).is_empty());
+    assert!(asked("urgent_decision", "decision", back).is_empty());
 
-    let off =
-        json!({ "item_status": "removed_from_list", "notifications": [{ "to": "team_manager" }] });
-    let all = asked(Capability::Paperwork, "removal", off);
-    let [notice] = all.as_slice() else { panic!("{all:?}") };
-    assert!(notice.removes_from_list);
-    assert!(notice.to.iter().all(|role| *role == *"team_manager") && notice.to.len() == 1);
-    let listed = json!({ "item_status": "listed", "notifications": [] });
-    assert!(asked(Capability::Paperwork, "removal", listed).is_empty());
+    let status =
+        |it: &str| json!({ "item_status": it, "notifications": [{ "to": "team_manager" }] });
+    let all = asked("paperwork", "removal", status("removed_from_list"));
+    let [keys] = all.as_slice() else { panic!("{all:?}") };
+    assert!(keys.starts_with(
+        "kind: notice, code: removed_from_list, removes_from_list: true, to: notifications"
+    ));
+    assert!(asked("paperwork", "removal", status("listed")).is_empty());
+}
+
+#[test]
+fn actions_need_no_creates_unless_their_topic_gave_them_another_kind() {
+    let rules = json!([{ "clauses": ["ANY-RULE-01"], "rule": { "create_actions": {
+        "actions": [{ "action": "visit_child", "responsible": "social_worker" }] } } }]);
+    assert_eq!(asked_for(compile(&["record"], rules.clone())), ["kind: record"]);
+    let all = follow_ups(&compile(&["action"], rules).unwrap(), json!({}));
+    let [one] = all.as_slice() else { panic!("{all:?}") };
+    assert_eq!((one.kind, one.code.as_str()), (FollowUpKind::Action, "visit_child"));
+}
+
+#[test]
+fn results_that_were_combined_by_their_name_must_say_so() {
+    let rule = gives("ANY-RULE-01", json!({ "paperwork_complete": true }), Value::Null);
+    let mut rules = json!([rule, rule]);
+    let problems = compile_for("paperwork", &["paperwork"], rules.clone()).unwrap_err();
+    let [one] = problems.as_slice() else { panic!("{problems:?}") };
+    assert_eq!(one.place, "edition 1, rule 2 (ANY-RULE-01)");
+    assert!(one.text.contains("Add complete: [paperwork_complete]"), "{one}");
+    rules[1]["complete"] = json!(["paperwork_complete"]);
+    compile_for("paperwork", &["paperwork"], rules).unwrap();
 }
 
 /// What two rules say together that answer yes and no under one name.
-fn together(rule: impl Fn(&str) -> Value, is_earlier: bool) -> Value {
+fn together(rule: impl Fn(&str) -> Value) -> Value {
     let creates = json!({ "kind": "record", "code": "minutes" });
     let mut rules = vec![rule("social_worker"), rule("team_manager")];
     for rule in &mut rules {
         rule["clauses"] = json!(["ANY-RULE-01"]);
-        if !is_earlier {
-            rule["creates"] = creates.clone();
-        }
+        rule["creates"] = creates.clone();
     }
     let policy = compile(&["minutes"], json!(rules)).unwrap();
     let answer = ask(&policy, Extent::Whole, json!({ "sentTo": ["social_worker"] }));
@@ -270,7 +287,7 @@ fn together(rule: impl Fn(&str) -> Value, is_earlier: bool) -> Value {
 fn several_checklists_are_complete_together_or_not_at_all() {
     let checklist = |returns: Value| move |role: &str| json!({ "rule": { "checklist": { "given": ["sent_to"], "required": [role], "returns": returns } } });
     let stated = checklist(json!({ "complete": "all_there", "incomplete": "incomplete" }));
-    assert_eq!(together(&stated, false), json!({ "allThere": false, "incomplete": true }));
+    assert_eq!(together(&stated), json!({ "allThere": false, "incomplete": true }));
 }
 
 #[test]
@@ -282,16 +299,8 @@ fn a_rule_may_state_which_results_every_rule_must_agree_on() {
                 "otherwise": { name: false } } } })
         }
     };
-    assert_eq!(
-        together(lookup("all_there", json!(["all_there"])), false),
-        json!({ "allThere": false })
-    );
+    assert_eq!(together(lookup("all_there", json!(["all_there"]))), json!({ "allThere": false }));
     // Without a word about it both answers stand as they are, and neither is the answer.
-    assert_eq!(together(lookup("all_there", json!([])), false), json!({}));
-    assert_eq!(together(lookup("paperwork_complete", json!([])), false), json!({}));
-    // Rulebooks that state no follow-ups are read by the name.
-    assert_eq!(
-        together(lookup("paperwork_complete", json!([])), true),
-        json!({ "paperworkComplete": false })
-    );
+    assert_eq!(together(lookup("all_there", json!([]))), json!({}));
+    assert_eq!(together(lookup("paperwork_complete", json!([]))), json!({}));
 }

@@ -1,7 +1,8 @@
 //! The facts that a rulebook derives from a child's records.
 
+use permanence_core::care::Timeline;
 use permanence_core::contract::record::{Record, RecordKind};
-use permanence_core::rulebook::{CouncilPolicy, Problem, recorded_facts};
+use permanence_core::rulebook::{CouncilPolicy, Problem, current_facts};
 use serde_json::{Value, json};
 
 fn policy(recorded: Value) -> Result<CouncilPolicy, Vec<Problem>> {
@@ -41,9 +42,10 @@ fn records() -> Vec<Record> {
 /// The one fact that the entries give; `known` is what other sources say.
 fn derived(recorded: Value, as_of: &str, known: Value) -> Option<Value> {
     let policy = policy(recorded).unwrap();
-    let facts = recorded_facts(
+    let facts = current_facts(
         records().iter(),
         policy.editions()[0].dictionary(),
+        &Timeline::default(),
         as_of.parse().unwrap(),
         |name| known.get(name.as_str()).cloned(),
     );

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use permanence_core::Capability;
 use permanence_council_bradford::{Bradford, RULEBOOK};
-use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::follow_ups::lines;
 use permanence_plugin::proof::Proof;
 use serde_json::{Value, json};
 
@@ -47,11 +47,4 @@ fn a_decision_outside_panel_creates_no_summary() {
             "record panel_decision_tracker, court_consultant (BRA-RECORD-02)",
         ])
     );
-}
-
-#[test]
-fn the_stated_follow_ups_are_the_inferred_ones() {
-    let facts = json!({ "panelDate": "2025-09-24", "actions": [{ "action": "visit_child" }], "children": ["child-1"] });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(changes, expected(&[]));
 }

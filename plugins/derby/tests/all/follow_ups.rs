@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use permanence_core::Capability;
 use permanence_council_derby::{Derby, RULEBOOK};
-use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::follow_ups::lines;
 use permanence_plugin::proof::Proof;
 use serde_json::{Value, json};
 
@@ -57,18 +57,12 @@ fn a_deferred_staying_put_case_has_neither_letter_nor_minutes() {
     );
 }
 
-#[test]
-fn the_stated_follow_ups_are_the_inferred_ones() {
-    let facts =
-        json!({ "panelDate": "2025-09-24", "letterRequested": true, "approvedByChairOn": null });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(changes, expected(&[]));
-}
-
 /// The letter template has wording for three outcomes only.
 #[test]
 fn an_outcome_without_wording_has_no_letter() {
-    let facts = json!({ "panelDate": "2025-09-24" });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(changes, expected(&["- letter decision_letter, panel_chair (DER-LETTER-03)",]));
+    let has_letter = |outcome: &str| {
+        let facts = json!({ "requestType": "permanent_fostering_match", "outcome": outcome, "panelDate": "2025-09-24" });
+        created(facts).iter().any(|line| line.starts_with("letter "))
+    };
+    assert_eq!(["approved", "withdrawn"].map(has_letter), [true, false]);
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use permanence_core::Capability;
 use permanence_council_dudley::{Dudley, RULEBOOK};
-use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::follow_ups::lines;
 use permanence_plugin::proof::Proof;
 use serde_json::{Value, json};
 
@@ -32,11 +32,4 @@ fn a_plan_for_permanent_fostering_has_its_three_actions() {
             "action complete_initial_sections, social_worker, by 2025-10-07 (DUD-ACTION-01)",
         ])
     );
-}
-
-#[test]
-fn the_stated_follow_ups_are_the_inferred_ones() {
-    let facts = json!({ "option": "special_guardianship", "panelDate": "2025-09-24" });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(changes, expected(&[]));
 }

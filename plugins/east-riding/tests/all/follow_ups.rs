@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use permanence_core::Capability;
 use permanence_council_east_riding::{EastRiding, RULEBOOK};
-use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::follow_ups::lines;
 use permanence_plugin::proof::Proof;
 use serde_json::{Value, json};
 
@@ -30,28 +30,6 @@ fn plans_are_distributed_to_everyone_who_has_not_received_them() {
         expected(&[
             "distribution adoption_plan, social_worker (ERY-DISTRIBUTION-02)",
             "distribution proposed_plan, social_worker (ERY-DISTRIBUTION-01)",
-        ])
-    );
-}
-
-#[test]
-fn the_stated_follow_ups_are_the_inferred_ones() {
-    let facts = json!({ "planNotAchievableOn": "2025-06-01" });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(changes, expected(&[]));
-}
-
-/// From the topic of their clauses alone, they would be inferred to be minutes.
-#[test]
-fn plans_are_not_treated_as_minutes() {
-    let facts = json!({ "adoptionPlanOn": "2025-05-01", "consulted": ["mother"] });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(
-        changes,
-        expected(&[
-            "+ distribution adoption_plan, social_worker (ERY-DISTRIBUTION-02)",
-            "+ distribution proposed_plan, social_worker (ERY-DISTRIBUTION-01)",
-            "- distribution minutes, social_worker (ERY-DISTRIBUTION-01, ERY-DISTRIBUTION-02)",
         ])
     );
 }

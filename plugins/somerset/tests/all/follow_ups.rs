@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use permanence_core::Capability;
 use permanence_council_somerset::{RULEBOOK, Somerset};
-use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::follow_ups::lines;
 use permanence_plugin::proof::Proof;
 use serde_json::{Value, json};
 
@@ -47,12 +47,4 @@ fn approved_notes_are_filed() {
             "record minutes, panel_administrator, by 2025-09-24 (SOM-MINUTES-01, SOM-MINUTES-03)",
         ])
     );
-}
-
-#[test]
-fn the_stated_follow_ups_are_the_inferred_ones() {
-    let facts = json!({ "panelDate": "2025-09-17", "approvedByChairOn": "2025-09-22", "hasPermanencePlan": true,
-        "complexNeeds": true, "otherAgencySupportNeeded": true });
-    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
-    assert_eq!(changes, expected(&[]));
 }

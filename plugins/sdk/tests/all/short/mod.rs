@@ -4,6 +4,7 @@ mod expansion;
 mod limits;
 mod mistakes;
 mod reference;
+mod unstated;
 mod warnings;
 
 use permanence_plugin::build::{Compiled, RulebookProblem, read};
