@@ -84,7 +84,6 @@ pub struct CaseDetails<M: Default + PartialEq> {
 /// A manager's word that unusual records are right. The audit log has the reason.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Confirmation {
     /// The code of the question.
     pub code: String,

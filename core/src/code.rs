@@ -136,7 +136,9 @@ name!(
 name!(
     /// A code: a role, an outcome, a document, a flag. Lower case words joined by underscores.
     Code,
-    |text| text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_' || c == '|'),
+    |text| text
+        .chars()
+        .all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_' || c == '|'),
     "^[a-z0-9_|]+$",
     "a code is lower case letters, digits and underscores"
 );

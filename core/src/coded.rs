@@ -12,30 +12,13 @@ use crate::calendar::proclaimed::{self, Changes};
 use crate::code::{ClauseId, Code};
 use crate::evaluation::{Capability, ClauseAnswer};
 
-/// The settings with which a library is started.
+/// The settings with which one instance of a library is created.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Startup {
+pub struct InstanceSettings {
     /// How the bank holidays differ from those that are built in, so that server and library count the same working days.
     #[serde(default, skip_serializing_if = "Changes::is_empty")]
     pub bank_holidays: Changes,
-}
-
-impl Startup {
-    /// The settings of this process.
-    #[must_use]
-    pub fn of_this_process() -> Self {
-        Self { bank_holidays: proclaimed::current().clone() }
-    }
-}
-
-/// The settings with which one instance of a library is created.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct InstanceSettings {
-    /// Those of the process.
-    #[serde(flatten)]
-    pub startup: Startup,
     /// The text of the rulebook file whose coded rules it answers, in place of those of its own rulebook.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rulebook: Option<String>,
@@ -45,7 +28,7 @@ impl InstanceSettings {
     /// The settings of this process, with a rulebook file or without.
     #[must_use]
     pub fn new(rulebook: Option<&str>) -> Self {
-        Self { startup: Startup::of_this_process(), rulebook: rulebook.map(str::to_owned) }
+        Self { bank_holidays: proclaimed::current().clone(), rulebook: rulebook.map(str::to_owned) }
     }
 }
 

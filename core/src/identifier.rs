@@ -1,6 +1,6 @@
 //! Reads references, ids and codes in the same way, whether a user, a sync or a file gives them.
 //!
-//! A value is stored as it is read. Earlier releases stored some as they were sent, so stored values are read too before they are
+//! A value is stored as it is read. Earlier versions stored some as they were sent, so stored values are read too before they are
 //! compared.
 
 /// The characters that programs add around a value: white space, zero-width spaces and byte order marks.

@@ -4,7 +4,8 @@
 //! The [timeline](crate::care::Timeline) of a child knows when each of these spans ended.
 //!
 //! Each kind of placement has its own scope, because a match is recorded before the move and must not end with the old
-//! placement. A built rulebook has its scopes as code lists, because a new public field would break released code.
+//! placement. A built rulebook has its scopes as code lists, because a library built with 1.4.0 refuses
+//! a rulebook with a key that it does not know.
 
 use chrono::NaiveDate;
 use schemars::JsonSchema;
@@ -22,7 +23,6 @@ use crate::facts::Dictionary;
     Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Scope {
     /// The child: it always counts.
     Child,
@@ -62,7 +62,6 @@ pub enum Scope {
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Scoped {
     /// Facts. One without a scope has that of the form, request or task that gives it.
     Facts,

@@ -1,7 +1,6 @@
 //! Local time in Europe/London, to which the clock times of policies refer.
 
 use chrono::{DateTime, FixedOffset, NaiveDateTime, Offset as _, TimeDelta, Utc};
-use chrono_tz::{Europe::London, Tz};
 
 /// Each change of the clocks as Unix time, with the seconds by which London is ahead of UTC from then on.
 const CHANGES: &[(i64, i32)] = include!(concat!(env!("OUT_DIR"), "/london.rs"));
@@ -18,12 +17,6 @@ pub fn moment(local: NaiveDateTime) -> DateTime<FixedOffset> {
     earliest(local)
         .or_else(|| earliest(local.checked_add_signed(TimeDelta::hours(1))?))
         .unwrap_or_else(|| local.and_utc().fixed_offset())
-}
-
-/// Like [`moment`], with the time zone instead of its offset. A plugin that calls this contains all time zones, which makes it
-/// megabytes larger.
-pub fn at(local: NaiveDateTime) -> DateTime<Tz> {
-    moment(local).with_timezone(&London)
 }
 
 /// The local date and time as RFC 3339 text with its offset, such as `2025-06-19T13:00:00+01:00`.
@@ -78,6 +71,8 @@ fn offset(unix_time: i64) -> FixedOffset {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use chrono_tz::Europe::London;
+
     use super::*;
 
     #[test]
@@ -99,7 +94,6 @@ mod tests {
         assert_eq!(text("2026-03-29T01:30:00".parse().unwrap()), "2026-03-29T02:30:00+01:00");
         let twice = "2026-10-25T01:30:00".parse().unwrap();
         assert_eq!(text(twice), "2026-10-25T01:30:00+01:00");
-        assert_eq!(at(twice).to_string(), "2026-10-25 01:30:00 BST");
     }
 
     #[test]

@@ -15,10 +15,6 @@ impl Period {
     /// Maximum number of days between the first and the last day of a period: 40 years.
     pub const MAX_DAYS: i64 = 14_610;
 
-    /// The released name of [`Self::MAX_DAYS`].
-    #[doc(hidden)]
-    pub const LONGEST_DAYS: i64 = Self::MAX_DAYS;
-
     /// A period, unless it ends before it starts or is [too long](Self::is_too_long).
     pub fn new(from: NaiveDate, to: NaiveDate) -> Option<Self> {
         let period = Self { from, to };

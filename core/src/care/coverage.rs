@@ -88,16 +88,6 @@ impl Coverage {
         }
     }
 
-    /// First day of the latest unbroken run of years, each assumed to be complete.
-    #[must_use]
-    pub fn unbroken_from(years: &[CollectionYear]) -> Option<NaiveDate> {
-        let mut first = *years.iter().max()?;
-        while years.contains(&first.previous()) {
-            first = first.previous();
-        }
-        Some(first.first_day())
-    }
-
     /// The run that includes a day, for one of the tables.
     #[must_use]
     pub fn run_with(&self, years: &[CollectionYear], day: NaiveDate) -> Option<Run> {
@@ -190,13 +180,6 @@ mod tests {
 
     fn run(from: &str, to: &str) -> Option<Run> {
         Some(Run { from: day(from), to: day(to) })
-    }
-
-    #[test]
-    fn coverage_reaches_back_to_the_first_gap() {
-        let years = years([2017, 2019, 2020, 2021]);
-        assert_eq!(Coverage::unbroken_from(&years), Some(day("2019-04-01")));
-        assert_eq!(Coverage::unbroken_from(&[]), None);
     }
 
     #[test]

@@ -57,7 +57,6 @@ pub struct Timeliness {
 
 /// The further measures of a child who was adopted, in days from entering care.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FromAdmission {
     /// A1: to the placement for adoption, also if the adopters fostered the child first.
     pub to_placement: Result<u64, Gap>,

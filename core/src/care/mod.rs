@@ -32,11 +32,9 @@ pub use measures::{FromAdmission, Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
 pub use state::{CareState, Doubt, Evidence, Involvement, SourceState};
 pub(crate) use timeline::is_adoption_option;
-#[doc(hidden)]
-pub use timeline::is_same_plan;
 pub use timeline::{
     About, EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare,
-    Timeline,
+    Timeline, is_same_plan,
 };
 
 /// The age at which a child stops being looked after.

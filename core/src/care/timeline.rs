@@ -56,7 +56,6 @@ pub struct Timeline {
 
 /// An unbroken time in care. Short breaks are none.
 #[derive(Debug, Clone, Default, PartialEq)]
-#[non_exhaustive]
 pub struct TimeInCare {
     /// The first day on record.
     pub started_on: NaiveDate,
@@ -82,7 +81,6 @@ pub struct TimeInCare {
 
 /// An unbroken time with one legal status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Status {
     /// The first day on record.
     pub started_on: NaiveDate,
@@ -94,7 +92,6 @@ pub struct Status {
 
 /// The end of a span.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct End {
     /// What ended: [`Scope::TimeInCare`], [`Scope::Plan`], [`Scope::Placement`] or [`Scope::LegalStatus`].
     pub of: Scope,

@@ -24,16 +24,11 @@ pub struct NamedDay {
 }
 
 impl NamedDay {
-    /// The dates of [`named_days`], and those that a mechanism of the policy computed under any other name.
+    /// The dates in an answer whose names end in `On`, the times whose names end in `At`, and those that a mechanism of the policy
+    /// computed under any other name. If clauses give different dates, all of them are returned.
     pub fn all(policy: &Policy, answer: &Answer) -> Vec<Self> {
         days(answer, &policy.names().dates)
     }
-}
-
-/// The dates in an answer whose names end in `On`, and the times whose names end in `At`. If clauses give different dates, all
-/// of them are returned.
-pub fn named_days(answer: &Answer) -> Vec<NamedDay> {
-    days(answer, &[])
 }
 
 fn days(answer: &Answer, computed: &[String]) -> Vec<NamedDay> {

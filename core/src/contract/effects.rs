@@ -14,7 +14,6 @@ macro_rules! acts {
     ($($variant:ident = $words:literal,)*) => {
         /// A place where a clause acts.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-        #[non_exhaustive]
         pub enum Acts {
             $(#[doc = concat!("\"", $words, "\"")] $variant,)*
         }

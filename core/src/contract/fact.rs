@@ -14,11 +14,9 @@ macro_rules! names {
 }
 
 /// Staff set this fact, and a warning of drift asks for it.
-#[doc(hidden)]
 pub const REVOCATION_APPLICATION_ON: &str = "revocation_application_on";
 
 /// The evaluator reads this fact for a repeating deadline.
-#[doc(hidden)]
 pub const UNDATED_PLAN_SEEN_ON: &str = "undated_plan_seen_on";
 
 names! {
@@ -224,7 +222,6 @@ names! {
 
 /// The member of `placement_moves` that says whether the placement before it broke down. Only a rulebook that reads it gets it,
 /// because the code of an older plugin refuses a member that it does not know.
-#[doc(hidden)]
 pub const FOLLOWS_BREAKDOWN: &str = "follows_breakdown";
 
 /// The member of `documents` with a paper's own date, for a rulebook that declares it.

@@ -6,7 +6,6 @@ const FOR_DEADLINE: &str = "that_count_";
 
 /// What such a fact has. Its entry of `recorded` selects the hearings, and `since` names the first day of the span.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Part {
     /// The days of the hearings that were about the present span.
     InSpan,

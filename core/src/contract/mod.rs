@@ -19,7 +19,7 @@ mod supplied;
 pub mod tasks;
 mod values;
 
-pub use days::{NamedDay, named_days};
+pub use days::NamedDay;
 pub use effects::{Acts, effects};
 pub use origin::{Origin, origin};
 pub use output::Output;

@@ -25,7 +25,6 @@ pub const DECISION_ON: &str = "decision_on";
 pub const HISTORY: &str = "history";
 
 /// The member that is true for a follow-up that a person has cancelled. Only an entry of `recorded` that names it selects one.
-#[doc(hidden)]
 pub const DROPPED: &str = "dropped";
 
 /// What the panel decided before it asked to see the case again.
@@ -229,7 +228,6 @@ impl Record {
     }
 
     /// Whether it is a follow-up that a person has cancelled. It was not done, so it must not give the facts of a completed one.
-    #[doc(hidden)]
     pub fn is_dropped(&self) -> bool {
         self.kind == RecordKind::FollowUp && self.members.get(DROPPED) == Some(&Value::Bool(true))
     }

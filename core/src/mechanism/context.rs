@@ -364,9 +364,4 @@ impl Panel {
             PapersDue::NotSaid => None,
         }
     }
-
-    /// The month of a day as `2025-02`.
-    pub fn month_of(day: NaiveDate) -> String {
-        format!("{:04}-{:02}", day.year(), day.month())
-    }
 }

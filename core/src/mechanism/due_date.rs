@@ -270,7 +270,7 @@ impl Works for DueDate {
             .min();
         let done = dated.or(due.filter(|_| met));
         let may_be_late = dated.is_none() && done.is_some_and(|due| due < context.as_of());
-        // A council's rule keeps `completed_on_time`, which the examples of released rulebooks expect.
+        // A council's rule keeps `completed_on_time`, which the examples in councils' rulebooks expect.
         let status = if may_be_late && statute::is_law(context.policy()) {
             Status::Completed
         } else {

@@ -6,7 +6,6 @@
 mod form;
 mod named;
 mod needs;
-#[doc(hidden)]
 pub mod requests;
 
 use schemars::JsonSchema;

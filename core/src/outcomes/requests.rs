@@ -1,4 +1,4 @@
-//! What the rules ask of a booking, and of a decision outside panel. Only the server uses this module.
+//! What the rules ask of a booking, and of a decision outside panel.
 
 use serde_json::Value;
 

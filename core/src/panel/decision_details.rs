@@ -25,7 +25,7 @@ pub struct DecisionDetails<I: Ids> {
     /// Why it could not wait for the panel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<Option<String>>,
-    /// The facts that were sent with it, by their API names. Unknown for the decisions of released versions.
+    /// The facts that were sent with it, by their API names. Unknown for a decision that was stored without them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub facts: Option<Map<String, Value>>,
     /// Results of the policy's answer.

@@ -136,7 +136,6 @@ impl<I: Ids> Sitting<I> {
     }
 
     /// The sessions that can hear a request: that of the service, or else all that hear its type.
-    #[doc(hidden)]
     pub fn sessions_for(&self, kind: &Code, service: Option<&str>) -> Vec<&SittingSession> {
         let first = self.session_for(kind, service);
         let is_own = |it: &&SittingSession| {

@@ -20,7 +20,6 @@ const SUBJECTS: [&str; 4] = [SUBJECT, "system", "recipient", "hiddenFrom"];
 
 /// Why a task exists. It follows from the stored row, so the tasks of every release have one.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Cause<I: Ids> {
     /// A state of the child's records that began on this day, such as an item without a decision.
     Condition(NaiveDate),

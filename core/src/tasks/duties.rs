@@ -11,10 +11,9 @@ use crate::ids::Ids;
 use crate::panel::{FollowUpKind, FollowUpState};
 use crate::rulebook::{Duty, Policy, Recorded};
 
-/// The members of an action's details with its period.
-#[doc(hidden)]
+/// The member of an action's details with the first day of its period.
 pub const PERIOD_FROM: &str = "periodFrom";
-#[doc(hidden)]
+/// The member with the last day.
 pub const PERIOD_TO: &str = "periodTo";
 
 /// The most periods of one duty that get an action at once, such as after a long pause.
@@ -22,7 +21,6 @@ const MAX_AT_ONCE: usize = 4;
 
 /// What the council's records say about one duty.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Records<'a> {
     /// The policy that has the duty.
     pub policy: &'a Policy,

@@ -16,7 +16,6 @@ const TASK_CLOSED: &str = "follow_up_closed";
 
 /// What the records say about a stored task.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verdict<I: Ids> {
     /// It is no longer needed, for the reason with this code.
     Cancel(String),
@@ -56,7 +55,6 @@ pub struct Plan<I: Ids> {
 
 /// The rows to write.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct Changes<I: Ids> {
     /// The tasks as they were read.
     pub stored: Vec<Task<I>>,

@@ -30,7 +30,6 @@ pub struct Task<I: Ids> {
 
 /// Who completed or cancelled a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Closer {
     /// A person, or a client of the API.
     User,

@@ -13,7 +13,6 @@ pub const A_WEEK: Days = Days::new(7);
 
 /// Whether a task comes back if it is closed while its cause lasts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Returns {
     /// Closing it is the last word.
     #[default]
@@ -28,7 +27,6 @@ pub enum Returns {
 
 /// A task that the records call for. The fields without a comment are those of [`FollowUp`].
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "`FollowUp` explains them")]
 pub struct Wanted<I: Ids> {
     pub kind: FollowUpKind,

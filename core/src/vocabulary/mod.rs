@@ -57,7 +57,6 @@ struct Words {
 /// The part of the server that works out a shared fact about a child.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Supplier {
     /// The members of the case.
     Case,

@@ -18,7 +18,6 @@ const CORRECTION: Days = Days::new(7);
 /// What is compared between two days. `None` means that the records do not show it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Circumstances {
     /// The day of the move to the present carers. A temporary stay or another code for the same carers does not change it.
     pub placed_on: Option<NaiveDate>,
@@ -34,7 +33,6 @@ pub struct Circumstances {
 
 /// How a child's circumstances have changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Difference {
     /// The child has lost a permanent home, and has other carers.
     HomeLost,
@@ -52,7 +50,6 @@ pub enum Difference {
 
 /// The circumstances of today, with what dates them.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Present {
     /// The values.
     pub circumstances: Circumstances,

@@ -105,17 +105,8 @@ impl Reported {
 }
 
 impl Assessment {
-    /// Sorts the findings on a child. `report` returns the latest report on the findings with a code.
+    /// Sorts the findings on a child. `report` returns the latest report on a finding.
     pub fn of(
-        outlook: &Outlook,
-        window: Window,
-        report: impl Fn(&Code) -> Option<Reported>,
-    ) -> Self {
-        Self::with_reports(outlook, window, |finding: &Finding| report(&finding.code))
-    }
-
-    /// The same, where two findings with one code can have different reports.
-    pub fn with_reports(
         outlook: &Outlook,
         window: Window,
         report: impl Fn(&Finding) -> Option<Reported>,

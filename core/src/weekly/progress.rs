@@ -52,7 +52,6 @@ pub(super) const RESIDENTIAL: [&str; 3] =
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Stage {
     /// The child has no plan for permanence.
     NoPlan,
@@ -76,7 +75,6 @@ pub enum Stage {
 
 /// A child's row of the tracker. `None` means that the records do not show it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Progress {
     /// The stage.
     pub stage: Stage,
@@ -186,7 +184,6 @@ impl Progress {
     }
 
     /// Whether the plan is long-term fostering, or the records do not say what it is.
-    #[doc(hidden)]
     pub fn may_plan_fostering(&self) -> bool {
         !self.plans_order_for_carers
             && self.option.as_ref().is_none_or(|it| it == "permanent_fostering")

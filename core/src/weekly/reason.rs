@@ -50,7 +50,6 @@ pub struct Reason {
 
 impl Reason {
     /// The next step if no rule names one.
-    #[doc(hidden)]
     pub const DEFAULT_STEP: &'static str = "Do what the clause requires, and record it.";
 
     /// Number of days after the due date; `None` if there is no due date, or it has not passed.

@@ -107,8 +107,8 @@ fn the_look_ahead_ends_before_the_18th_birthday() {
 fn an_accepted_delay_returns_on_its_review_date_or_with_a_further_limit() {
     let report = Reported { on: day("2026-03-02"), accepted_until: Some(day("2026-04-01")) };
     let counts = |findings, as_of| {
-        let found = Assessment::of(&outlook(findings), window(as_of), |code| {
-            (*code == "eng_plan_01").then_some(report)
+        let found = Assessment::of(&outlook(findings), window(as_of), |finding| {
+            (finding.code == "eng_plan_01").then_some(report)
         });
         (found.overdue.len(), found.accepted.len())
     };
@@ -123,8 +123,8 @@ fn only_an_acceptance_under_the_law_covers_a_finding_of_the_law() {
     let accepted = |on, until| Some(Reported { on: day(on), accepted_until: Some(day(until)) });
     let until = |policy_due, of_policy, of_law| {
         let both = vec![late(POLICY, "plan", policy_due), late(LAW, "plan", "2026-01-01")];
-        let found = Assessment::of(&outlook(both), window("2026-03-02"), |code| {
-            if *code == "eng_plan_01" { of_law } else { of_policy }
+        let found = Assessment::of(&outlook(both), window("2026-03-02"), |finding| {
+            if finding.code == "eng_plan_01" { of_law } else { of_policy }
         });
         assert_eq!(found.overdue.len() + found.accepted.len(), 1);
         found.accepted.first().and_then(|it| it.accepted_until)

@@ -18,7 +18,6 @@ const LASTING: Months = Months::new(24);
 
 /// Whether a child in care still waits for a permanent home.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WaitState {
     /// The child has no permanent home.
     Waiting,
@@ -32,7 +31,6 @@ pub enum WaitState {
 
 /// A child's time in care without a permanent home.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Wait {
     /// Whether it still runs.
     pub state: WaitState,
@@ -51,7 +49,6 @@ pub struct Wait {
     /// `due_on`, or the earlier day on which a finished step of this wait passed its own limit. After the loss of a home, the day before it.
     pub(super) late_after: Option<NaiveDate>,
     /// The day from which a new home counts, for a child who is past the limit and has lost one before.
-    #[doc(hidden)]
     pub home_counts_from: Option<NaiveDate>,
 }
 

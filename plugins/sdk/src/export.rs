@@ -220,10 +220,10 @@ fn configure(config: &[u8]) -> Result<Option<String>, String> {
     if config.is_empty() {
         return Ok(None);
     }
-    let InstanceSettings { startup, rulebook, .. } = serde_json::from_slice(config)
+    let InstanceSettings { bank_holidays, rulebook } = serde_json::from_slice(config)
         .map_err(|error| format!("the server's configuration cannot be read: {error}"))?;
-    if !startup.bank_holidays.is_empty() {
-        proclaimed::set(startup.bank_holidays).map_err(|error| error.to_string())?;
+    if !bank_holidays.is_empty() {
+        proclaimed::set(bank_holidays).map_err(|error| error.to_string())?;
     }
     Ok(rulebook)
 }

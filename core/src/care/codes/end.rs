@@ -10,7 +10,6 @@ use crate::care::ADULT_AGE;
 
 /// A child on the last day in care. `None` means that the records do not show it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Leaver {
     /// The age on the day after, because care often ends on the eve of the 18th birthday.
     pub age: Option<u32>,
@@ -25,6 +24,8 @@ pub struct Leaver {
 /// What a reason for leaving care requires. An empty list allows any value.
 struct Conditions {
     least_age: u32,
+    /// Whether a care order can end for this reason. A sentence and the end of a remand are not among the events in sections 39
+    /// and 91 of the Children Act 1989. With any other reason, the order may have been discharged.
     can_end_order: bool,
     statuses: &'static [LegalStatus],
     placements: &'static [PlacementGroup],
@@ -106,13 +107,6 @@ impl EndReason {
     #[must_use]
     pub const fn ends_care(self) -> bool {
         !matches!(self, Self::NextEpisode)
-    }
-
-    /// Whether a care order can end for this reason. A sentence and the end of a remand are not among the events in sections 39
-    /// and 91 of the Children Act 1989. With any other reason, the order may have been discharged.
-    #[must_use]
-    pub const fn can_end_order(self) -> bool {
-        self.conditions().can_end_order
     }
 
     /// Whether care can have ended for this reason. What the records do not show is no objection.

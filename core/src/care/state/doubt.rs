@@ -2,7 +2,6 @@
 
 /// A contradiction in a child's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Doubt {
     /// The case is closed, but the records have the child in care.
     ClosedInCare,

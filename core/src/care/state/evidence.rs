@@ -11,7 +11,6 @@ const OUTDATED_AFTER: Months = Months::new(12);
 
 /// All that decides whether a child is in care.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Evidence {
     /// If two are equally new and agree, the first counts.
     pub sources: Vec<SourceState>,

@@ -7,7 +7,6 @@ use crate::facts::{FactValue, Facts};
 
 /// How the council is involved with a child.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Involvement {
     /// The child is looked after.
     InCare,

@@ -20,7 +20,6 @@ pub use source::SourceState;
 
 /// Whether a child is in care on a day.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CareState {
     /// No record shows care up to that day.
     #[default]

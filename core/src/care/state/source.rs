@@ -7,7 +7,6 @@ use crate::care::{CareHistory, Episode};
 
 /// What one source says about a child on a day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SourceState {
     /// Its answer.
     pub state: CareState,

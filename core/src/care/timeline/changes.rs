@@ -13,7 +13,6 @@ const PREPARES_SUDDEN_MOVE: Days = Days::new(7);
 
 /// The start of a plan, a placement or a legal status that follows another in the same time in care.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SpanChange {
     /// [`Scope::Plan`], [`Scope::Placement`] or [`Scope::LegalStatus`].
     pub of: Scope,

@@ -24,7 +24,6 @@ const APPROVED: [Scope; 3] =
 
 /// A child's time with one carer. A temporary stay elsewhere does not end it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Home {
     /// The first day on record.
     pub started_on: NaiveDate,

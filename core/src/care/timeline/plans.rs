@@ -22,7 +22,6 @@ pub(crate) fn is_adoption_option(option: &str) -> bool {
 
 /// What kind of record says that a child has a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PlanSource {
     /// The plan itself, as a care event.
     Event,
@@ -36,7 +35,6 @@ pub enum PlanSource {
 
 /// One record of a plan.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct PlanEntry {
     /// Its date.
     pub on: NaiveDate,
@@ -51,13 +49,11 @@ pub struct PlanEntry {
     /// The details of a care event, such as `orders` and `contingency`.
     pub details: Value,
     /// For an entry of a list: the day of the last list which said that there was no plan.
-    #[doc(hidden)]
     pub none_until: Option<NaiveDate>,
 }
 
 /// An unbroken time with one permanence option.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct Plan {
     /// The date of its first entry.
     pub started_on: NaiveDate,
@@ -91,7 +87,6 @@ impl Plan {
     }
 
     /// Whether no record has the day on which its option was chosen.
-    #[doc(hidden)]
     pub fn is_undated(&self) -> bool {
         self.entries.iter().all(|it| it.source == PlanSource::Undated)
     }

@@ -15,27 +15,12 @@ use crate::scope::Scope;
 /// A span that a list showed, and that had ended by the day of a later list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "span", rename_all = "snake_case", rename_all_fields = "camelCase")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the members are those of the timeline")]
 pub enum EarlierSpan {
-    TimeInCare {
-        started_on: NaiveDate,
-        ended_on: NaiveDate,
-    },
-    Placement {
-        started_on: NaiveDate,
-        kind: Option<String>,
-        is_long_term: bool,
-    },
-    Plan {
-        started_on: NaiveDate,
-        ended_on: NaiveDate,
-        option: String,
-    },
-    #[doc(hidden)]
-    NoPlan {
-        ended_on: NaiveDate,
-    },
+    TimeInCare { started_on: NaiveDate, ended_on: NaiveDate },
+    Placement { started_on: NaiveDate, kind: Option<String>, is_long_term: bool },
+    Plan { started_on: NaiveDate, ended_on: NaiveDate, option: String },
+    NoPlan { ended_on: NaiveDate },
 }
 
 impl Timeline {

@@ -10,7 +10,6 @@ use crate::scope::Scope;
 
 /// What a booking or a decision says that it is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum About<'a> {
     /// The plan in force, or else the first plan. A match is about the present carers, or the next ones if the child moves soon.
     Unsaid,
@@ -40,7 +39,6 @@ impl<'a> About<'a> {
 }
 
 /// Whether two options are one plan.
-#[doc(hidden)]
 pub fn is_same_plan(one: &str, other: &str) -> bool {
     one == other || (is_adoption_option(one) && is_adoption_option(other))
 }

@@ -19,7 +19,10 @@ const APPROVED_BY: &str = "approved_by";
 /// An entry of a checklist: a code, or a code with conditions, or alternatives.
 #[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 #[serde(untagged)]
-#[expect(clippy::large_enum_variant, reason = "a box would change a released type")]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "a rulebook has few items, and patterns name their members"
+)]
 pub enum Item {
     /// The code alone.
     Code(Code),

@@ -132,7 +132,7 @@ fn weeks(context: &Context<'_>, checks: &BTreeSet<NaiveDate>) -> BTreeSet<NaiveD
         .or_else(|| facts.date("to"))
         .unwrap_or_else(|| context.as_of());
     // Limit the range to the longest period that a question may have: earlier weeks cannot concern a child.
-    let earliest = last.checked_sub_signed(TimeDelta::days(Period::LONGEST_DAYS));
+    let earliest = last.checked_sub_signed(TimeDelta::days(Period::MAX_DAYS));
     let first = first.max(earliest.filter(|_| first.is_some()));
     std::iter::successors(first.and_then(monday), |week| week.checked_add_days(Days::new(7)))
         .take_while(|week| *week <= last)
