@@ -224,8 +224,8 @@ impl<'a> Draft<'a> {
         Some(is_new)
     }
 
-    /// Checks the edition as a whole. Unless `is_strict`, what the released versions accepted is only a warning.
-    pub fn finish(mut self, start: &At, is_strict: bool) -> Rulebook {
+    /// Checks the edition as a whole. Without `format: 2`, a mistake with which the rulebook can be used is only a warning.
+    pub fn finish(mut self, start: &At, is_short: bool) -> Rulebook {
         for (name, older, at) in self.older_names {
             match self.rulebook.facts.get_mut(&name) {
                 Some(fact) => fact.aliases.extend(older),
@@ -252,7 +252,7 @@ impl<'a> Draft<'a> {
             let rule = entry.strip_prefix("rule ").and_then(|number| number.parse::<usize>().ok());
             let rule = rule.and_then(|number| self.rulebook.rules.get(number.checked_sub(1)?));
             let (place, edition) = (&mistake.place, &self.rulebook.edition.id);
-            let place = match (rule.and_then(|rule| rule.clauses.first()), is_strict) {
+            let place = match (rule.and_then(|rule| rule.clauses.first()), is_short) {
                 (Some(clause), true) => format!("clause {clause}"),
                 (None, true) if entry.starts_with("recorded") => "recorded".to_owned(),
                 (None, true) => place.clone(),
@@ -260,7 +260,7 @@ impl<'a> Draft<'a> {
                 (None, false) => format!("edition {edition}, {place}"),
             };
             let text = format!("{place}: {}", mistake.text);
-            match mistake.is_fatal || is_strict {
+            match mistake.is_fatal || is_short {
                 true => self.report.error(at, text),
                 false => self.report.warn(at, text),
             }

@@ -10,7 +10,6 @@ use permanence_core::{FactName, Facts, NoCodedRules, Question, Request, unused};
 
 use super::problem::RulebookProblem;
 use super::report::Report;
-use super::short::BY_DATE;
 use super::yaml::At;
 use crate::cases::Case;
 
@@ -81,7 +80,7 @@ pub(super) fn run(policy: &CouncilPolicy, examples: &[Example], code: Option<Ask
             Ok(answer) => example.differences(answer),
             Err(cause) => vec![cause],
         };
-        if differences.is_empty() || (!is_coded && example.passes_by_date(edition)) {
+        if differences.is_empty() {
             outcome.passed += 1;
         } else {
             let (case, line) = (&example.case, Some(example.at.line).filter(|line| *line > 0));
@@ -95,23 +94,6 @@ pub(super) fn run(policy: &CouncilPolicy, examples: &[Example], code: Option<Ask
         }
     }
     outcome
-}
-
-/// A warning for each example that passes only by the reading of earlier versions.
-pub(super) fn warn_of_dated(policy: &CouncilPolicy, examples: &[Example], report: &mut Report) {
-    for example in examples {
-        let Some(edition) =
-            policy.on(example.case.as_of).filter(|it| it.dictionary().get(BY_DATE).is_some())
-        else {
-            continue;
-        };
-        let fails =
-            answer(edition, &example.case).is_ok_and(|it| !example.differences(it).is_empty());
-        if fails && example.passes_by_date(edition) {
-            let text = "this example counts a hearing from before the span. On the server that counts only if its booking says what it is about. Change the example, or add beforehand: 4 weeks to the clause.";
-            report.warn(&example.at, text);
-        }
-    }
 }
 
 /// The answer of the rules that are data.
@@ -144,13 +126,6 @@ impl Example {
     /// Whether it is written under its clause.
     pub fn is_of_clause(&self) -> bool {
         self.at.line > 0
-    }
-
-    /// Whether it passes if a hearing counts for the span that begins within four weeks, as it did in earlier versions.
-    fn passes_by_date(&self, edition: &Policy) -> bool {
-        let mut case = self.case.clone();
-        case.facts.insert(BY_DATE.to_owned(), true.into());
-        answer(edition, &case).is_ok_and(|it| self.differences(it).is_empty())
     }
 
     fn differences(&self, mut answer: Answer) -> Vec<String> {

@@ -186,7 +186,6 @@ pub fn read(path: &Path) -> Result<Compiled, Vec<RulebookProblem>> {
     if path.is_dir() {
         examples.extend(examples::beside(path, &mut report));
     }
-    examples::warn_of_dated(&policy, &examples, &mut report);
     examples::add(&mut document, &policy, &examples);
     if let Some(folder) = stories {
         document.stories = stories::read(&policy, &folder, &examples).map_err(|it| vec![it])?;

@@ -57,7 +57,7 @@ impl Node {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
         let options = serde_saphyr::options! {
             strict_booleans: true,
-            reject_unsupported_tags: true,
+            tag_policy: serde_saphyr::TagPolicy::RejectUnsupported,
             budget: serde_saphyr::budget! { max_depth: MAX_DEPTH, max_nodes: MAX_WORDS },
         };
         match serde_saphyr::from_str_with_options(text, options) {

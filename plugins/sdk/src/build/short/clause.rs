@@ -97,8 +97,8 @@ pub(super) struct ShortClause {
     #[serde(default)]
     #[schemars(with = "Vec<Rule>")]
     rules: Vec<IgnoredAny>,
-    /// Long form: keys that replace those of the rule that `due`, `requires` or `task` becomes, such as the names of a released
-    /// plugin's results. Those of the mechanism are under `rule`, and `null` removes a key.
+    /// Long form: keys that replace those of the rule that `due`, `requires` or `task` becomes, such as the names of results
+    /// that clients read. Those of the mechanism are under `rule`, and `null` removes a key.
     #[serde(default)]
     long: Map<String, Value>,
     /// Long form: its subject, which decides when its rules are asked.

@@ -50,8 +50,6 @@ pub(super) struct Due {
     beforehand: Option<Beforehand>,
     /// Long form: without `per`, whether it is also met by something before the day of `of`. Default: yes, but with `within` not by a hearing or an entry of a list.
     earlier_counts: Option<bool>,
-    /// Long form: the older name of `beforehand`.
-    not_earlier_than: Option<Offset>,
     /// What it means that `met_by` is not recorded for an imported child; for a child who is kept here it is overdue. Default: `unknown`.
     #[serde(default)]
     if_not_recorded: NotRecorded,
@@ -135,10 +133,7 @@ impl Expansion<'_> {
             (self.positive(due.within, source), self.positive(due.before, source));
         let (after, no_days) =
             (self.positive(due.after, source), Offset { amount: 0, unit: Unit::CalendarDays });
-        if after.is_some()
-            && (due.before.or(due.not_earlier_than).is_some()
-                || due.by.is_some()
-                || due.beforehand.is_some())
+        if after.is_some() && (due.before.is_some() || due.by.is_some() || due.beforehand.is_some())
         {
             return self.refuse(source, "after does not go with before, by or beforehand.");
         }
@@ -157,10 +152,6 @@ impl Expansion<'_> {
                 "per says which records count. Remove earlier_counts, or write beforehand.",
             );
         }
-        if due.beforehand.is_some() && due.not_earlier_than.is_some() {
-            return self
-                .refuse(source, "not_earlier_than is another name of beforehand. Remove it.");
-        }
         let met = self.met_by(due, anchor, source)?;
         let then_every = self.positive(due.then_every, source);
         let mut from = vec![json!({ "fact": anchor, "offset": after.unwrap_or(offset) })];
@@ -171,7 +162,7 @@ impl Expansion<'_> {
             from.splice(..0, self.before_moves(due, &met, offset, source));
         }
         if let Some(lawful) = due.at_the_latest() {
-            // `by` the second review was released with this start. Without a first review its child is under missing data.
+            // `by` the second review counts from the first. Without a first review its child is under missing data.
             from.push(match due.by.as_ref().is_some_and(|it| it == fact::SECOND_STATUTORY_REVIEW_ON) {
                 true => json!({ "fact": fact::FIRST_STATUTORY_REVIEW_ON, "offset": "3 calendar_months" }),
                 false => json!({ "fact": lawful, "offset": offset }),
@@ -200,7 +191,7 @@ impl Expansion<'_> {
             "from": from,
             "started_when": due.started_when.clone().or_else(|| self.started_when(anchor)),
             "met_by": met.counting,
-            "since_start": after.is_none() && !due.earlier_counts.unwrap_or(looks_back || !met.recurs || within.is_none() || due.not_earlier_than.is_some()),
+            "since_start": after.is_none() && !due.earlier_counts.unwrap_or(looks_back || !met.recurs || within.is_none()),
             "then_every": then_every,
             "not_before": self.after_loss(due, &met, source),
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },

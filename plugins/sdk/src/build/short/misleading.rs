@@ -86,7 +86,7 @@ impl Expansion<'_> {
         if let Some(met) =
             clock.get("met_by").filter(|it| it.word().is_none_or(|name| self.recurs(name)))
             && clock.get("before").and(clock.get("of")).or(clock.get("by")).is_some_and(is_entered)
-            && clock.get("beforehand").or(clock.get("not_earlier_than")).is_none()
+            && clock.get("beforehand").is_none()
             && per(clause) != Some(Per::Child)
             && clock.get("earlier_counts").and_then(Node::word) != Some("true")
         {

@@ -28,7 +28,7 @@ use super::examples::Example;
 use super::report::Report;
 use super::yaml::{At, Content, Node, suggestion};
 use forms::Either;
-pub(super) use per::{BY_DATE, Per};
+pub(super) use per::Per;
 use values::Values;
 
 /// The keys that only this format has.

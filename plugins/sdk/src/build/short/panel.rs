@@ -68,7 +68,7 @@ pub(super) struct ShortPanel {
     hears: Many<Either<Code, PapersByRequest>>,
     /// When papers are due.
     papers: Papers,
-    /// The only outcomes that it may record. Default: any; in strict mode the usual ones.
+    /// The only outcomes that it may record. Default: the usual ones.
     outcomes: Many<Code>,
     /// Decisions outside panel on its types of request. Default: they are accepted, and need no ratification.
     urgent: Option<Urgent>,

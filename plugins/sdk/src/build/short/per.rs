@@ -21,9 +21,6 @@ use super::clause::extend;
 use super::due::{Hearings, Reach, backwards};
 use crate::build::yaml::Node;
 
-/// A fact with which a question reads its hearings as the examples of earlier versions expect.
-pub(in crate::build) const BY_DATE: &str = "hearings_that_count_by_date";
-
 /// What a clause or a fact is for.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
@@ -154,10 +151,7 @@ impl Expansion<'_> {
         }
         let may_prepare_admission = hearings.is_agreement() && window.per == Per::TimeInCare;
         if !(is_match || window.is_by_first_day || may_prepare_admission) {
-            let fact = json!({ "type": "boolean", "means": "A hearing shortly before a span counts for it." });
-            self.implied_fact(BY_DATE, Node::from_json(fact, &source.at));
-            let is_old = json!({ "fact": BY_DATE, "absent": false });
-            asked.push(json!({ "any": [is_old, belongs(window, "date", start.as_str())] }));
+            asked.push(belongs(window, "date", start.as_str()));
         }
         extend(&mut days, json!({ "where": asked }));
         let lists = [

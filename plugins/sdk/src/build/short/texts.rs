@@ -37,7 +37,7 @@ pub(super) fn fill(file: &mut Node, values: &mut InForce<'_>, report: &mut Repor
         for entry in below(list) {
             let mut numbers = Vec::new();
             collect(entry, &mut numbers);
-            // A rule with keys of the long form keeps the wording that it was released with.
+            // The texts of a rule with keys of the long form are not reworded.
             let is_short = entry.all().iter().all(|it| it.get("long").or(it.get("rule")).is_none());
             Texts { numbers, is_short, values, report }.fill(entry);
         }

@@ -165,7 +165,7 @@ fn an_unknown_key_is_a_mistake_even_without_a_value() {
 }
 
 #[test]
-fn in_the_released_format_a_new_check_is_a_warning() {
+fn without_a_format_a_mistake_that_is_not_fatal_is_a_warning() {
     let text = "council: { code: anytown, name: Anytown Council, gss: E00000000 }
 edition: { id: 6.0, title: Procedure }
 clauses: [{ id: ANY-PLAN-01, at: 1, topic: checkpoint, kind: rule, says: Each child has a plan. }]
@@ -174,12 +174,8 @@ rules:
     responsible: social_wroker
     rule: { must_be_recorded: { requires: { fact: permanence_plan_on, known: true }, flag: permanence_plan_missing } }
 ";
-    let released = compiled(text).unwrap();
-    assert_eq!(released.policy.editions()[0].rulebook.edition.id, "6.0");
-    assert!(
-        matches!(&released.warnings[..], [one] if one.line == Some(6)),
-        "{:?}",
-        released.warnings
-    );
+    let long = compiled(text).unwrap();
+    assert_eq!(long.policy.editions()[0].rulebook.edition.id, "6.0");
+    assert!(matches!(&long.warnings[..], [one] if one.line == Some(6)), "{:?}", long.warnings);
     assert_eq!(compiled(&format!("{text}format: 2\n")).unwrap_err()[0].line, Some(6));
 }

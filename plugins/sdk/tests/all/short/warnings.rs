@@ -178,7 +178,7 @@ const NO_REVIEW: &str =
     "became_looked_after_on: 2026-02-02, first_statutory_review_on: null, planning_meetings: []";
 const BACK: &str = "due: { within: 12 weeks, of: agreed_on, met_by: { heard_at: board } }";
 const RENEWED: &str =
-    "due: { by: placement_started_on, not_earlier_than: 4 weeks, met_by: planning_meetings }";
+    "due: { by: placement_started_on, beforehand: 4 weeks, met_by: planning_meetings }";
 const DATED: &str = "effective_from: 2026-06-01, clocks: new, due: { within: 2 weeks, of: placement_started_on, met_by: planning_meetings }";
 
 #[test]

@@ -30,8 +30,7 @@ impl Expansion<'_> {
         anchor: &FactName,
         source: &Node,
     ) -> String {
-        let beforehand =
-            self.positive(due.beforehand.map(|it| it.0).or(due.not_earlier_than), source);
+        let beforehand = self.positive(due.beforehand.map(|it| it.0), source);
         // What is due by the admission can only be heard before it.
         let is_before_care = *anchor == fact::BECAME_LOOKED_AFTER_ON
             && hearings.is_some()

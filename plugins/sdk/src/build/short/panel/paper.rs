@@ -89,7 +89,7 @@ impl Writer<'_, '_> {
                 [fact::WRITTEN_ON, fact::RECEIVED_ON]
                     .map(|day| json!({ "not": { "member": day, "before": oldest } })),
             );
-            // Released plugins do not know this member, so the shared fact lacks it.
+            // Libraries built with 1.4.0 do not know this member, so the shared fact lacks it.
             if !self.to.draft.rulebook.facts.contains_key(fact::DOCUMENTS)
                 && self.to.own_fact(fact::DOCUMENTS).is_none()
             {
