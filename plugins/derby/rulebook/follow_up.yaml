@@ -852,8 +852,8 @@ clauses:
     when.
   reading: An action has no due date unless a clause gives one.
   held_in:
-    - operation: { operation: completeAction, member: /completedOn }
-    - operation: { operation: completeAction, member: /note }
+    - operation: { operation: completeTask, member: /completedOn }
+    - operation: { operation: completeTask, member: /note }
     - operation: { operation: recordDecision, member: /actions }
   values:
     fields: [action, responsible, due_date, completed_on, completed_by, note]
