@@ -15,9 +15,7 @@ import { Input, Select, Time, YesOrNo } from "./widgets";
 const validator: ValidatorType = {
   validateFormData: () => ({ errors: [], errorSchema: {} }),
   rawValidation: () => ({}),
-  isValid: (schema, values) =>
-    new Validator(structuredClone(schema) as object, "2020-12").validate(JSON.parse(JSON.stringify(values ?? {})))
-      .valid,
+  isValid: (schema, values) => new Validator(schema as object).is(JSON.parse(JSON.stringify(values ?? {}))),
 };
 
 /** Without these settings the library chooses answers for the user, such as "All members agreed". */
