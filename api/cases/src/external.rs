@@ -11,7 +11,7 @@ use permanence_store::ids::CaseId;
 use crate::owners::sent_for;
 use crate::record::Case;
 use crate::references::with_reference;
-use crate::service::{CaseChanges, NewCase, People, create_with, update_with};
+use crate::service::{CaseChanges, NewCase, People, create, update};
 use crate::store::{case_list_by_index_keys, index_key};
 
 /// Reads a case by its id in another system.
@@ -24,8 +24,12 @@ pub async fn get(
     super::service::get(services, caller, id.ok_or(ServiceError::NotFound)?).await
 }
 
-/// Like [`put`], and clears the members with these names in the API.
-pub(super) async fn put_clearing(
+/// Creates a case with this id in another system, or updates the one that has it. Members that are `None` keep their value,
+/// unless `cleared` has their name in the API. A case without an id in that system gets it if it has the reference.
+///
+/// # Errors
+/// As for creating and updating a case; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
+pub(super) async fn put(
     services: &Services,
     caller: &Caller,
     key: &ExternalRef,
@@ -39,12 +43,12 @@ pub(super) async fn put_clearing(
         let case = super::service::get(services, caller, id).await?;
         let own = key.read(&case.external_refs());
         let why = sent_for(&case, |it| it.external_refs.contains(&own));
-        update_with(services, caller, id, admits, changes, why).await
+        update(services, caller, id, admits, changes, why).await
     };
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
         let new = NewCase { external_refs, ..new.clone() };
-        create_with(services, caller, (new, people.clone()), once).await
+        create(services, caller, (new, people.clone()), once).await
     };
     update_or_create(admits, existing, update, create).await
 }

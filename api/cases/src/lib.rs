@@ -39,5 +39,4 @@ pub mod views_people;
 pub mod views_warnings;
 pub mod warnings;
 
-pub use facts::child;
 pub use protections::{access, holds};

@@ -1,11 +1,12 @@
 //! Finds the case that has a reference, as far as the caller may know.
 
+use permanence_service::access::is_in_scope;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use crate::record::Case;
-use crate::store::{case_find_by_reference, case_is_visible};
+use crate::store::case_find_by_reference;
 use crate::store_other_reference::case_ids_by_other_reference;
 
 /// Gives the error for a reference that is in use the other case's id, if the caller may see that case.
@@ -30,9 +31,7 @@ pub(super) async fn with_reference(
 ) -> Result<Option<Case>, StoreError> {
     let read = async |conn: &mut Conn| {
         let found = case_find_by_reference(conn, &caller.council, reference).await?;
-        let Some(case) = found else { return Ok(None) };
-        let visible = case_is_visible(conn, &caller.council, &caller.scope, &case).await?;
-        Ok::<_, StoreError>(visible.then_some(case))
+        Ok::<_, StoreError>(found.filter(|case| is_in_scope(&caller.scope, case)))
     };
     services.store.read(read).await
 }

@@ -238,7 +238,7 @@ async fn list_cases(
         );
     }
     let (cases, next) =
-        service::list_with(who.services(), &caller, (question, Vec::new()), Details::Shown).await?;
+        service::list(who.services(), &caller, (question, Vec::new()), Details::Shown).await?;
     listing
         .complete(who.sees_all())
         .page(cases.iter().map(|it| CaseView::from(it).checked(it, &offers)), next)
@@ -278,7 +278,7 @@ async fn create_case(
         views_people::read(&who, body.people.as_deref(), body.social_worker.clone().map(Some))?;
     let new = NewCase::from(body.0);
     let (once, created) = once(&key, &caller, answer);
-    let made = service::create_with(who.services(), &caller, (new, people), once).await;
+    let made = service::create(who.services(), &caller, (new, people), once).await;
     created(made.map_err(|error| with_the_first(error, &caller))?)
 }
 
@@ -307,8 +307,7 @@ async fn update_case(
     let body = body.0;
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));
     let people = views_people::read(&who, body.people.as_deref(), changes.social_worker.clone())?;
-    let case =
-        service::update_with(who.services(), &caller, id, admits, (changes, people), why).await;
+    let case = service::update(who.services(), &caller, id, admits, (changes, people), why).await;
     let case = case.map_err(|error| with_the_first(error, &caller))?;
     CaseView::tagged(who.services(), &caller, &case).await
 }

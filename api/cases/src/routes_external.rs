@@ -48,7 +48,7 @@ async fn put_external_case(
     let people = crate::views_people::read(&who, body.people.as_deref(), worker)?;
     let (cleared, new, admits) =
         (body.cleared()?, (NewCase::from(body.0), people), version.admits());
-    let case = external::put_clearing(who.services(), &caller, &key, admits, new, &cleared).await;
+    let case = external::put(who.services(), &caller, &key, admits, new, &cleared).await;
     let case = case.map_err(|error| with_the_first(error, &caller))?;
     CaseView::tagged(who.services(), &caller, &case).await
 }

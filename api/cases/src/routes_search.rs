@@ -84,7 +84,7 @@ async fn search_cases(
     let caller = who.caller();
     let aliases = aliases(who.services(), &caller, body.reference.clone()).await?;
     let (cases, next) =
-        service::list_with(who.services(), &caller, (question, aliases), Details::Shown).await?;
+        service::list(who.services(), &caller, (question, aliases), Details::Shown).await?;
     let offers = CaseOffers::of_list(who.services(), &caller);
     listing.complete(who.sees_all()).page(
         cases.iter().map(|it| CaseView::from(it).checked(it, &offers)),

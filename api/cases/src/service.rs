@@ -6,6 +6,7 @@ use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::identifier::{self, is_same_reference, owned_id};
 use permanence_service::access::claims::{refuse_handover, refuse_only_named};
+use permanence_service::access::is_in_scope;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs, set_refs};
 use permanence_service::external::service::claim_in_txn;
@@ -26,7 +27,7 @@ use crate::record::{Case, CaseStatus, with_others};
 use crate::references::name_duplicate;
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
-    case_is_visible, case_list_by_ids, case_list_with,
+    case_list_by_ids, case_list_with,
 };
 use crate::store_users::team_of;
 
@@ -132,7 +133,7 @@ fn name_people(case: &mut Case, people: People, today: NaiveDate) {
 /// # Errors
 /// [`ServiceError::AlreadyExists`] if another case of the council has this reference; [`ServiceError::Invalid`] if the
 /// case would be outside the caller's scope.
-pub(crate) async fn create_with(
+pub(crate) async fn create(
     services: &Services,
     caller: &Caller,
     (new, people): (NewCase, People),
@@ -169,7 +170,7 @@ pub(crate) async fn create_with(
         if let Some(worker) = case.social_worker.as_ref().filter(|_| case.team.is_none()) {
             case.team = team_of(unit.tx, unit.council, worker).await?;
         }
-        if !case_is_visible(unit.tx, unit.council, unit.scope, &case).await? {
+        if !is_in_scope(unit.scope, &case) {
             return Err(not_the_callers());
         }
         unit.create(&case, None).await?;
@@ -187,17 +188,6 @@ pub async fn get(services: &Services, caller: &Caller, id: CaseId) -> Result<Cas
     services.store.read(async |conn: &mut Conn| case_of(conn, caller, id).await).await
 }
 
-/// Whether a case that is already loaded is within the caller's scope.
-pub async fn is_visible(
-    services: &Services,
-    caller: &Caller,
-    case: &Case,
-) -> Result<bool, ServiceError> {
-    let read =
-        async |conn: &mut Conn| case_is_visible(conn, &caller.council, &caller.scope, case).await;
-    Ok(services.store.read(read).await?)
-}
-
 /// Returns those of the given cases that are within the caller's scope, in no particular order.
 pub async fn visible(
     services: &Services,
@@ -208,7 +198,7 @@ pub async fn visible(
         let mut seen = Vec::new();
         for some in ids.chunks(IDS_IN_A_QUERY) {
             for case in case_list_by_ids(conn, &caller.council, some).await? {
-                if case_is_visible(conn, &caller.council, &caller.scope, &case).await? {
+                if is_in_scope(&caller.scope, &case) {
                     seen.push(case);
                 }
             }
@@ -219,7 +209,7 @@ pub async fn visible(
 }
 
 /// Lists cases. Also returns the cursor of the next page, if there is one.
-pub(crate) async fn list_with(
+pub(crate) async fn list(
     services: &Services,
     caller: &Caller,
     (question, aliases): (CaseQuestion, Vec<CaseId>),
@@ -244,7 +234,7 @@ pub(crate) async fn list_with(
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::AlreadyExists`] if another case has the new
 /// reference; [`ServiceError::Invalid`] if the case would leave the caller's scope.
-pub(crate) async fn update_with(
+pub(crate) async fn update(
     services: &Services,
     caller: &Caller,
     id: CaseId,
@@ -304,7 +294,7 @@ pub(super) async fn change(
         {
             keep_reference(&mut case, &before.reference)?;
         }
-        if !case_is_visible(unit.tx, unit.council, unit.scope, &case).await? {
+        if !is_in_scope(unit.scope, &case) {
             return Err(not_the_callers());
         }
         let case = unit.update(case, why).await?;

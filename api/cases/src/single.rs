@@ -1,6 +1,7 @@
 //! Reads one case together with the caller's access to it.
 
 use permanence_core::CouncilCode;
+use permanence_service::access::is_in_scope;
 use permanence_service::access::readers::AccessList;
 use permanence_service::signs::Signs;
 use permanence_service::{Caller, ServiceError, Services};
@@ -10,7 +11,6 @@ use permanence_store::ids::CaseId;
 use crate::record::{Case, merged_into};
 use crate::retention::record::Retention;
 use crate::retention::service::of_case;
-use crate::store::case_is_visible;
 use crate::store_single::case_get_with_access;
 
 /// A case that is given out only to a caller whose scope has it.
@@ -42,7 +42,7 @@ impl Unchecked {
     ) -> Result<(Case, Retention), ServiceError> {
         let (case, council) = (self.case.ok_or(ServiceError::NotFound)?, &caller.council);
         let read = async |conn: &mut Conn| {
-            if !case_is_visible(conn, council, &caller.scope, &case).await? {
+            if !is_in_scope(&caller.scope, &case) {
                 return Err(ServiceError::NotFound);
             }
             of_case(conn, services, council, &case, Some(&self.signs)).await

@@ -6,7 +6,7 @@
 use diesel::prelude::*;
 use diesel::sql_types::Text;
 use permanence_core::{CouncilCode, identifier};
-use permanence_service::access::covers;
+use permanence_service::access::is_in_scope;
 use permanence_service::{Caller, ServiceError, case_people, spelled_like};
 use permanence_store::ids::CaseId;
 use permanence_store::keyset::{after, before};
@@ -85,7 +85,7 @@ pub async fn case_get(
     let Some(case) = row.map(CaseRow::record) else {
         return Ok(None);
     };
-    Ok(case_is_visible(conn, council, scope, &case).await?.then_some(case))
+    Ok(is_in_scope(scope, &case).then_some(case))
 }
 
 /// The case, if it is within the caller's scope.
@@ -154,23 +154,6 @@ pub async fn case_remaining(
     Ok(case)
 }
 
-/// Whether a case, in the state given here, is within the scope.
-pub async fn case_is_visible(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    scope: &CaseScope,
-    case: &Case,
-) -> Result<bool, StoreError> {
-    if covers(scope, case.id, case.social_worker.as_ref(), case.team.as_ref()) {
-        return Ok(true);
-    }
-    if scope.person.is_none() || scope.hidden.contains(&case.id) {
-        return Ok(false);
-    }
-    let heard = within_scope!(@heard council, scope).filter(bookings::case_id.eq(case.id));
-    Ok(on!(conn, get_result(diesel::select(diesel::dsl::exists(heard))))?)
-}
-
 /// Locks a case until the end of the transaction, so that it is not closed in the meantime. Returns its status.
 pub async fn case_lock_in_txn(
     tx: &mut Tx,
@@ -225,7 +208,7 @@ pub(crate) async fn case_list_with(
         if is_short {
             query = query.select(shown_columns!());
         }
-        within_scope!(query, council, scope);
+        within_scope!(query, scope);
         let workers = &filter.social_worker;
         query = query
             .filter_if(!status.is_empty(), dsl::status.eq_any(&status))

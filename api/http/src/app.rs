@@ -77,13 +77,8 @@ pub enum StartError {
 }
 
 impl AppState {
-    /// Opens everything that the configuration names.
-    pub async fn open(config: Config) -> Result<Self, StartError> {
-        Self::open_with(config, None).await
-    }
-
-    /// The same, with a reader for rulebooks in YAML.
-    pub async fn open_with(config: Config, compile: Option<Compile>) -> Result<Self, StartError> {
+    /// Opens everything that the configuration names. `compile` reads rulebooks in YAML.
+    pub async fn open(config: Config, compile: Option<Compile>) -> Result<Self, StartError> {
         let key = match config.is_development() {
             true => {
                 Some(DevelopmentKey::open(&config.auth.development_key).map_err(StartError::Key)?)

@@ -59,7 +59,7 @@ pub(super) async fn audited(
     let mut found = request.extensions_mut().remove::<Disclosure>().unwrap_or_default();
     let names_record = ids_in(request.query_string()).next().is_some()
         || sought_reference(request, caller.operation).is_some();
-    let may_refuse = matches!(status, 404 | 409 | 412 | 422) || found.refuses_part || names_record;
+    let may_refuse = matches!(status, 404 | 409 | 412 | 422) || names_record;
     if status == 403 || (may_refuse && !caller.scope.is_whole_council()) {
         match record_refusal(&state.services, &caller, named(request), status == 403).await {
             Ok(refused) => found.cases.retain(|id| !refused.contains(id)),

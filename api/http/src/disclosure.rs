@@ -30,8 +30,6 @@ use crate::{Json, NoContent, Operations, Page, Patch, Permissions, Restrict, Tag
 pub struct Disclosure {
     /// The cases whose data it contains.
     pub cases: BTreeSet<CaseId>,
-    /// Whether it refuses a part of the request, although its status says success.
-    pub refuses_part: bool,
 }
 
 /// A response, or a part of one.
@@ -45,7 +43,6 @@ pub trait Discloses: Restrict {
 #[derive(Debug, Clone)]
 pub struct About<T> {
     cases: Vec<CaseId>,
-    refuses_part: bool,
     response: T,
 }
 
@@ -58,17 +55,12 @@ impl Disclosure {
 impl<T> About<T> {
     /// A response with data of these cases, and of no others.
     pub fn cases(cases: impl IntoIterator<Item = CaseId>, response: T) -> Self {
-        Self { cases: cases.into_iter().collect(), refuses_part: false, response }
+        Self { cases: cases.into_iter().collect(), response }
     }
 
     /// A response without data of any child.
     pub fn no_case(response: T) -> Self {
         Self::cases([], response)
-    }
-
-    #[must_use]
-    pub fn refusing_part(self, refuses_part: bool) -> Self {
-        Self { refuses_part, ..self }
     }
 }
 
@@ -81,7 +73,6 @@ impl<T: Restrict> Restrict for About<T> {
 impl<T: Restrict> Discloses for About<T> {
     fn disclose(&self, found: &mut Disclosure) {
         found.cases.extend(&self.cases);
-        found.refuses_part |= self.refuses_part;
     }
 }
 

@@ -112,7 +112,7 @@ where
     let shared = Arc::new((answer, Mutex::new(None)));
     let once = key.claim(&caller.council).map_or_else(Idempotent::unkeyed, |claim| {
         let (shared, permissions) = (Arc::clone(&shared), key.permissions());
-        Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
+        Idempotent::keyed(claim, caller.scope.clone(), move |made| {
             let (answer, written) = &*shared;
             let first = answer(made).ok().and_then(|mut created| {
                 let first = created.write(&permissions).ok()?;

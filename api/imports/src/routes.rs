@@ -147,7 +147,7 @@ async fn list_imports(
     let ListImports { system, status, limit, .. } = query.0;
     let system = system.map(owned_id);
     let (found, next) =
-        service::list_of(who.services(), &who.caller(), system, status, before, limit).await?;
+        service::list(who.services(), &who.caller(), system, status, before, limit).await?;
     let views = found.iter().map(|it| ImportView::of(&it.import, it.undo.as_ref()));
     listing.page(views.collect::<Reply<Vec<ImportView>>>()?, next)
 }
@@ -202,7 +202,7 @@ async fn create_import(
                 (it.again, it.request) = (again, request);
             };
             let new = off_worker(move || new_import(body)).await??;
-            service::create_with(who.services(), &caller, new, prepare, once).await?
+            service::create(who.services(), &caller, new, prepare, once).await?
         }
         JsonOrForm::Form(mut form) => {
             let mut arriving = Arriving::begin(who.services(), &caller)?;
@@ -299,7 +299,7 @@ fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
         return Idempotent::unkeyed();
     };
     let caller = caller.clone();
-    Idempotent::keyed_within(claim, caller.scope.clone(), move |import| {
+    Idempotent::keyed(claim, caller.scope.clone(), move |import| {
         let corrupt = |what| ServiceError::Internal(StoreError::Corrupt(what));
         let unwritable = |_| corrupt("a response cannot be serialised as JSON");
         let view = ImportView::of(import, None)

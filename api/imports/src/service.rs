@@ -18,7 +18,7 @@ use permanence_store::ids::ImportId;
 use serde::{Deserialize, Serialize};
 
 use crate::record::{Import, ImportIssue, ImportStatus, IssueFilter};
-use crate::store::{import_get, import_latest, import_list_of};
+use crate::store::{import_get, import_latest, import_list};
 use crate::store_issues::import_issue_list;
 use crate::tables::check::check;
 use crate::undo::record::ImportUndo;
@@ -93,8 +93,12 @@ pub struct ImportResult {
     pub coverage: Coverage,
 }
 
-/// As [`create`]; `prepare` sets the options of the import.
-pub(super) async fn create_with(
+/// Creates an import from files in memory; the [`Worker`] processes it. `prepare` sets its options.
+///
+/// # Errors
+///
+/// [`ServiceError::Invalid`] if two files have the same name, [`ServiceError::NotFound`] if the council is not on this server.
+pub(super) async fn create(
     services: &Services,
     caller: &Caller,
     new: NewImport,
@@ -183,8 +187,8 @@ pub async fn create_of(
 /// Whether a finished import read plain tables. What they do depends on the day, the cases and the people.
 fn has_plain_tables(import: &Import) -> bool {
     let result = ImportResult::deserialize(&import.result).unwrap_or_default();
-    let is_plain = |section: &Section| section.table.is_some_and(|it| Table::PLAIN.contains(&it));
-    result.sections.iter().any(is_plain)
+    let mut tables = result.sections.iter().filter_map(|section| section.table);
+    tables.any(|it| Table::PLAIN.contains(&it) && it != Table::RestrictedRecords)
 }
 
 pub async fn get(
@@ -207,7 +211,7 @@ pub(crate) async fn with_undo(
 }
 
 /// Lists the syncs of a system, or without one the imports of files, latest first. Also returns the position of the next page.
-pub(crate) async fn list_of(
+pub(crate) async fn list(
     services: &Services,
     caller: &Caller,
     system: Option<String>,
@@ -217,7 +221,7 @@ pub(crate) async fn list_of(
 ) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
     let found = services.work(caller).list(async move |conn, caller| {
         let (system, rows) = (system.as_deref(), one_more(limit));
-        let imports = import_list_of(conn, &caller.council, system, &status, before, rows).await?;
+        let imports = import_list(conn, &caller.council, system, &status, before, rows).await?;
         let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
         let undos = import_undo_list(conn, &caller.council, &ids).await?;
         let followed = imports.into_iter().map(|import| Followed {

@@ -29,19 +29,8 @@ row! {
 
 code_fields!(ImportStatus);
 
-/// Lists imports, latest first; if statuses are given, only imports with one of them.
+/// Lists the syncs of a system, or without one the imports of files, latest first. Statuses, if given, limit the list.
 pub async fn import_list(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    status: &[ImportStatus],
-    before: Option<ImportId>,
-    limit: i64,
-) -> Result<Vec<Import>, StoreError> {
-    import_list_of(conn, council, None, status, before, limit).await
-}
-
-/// The same for the syncs of a system, or without one for files.
-pub(crate) async fn import_list_of(
     conn: &mut Conn,
     council: &CouncilCode,
     system: Option<&str>,

@@ -80,21 +80,12 @@ pub struct Batch {
 /// # Errors
 /// If the disk of this machine fails. Faults in the files are reported as issues.
 pub fn open(files: &[SourceFile<'_>], context: &Context<'_>) -> io::Result<Reader> {
-    open_after(files, context, &[], Holds::default())
+    open_mapped(files, context, &[], Holds::default(), &|_, _, _| Claimed::default())
 }
 
 /// As [`open`], after earlier imports and without the tables that a trial holds back. `cases` has the reference and date
-/// of birth of each stored case; they show which of the two ids in an SSD extract is the council's reference.
-pub fn open_after(
-    files: &[SourceFile<'_>],
-    context: &Context<'_>,
-    cases: &[(String, Option<NaiveDate>)],
-    holds: Holds,
-) -> io::Result<Reader> {
-    open_mapped(files, context, cases, holds, &|_, _, _| Claimed::default())
-}
-
-/// As [`open_after`]; it also keeps the [plain tables](Reader::take_plain) whose headings are claimed.
+/// of birth of each stored case; they show which of the two ids in an SSD extract is the council's reference. It also keeps the
+/// [plain tables](Reader::take_plain) whose headings are claimed.
 pub fn open_mapped(
     files: &[SourceFile<'_>],
     context: &Context<'_>,

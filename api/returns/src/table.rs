@@ -115,6 +115,8 @@ tables! {
     Decisions = "decisions",
     /// Open actions.
     Actions = "actions",
+    /// The records that the case system restricts.
+    RestrictedRecords = "restricted_records",
 }
 
 impl Table {

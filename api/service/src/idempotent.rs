@@ -43,16 +43,8 @@ impl<T> Idempotent<T> {
         Self { keyed: None, secrets: None }
     }
 
-    /// With a key, for a caller who may see every case.
-    pub fn keyed(
-        claim: Claim,
-        answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
-    ) -> Self {
-        Self::keyed_within(claim, CaseScope::all(), answer)
-    }
-
     /// With a key; `answer` builds the response for the first request and all repetitions within `scope`.
-    pub fn keyed_within(
+    pub fn keyed(
         claim: Claim,
         scope: CaseScope,
         answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,

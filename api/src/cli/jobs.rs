@@ -49,7 +49,7 @@ enum Command {
 pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Run { as_of, council } = &options.command;
     actix_web::rt::System::new().block_on(async {
-        let state = AppState::open_with(config, Some(compile)).await?;
+        let state = AppState::open(config, Some(compile)).await?;
         let as_of = as_of.unwrap_or_else(|| state.services.today());
         let wanted = |code: &&CouncilCode| council.as_ref().is_none_or(|only| only == *code);
         let codes: Vec<_> = state.councils.iter().map(|it| it.code()).filter(wanted).collect();

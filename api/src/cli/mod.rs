@@ -327,7 +327,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
             }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
-            serve::run_with(rulebooks.apply(config), *repair, read)
+            serve::run(rulebooks.apply(config), *repair, read)
         }
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate { new, existing } => {

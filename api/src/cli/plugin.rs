@@ -8,7 +8,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_host::plugins::check::Check;
-use permanence_host::plugins::{FileKind, examine_with, export, probe, template};
+use permanence_host::plugins::{FileKind, examine, export, probe, template};
 use permanence_panel::letters::sample::rulebook_errors;
 
 use super::Failure;
@@ -67,7 +67,7 @@ enum Command {
 pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
     match &options.command {
         Command::Check { file, json } => {
-            let examination = examine_with(file, &std::env::current_exe()?, Some(compile));
+            let examination = examine(file, &std::env::current_exe()?, Some(compile));
             match json {
                 true => writeln!(out, "{}", serde_json::to_string_pretty(&examination)?)?,
                 false => writeln!(out, "{examination}")?,
@@ -106,7 +106,7 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         }
         Command::Probe { name, check } => {
             let library = permanence_os::process::input_file()?.into();
-            probe::answer_with(library, name, *check, rulebook_errors);
+            probe::answer(library, name, *check, rulebook_errors);
             Ok(())
         }
     }

@@ -13,14 +13,9 @@ use super::rulebooks::compile;
 use super::{Failure, hints, in_use, losses, reload, secrets};
 use crate::server::build_server;
 
-/// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit log.
-pub fn run(config: Config) -> Result<(), Failure> {
-    let same = config.clone();
-    run_with(config, false, move || Ok(same.clone()))
-}
-
-/// The same; at SIGHUP it loads the councils of the configuration that `read` returns.
-pub(super) fn run_with(
+/// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit log. At SIGHUP it
+/// loads the councils of the configuration that `read` returns.
+pub(super) fn run(
     config: Config,
     repair: bool,
     read: impl Fn() -> Result<Config, ConfigError> + 'static,
@@ -41,7 +36,7 @@ pub(super) fn run_with(
         let listener = TcpListener::bind((config.server.host.as_str(), config.server.port))
             .map_err(StartError::Io)?;
         let address = listener.local_addr()?;
-        let state = AppState::open_with(config, Some(compile)).await?;
+        let state = AppState::open(config, Some(compile)).await?;
         if state.config.is_development() {
             tracing::warn!(
                 "development mode: tokens signed with the development key are accepted; do not use it for real cases"

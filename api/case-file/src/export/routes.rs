@@ -168,7 +168,7 @@ async fn exported(
     readable: &Readable,
     query: &ExportCase,
 ) -> Reply<(CaseExport, Option<LeftOut>)> {
-    let mut export = service::readable_export(&who.context()?, readable).await?;
+    let mut export = service::export(&who.context()?, readable).await?;
     let ExportCase { leave_out, omit, keep } = query;
     if leave_out.is_none() && omit.is_empty() && keep.is_empty() {
         return Ok((export, None));

@@ -29,7 +29,7 @@ use super::marks::{Marker, Marks, texts_of};
 use super::quotes::Withheld;
 use super::withdrawn::mark_withdrawn;
 use crate::history::readable::{Readable, own_document};
-use crate::history::service::{StandingRecord, changes_of, readable_as_of};
+use crate::history::service::{StandingRecord, as_of, changes_of};
 use crate::history::store::for_each_event;
 
 const MINUTES_ITEM: &str = "minutes_item";
@@ -76,14 +76,14 @@ pub struct CaseExport {
 type Logs = BTreeMap<(String, AnyId), Vec<Version>>;
 
 /// Exports the records of a child that the caller's permissions cover.
-pub(crate) async fn readable_export(
+pub(crate) async fn export(
     context: &CouncilContext,
     readable: &Readable,
 ) -> Result<CaseExport, ServiceError> {
     let services = &context.services;
     services.reads.drain(&services.store).await?;
     let at = services.now();
-    let mut records = readable_as_of(context, readable, at).await?;
+    let mut records = as_of(context, readable, at).await?;
     let own = readable.clone();
     let read = async move |conn: &mut Conn, caller: &Caller| {
         let logs = logs_of(conn, &caller.council, &own).await?;

@@ -16,8 +16,6 @@ use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
-pub use self::get_fact as changed_fact;
-
 /// A fact of a case with the value that applies.
 #[derive(Debug, Clone, PartialEq)]
 pub struct KnownFact {

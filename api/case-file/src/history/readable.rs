@@ -6,11 +6,11 @@ use permanence_cases::imported::BLANKED;
 use permanence_cases::merged::with_duplicates;
 use permanence_cases::owners::{Foreign, named_by_source};
 use permanence_cases::service::case_of;
-use permanence_cases::store::case_is_visible;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_panel::sittings::texts::ON_WHOLE_SITTINGS;
 use permanence_returns::SsdPlan;
+use permanence_service::access::is_in_scope;
 use permanence_service::audit::kinds;
 use permanence_service::audit::seal::SEAL;
 use permanence_service::rights::Right;
@@ -51,7 +51,7 @@ impl Readable {
             let case = case_of(conn, caller, case_id).await?;
             let mut rights = BTreeSet::new();
             for right in BTreeSet::from_iter(kinds::of_cases().map(|(_, right)| right)) {
-                if case_is_visible(conn, &caller.council, &scope_of(right), &case).await? {
+                if is_in_scope(&scope_of(right), &case) {
                     rights.insert(right);
                 }
             }

@@ -8,7 +8,7 @@ use permanence_store::ids::AnyId;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TimelineEntry {
     pub on: NaiveDate,
-    pub kind: TimelineKind,
+    pub kind: TimelineEntryKind,
     /// Id of the record that the entry is about.
     pub subject_id: AnyId,
     /// Code that depends on the kind: the kind of care event, the request type, the outcome or the task.
@@ -18,9 +18,6 @@ pub struct TimelineEntry {
     /// Status, a code.
     pub status: Option<String>,
 }
-
-/// Kinds of entries; entries of one day are sorted in this order.
-pub use TimelineEntryKind as TimelineKind;
 
 /// Kind of entry.
 #[dto(code)]

@@ -177,8 +177,7 @@ async fn get_case_history(
 ) -> Reply<Page<CaseChangeView>> {
     let before = listing.after(&query.0)?;
     let readable = readable(&who, path.case_id).await?;
-    let (changes, next) =
-        service::readable_changes(&who.context()?, readable, before, query.limit).await?;
+    let (changes, next) = service::changes(&who.context()?, readable, before, query.limit).await?;
     listing.page(changes.into_iter().map(|it| CaseChangeView::new(&it.event, it.differences)), next)
 }
 
@@ -193,7 +192,7 @@ async fn get_case_as_of(
     query: Query<GetCaseAsOf>,
 ) -> Reply<Json<CaseAsOfView>> {
     let readable = readable(&who, path.case_id).await?;
-    let records = service::readable_as_of(&who.context()?, &readable, query.at).await?;
+    let records = service::as_of(&who.context()?, &readable, query.at).await?;
     Ok(Json(CaseAsOfView {
         at: query.at,
         records: records.into_iter().map(StandingRecordView::from).collect(),

@@ -16,7 +16,7 @@ use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
 use super::readable::{Readable, own_document};
-use super::record::{TimelineEntry, TimelineKind};
+use super::record::{TimelineEntry, TimelineEntryKind};
 use super::store::{case_timeline, for_each_event, import_entries};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -48,7 +48,7 @@ pub struct StandingRecord {
 
 /// Lists the changes of a case, newest first, with only the content that the caller's permissions cover. Also returns the cursor
 /// of the next page, if there is one.
-pub(crate) async fn readable_changes(
+pub(crate) async fn changes(
     context: &CouncilContext,
     readable: Readable,
     before: Option<i64>,
@@ -109,7 +109,7 @@ async fn page_of_changes(
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the case does not exist, did not exist at that time, or is outside the caller's scope.
-pub(crate) async fn readable_as_of(
+pub(crate) async fn as_of(
     context: &CouncilContext,
     readable: &Readable,
     at: DateTime<Utc>,
@@ -157,7 +157,7 @@ pub async fn timeline(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
-    kinds: Vec<TimelineKind>,
+    kinds: Vec<TimelineEntryKind>,
     after: Option<(NaiveDate, u8, AnyId)>,
     limit: u16,
 ) -> Result<(Vec<TimelineEntry>, Option<(NaiveDate, u8, AnyId)>), ServiceError> {

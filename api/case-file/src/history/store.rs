@@ -17,7 +17,7 @@ use permanence_store::schema::{
 };
 use permanence_store::{Conn, Document, Moment, StoreError, load};
 
-use super::record::{TimelineEntry, TimelineKind};
+use super::record::{TimelineEntry, TimelineEntryKind};
 
 /// Number of audit events read at a time.
 const BATCH_SIZE: i64 = 1_000;
@@ -58,7 +58,7 @@ pub async fn case_timeline(
         (care_events::id, care_events::started_on, care_events::ended_on, care_events::kind);
     let rows: Vec<(AnyId, Day, Day, String)> = load!(conn, events.select(columns))?;
     for (id, started_on, ended_on, kind) in rows {
-        add(TimelineKind::CareEvent, id, started_on.or(ended_on), ended_on, kind, None);
+        add(TimelineEntryKind::CareEvent, id, started_on.or(ended_on), ended_on, kind, None);
     }
 
     let of_booking =
@@ -70,7 +70,7 @@ pub async fn case_timeline(
         .select((bookings::id, sittings::held_on, bookings::request_type, bookings::status));
     let rows: Vec<(AnyId, NaiveDate, String, String)> = load!(conn, booked)?;
     for (id, on, request_type, status) in rows {
-        add(TimelineKind::Booking, id, Some(on), None, request_type, Some(status));
+        add(TimelineEntryKind::Booking, id, Some(on), None, request_type, Some(status));
     }
 
     let decided = decisions::table
@@ -84,7 +84,7 @@ pub async fn case_timeline(
     for (id, on, outcome, kind, recommends, Document(details)) in rows {
         let kind = if recommends { DecisionKind::Recommendation.as_str().to_owned() } else { kind };
         let status = if details.get(HISTORY).is_some() { HISTORY.to_owned() } else { kind };
-        add(TimelineKind::Decision, id, Some(on), None, outcome, Some(status));
+        add(TimelineEntryKind::Decision, id, Some(on), None, outcome, Some(status));
     }
 
     let tasks = follow_ups::table
@@ -95,7 +95,7 @@ pub async fn case_timeline(
         load!(conn, tasks.select((id, completed_on, due_on, code, status)))?
     };
     for (id, completed_on, due_on, code, status) in rows {
-        add(TimelineKind::FollowUp, id, completed_on.or(due_on), due_on, code, Some(status));
+        add(TimelineEntryKind::FollowUp, id, completed_on.or(due_on), due_on, code, Some(status));
     }
 
     entries.extend(import_entries(conn, council, case_id).await?);
@@ -124,7 +124,7 @@ pub(super) async fn import_entries(
     let requests = rows.into_iter().dedup_by(|(request, ..), (next, ..)| request == next);
     let entry = |((at, _), subject_id, operation): Row| TimelineEntry {
         on: london::local(at.utc()).date(),
-        kind: TimelineKind::Import,
+        kind: TimelineEntryKind::Import,
         subject_id: subject_id.unwrap_or_else(|| case_id.untyped()),
         code: operation,
         until: None,

@@ -5,9 +5,10 @@ use permanence_cases::merged::{Duplicate, duplicates};
 use permanence_cases::protections::service::logged;
 use permanence_cases::record::Case;
 use permanence_cases::service::case_of;
-use permanence_cases::store::{case_get, case_is_visible, case_lock_in_txn, case_remaining};
+use permanence_cases::store::{case_get, case_lock_in_txn, case_remaining};
 use permanence_core::care::Teller;
 use permanence_service::access::claims::refuse_only_named;
+use permanence_service::access::is_in_scope;
 use permanence_service::audit::access::{Named, record_refusal};
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::service::claim_together_in_txn;
@@ -167,7 +168,7 @@ async fn find(unit: &mut Unit<'_>, name: &Name, stem: &str) -> Result<CaseId, Se
     if let Some(id) = id {
         let named = case_get(unit.tx, unit.council, &CaseScope::all(), id).await?;
         if let Some(case) = case_remaining(unit.tx, unit.council, named).await?
-            && case_is_visible(unit.tx, unit.council, unit.scope, &case).await?
+            && is_in_scope(unit.scope, &case)
         {
             return Ok(case.id);
         }

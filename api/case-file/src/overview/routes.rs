@@ -10,6 +10,7 @@ use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Path, Reply, Routes};
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::CouncilContext;
+use permanence_service::access::is_in_scope;
 
 use super::views::CaseOverview;
 use super::views_parts::{Readers, overview};
@@ -58,5 +59,5 @@ async fn get_case_overview(
 /// A permission from another role of the caller may cover fewer cases.
 async fn covering(reader: Option<CouncilContext>, case: &Case) -> Reply<Option<CouncilContext>> {
     let Some(reader) = reader else { return Ok(None) };
-    Ok(cases::is_visible(&reader.services, &reader.caller, case).await?.then_some(reader))
+    Ok(is_in_scope(&reader.caller.scope, case).then_some(reader))
 }

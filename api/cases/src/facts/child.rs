@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
+use permanence_service::access::is_in_scope;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::by_case;
@@ -17,7 +18,7 @@ use crate::facts::stated::Stated;
 use crate::facts::store_stated::{ChildRecords, child_records};
 use crate::imported::details_of;
 use crate::record::Case;
-use crate::store::{case_get, case_is_visible};
+use crate::store::case_get;
 use crate::store_synced::days_by_case;
 
 /// A child's case with all records from which facts are derived.
@@ -64,7 +65,7 @@ pub(crate) async fn child_as_stored(
         }
     };
     let Some(case) = records.case.take() else { return Ok(None) };
-    let is_visible = case_is_visible(conn, council, scope, &case).await?;
+    let is_visible = is_in_scope(scope, &case);
     Ok(if is_visible { with_records(vec![case], records).pop() } else { None })
 }
 

@@ -16,7 +16,7 @@ use serde_json::json;
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOff};
 use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
-use crate::exceptions::listing::exception_page;
+use crate::exceptions::listing::exceptions;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
@@ -77,7 +77,7 @@ async fn plan(
     };
     let question = ExceptionQuestion::first(100, filter, today);
     let (found, _) =
-        exception_page(&context.services, &context.council, &context.caller, question).await?;
+        exceptions(&context.services, &context.council, &context.caller, question).await?;
     let (panels, window) =
         (CouncilRecords::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
     let seen =

@@ -33,7 +33,7 @@ pub struct Found {
 ///
 /// # Errors
 /// Any error of the store or of the council's plugin. An incomplete list is never returned instead.
-pub async fn exception_page(
+pub async fn exceptions(
     services: &Services,
     council: &Arc<Council>,
     caller: &Caller,

@@ -1,6 +1,5 @@
 //! Overdue children, and the due dates of a case.
 
-pub use permanence_service::board;
 pub mod listing;
 pub mod routes;
 pub mod service;

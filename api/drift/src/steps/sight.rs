@@ -4,7 +4,7 @@
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_service::Caller;
-use permanence_service::access::covers;
+use permanence_service::access::is_in_scope;
 use permanence_service::access::sealed::Seal;
 use permanence_store::CaseScope;
 use permanence_store::ids::{AnyId, BookingId};
@@ -37,8 +37,7 @@ impl Sight {
     /// The step on this case as the reader may see it.
     #[must_use]
     pub fn shown<'a>(&self, mut step: &'a Step, case: &Case) -> &'a Step {
-        let has_panels =
-            covers(&self.panels, case.id, case.social_worker.as_ref(), case.team.as_ref());
+        let has_panels = is_in_scope(&self.panels, case);
         while let Some((seen, otherwise)) = &step.otherwise
             && ((*seen == Seen::Panels && !has_panels) || self.is_sealed(&step.action, case))
         {

@@ -182,7 +182,7 @@ pub(crate) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) ->
         let mut others = outlook.findings.iter().filter(|it| it.matter == finding.matter);
         is_of_law(&finding.clauses) && others.any(|it| !is_of_law(&it.clauses))
     };
-    Assessment::with_reports(outlook, window, |finding| {
+    Assessment::of(outlook, window, |finding| {
         // If a workbook does not say which of the two it accepted, it counts for the policy alone.
         let clear = reports.iter().filter(|it| it.is_of_law.is_some() || !is_under_both(finding));
         latest_report(finding, window, clear)

@@ -159,7 +159,7 @@ fn assess_warnings(seen: &Evaluated, window: Window, reports: &[ReportOn]) -> As
     let is =
         |finding: &Finding, matter: &str| finding.matter.as_ref().is_some_and(|it| it == matter);
     let outlook = Outlook { findings: warnings.to_vec(), ..Outlook::default() };
-    Assessment::with_reports(&outlook, window, |finding| {
+    Assessment::of(&outlook, window, |finding| {
         let is_same_delay = |other: &&Finding| {
             let either = |matter| is(finding, matter) || is(other, matter);
             either(Practice::WHOLE_WAIT) && !either(MOVES)

@@ -48,15 +48,10 @@ pub struct CheckResult {
     pub problems: Vec<LoadProblem>,
 }
 
-/// Runs all checks of a library, each in a separate process.
+/// Runs all checks of a library or a rulebook, each in a separate process. The digest of a rulebook in YAML is that of the built file.
 ///
 /// If the library does not load, the other checks are skipped, because they would fail for the same reason.
-pub fn examine(path: &Path, program: &Path) -> Examination {
-    examine_with(path, program, None)
-}
-
-/// The same for a library or a rulebook. The digest of a rulebook in YAML is that of the built file.
-pub fn examine_with(path: &Path, program: &Path, compile: Option<Compile>) -> Examination {
+pub fn examine(path: &Path, program: &Path, compile: Option<Compile>) -> Examination {
     let file = path.display().to_string();
     let trust = Trust { only_warn: true, ..Trust::PRODUCTION };
     let kind = FileKind::of(path);

@@ -39,7 +39,7 @@ pub use council::{Asked, Council, PluginIdentity, QuestionError};
 pub use councils::Councils;
 pub use digest::Digest;
 pub use embedded::EmbeddedLibrary;
-pub use examine::{CheckResult, Examination, examine, examine_with};
+pub use examine::{CheckResult, Examination, examine};
 pub use failure::EvaluateError;
 pub use handle::PluginHealth;
 pub use load::{LoadSettings, Loaded, load, load_again, load_on};

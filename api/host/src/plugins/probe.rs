@@ -121,20 +121,10 @@ impl<'a> Probe<'a> {
     }
 }
 
-/// Runs in the child: performs a check and writes the report.
-pub fn answer(library: Descriptor, name: &str, check: Check) {
-    answer_with(library, name, check, |_| Vec::new());
-}
-
-/// The same, with a further check of each edition that returns its errors. It is for what the loader cannot read, such as the
-/// templates of letters.
+/// Runs in the child: performs a check and writes the report. `also` checks each edition for what the loader cannot read, such
+/// as the templates of letters.
 #[expect(clippy::print_stdout, reason = "the report is read by the parent process")]
-pub fn answer_with(
-    library: Descriptor,
-    name: &str,
-    check: Check,
-    also: fn(&Policy) -> Vec<String>,
-) {
+pub fn answer(library: Descriptor, name: &str, check: Check, also: fn(&Policy) -> Vec<String>) {
     let report = match check.perform(library, name, also) {
         Ok(fingerprint) => Report { problems: Vec::new(), fingerprint },
         Err(problems) => Report { problems, fingerprint: None },

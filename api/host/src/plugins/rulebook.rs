@@ -93,14 +93,19 @@ pub fn without_library(json: &str) -> Result<Council, Vec<LoadProblem>> {
 ///
 /// If this version does not accept the document.
 pub fn from_archive(json: &str, identity: PluginIdentity) -> Result<Council, Vec<LoadProblem>> {
-    Ok(Council::new(policy_of(json)?, json, identity, None))
+    let policy = CouncilPolicy::archived(document_of(json)?)
+        .map_err(|problems| contradictions(problems.iter()))?;
+    Ok(Council::new(policy, json, identity, None))
 }
 
 /// Reads and checks a document, whether it comes from a file or a library.
 pub(super) fn policy_of(json: &str) -> Result<CouncilPolicy, Vec<LoadProblem>> {
-    let document = PolicyDocument::from_json(json)
-        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))?;
-    CouncilPolicy::new(document).map_err(|problems| contradictions(problems.iter()))
+    CouncilPolicy::new(document_of(json)?).map_err(|problems| contradictions(problems.iter()))
+}
+
+fn document_of(json: &str) -> Result<PolicyDocument, Vec<LoadProblem>> {
+    PolicyDocument::from_json(json)
+        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))
 }
 
 /// The schemas, and what else the program checks in each edition.

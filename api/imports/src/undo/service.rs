@@ -218,7 +218,7 @@ async fn later_import(
 ) -> Result<Option<ImportId>, ServiceError> {
     let mut before = None;
     loop {
-        let page = import_list(conn, &caller.council, &[], before, 100).await?;
+        let page = import_list(conn, &caller.council, None, &[], before, 100).await?;
         let Some(last) = page.last() else { return Ok(None) };
         for import in &page {
             if import.id <= id {

@@ -251,10 +251,8 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if writer.held_because.is_some() {
         return close_held(writer).await;
     }
-    let mut result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);
-    if let Some(list) = &context.restricted {
-        list.count_in(&mut result);
-    }
+    sections.extend(context.restricted.iter().flat_map(|list| list.sections.clone()));
+    let result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);
     let mut import = writer.import.clone();
     import.status = ImportStatus::Succeeded;
     import.result = serde_json::to_value(result).map_err(StoreError::from)?;

@@ -223,7 +223,6 @@ async fn record_attendance(
 ) -> Reply<About<Tagged<SittingDetail>>> {
     let context = who.context()?;
     let list = body.0.list(&context, path.sitting_id.into()).await?;
-    let attended =
-        service::record_with(&context, path.sitting_id.into(), admits(version), list).await?;
+    let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
     SittingDetail::tagged(&context, &attended).await
 }

@@ -120,17 +120,7 @@ impl Attended {
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the sitting is cancelled or
 /// skipped; [`ServiceError::Invalid`] for an unknown role, member or booking; [`ServiceError::Refused`] if the policy
 /// forbids a substitute.
-pub async fn record(
-    context: &CouncilContext,
-    id: SittingId,
-    admits: Admits,
-    list: AttendanceList,
-) -> Result<Attended, ServiceError> {
-    record_with(context, id, admits, (list, SentWith::default())).await
-}
-
-/// The same, with what else the request says.
-pub(crate) async fn record_with(
+pub(crate) async fn record(
     context: &CouncilContext,
     id: SittingId,
     admits: Admits,

@@ -7,7 +7,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 
 use super::moves::move_to;
 use super::record::Booking;
-use super::service::{Judged, NewBooking, SentWith, create_with, get, load_as_stored};
+use super::service::{Judged, NewBooking, SentWith, create, get, load_as_stored};
 use crate::sittings::places::Place;
 
 /// Reads a booking by its id in another system.
@@ -24,17 +24,7 @@ pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judge
 /// # Errors
 /// As for [`create`](super::service::create) and [`move_to`]; [`ServiceError::ConflictAt`] if the booking is about another case or request, or the
 /// caller may not move it; [`ServiceError::Stale`] if the request names a version of a booking that does not exist.
-pub async fn put(
-    context: &CouncilContext,
-    key: &ExternalRef,
-    admits: Option<Admits>,
-    new: NewBooking,
-) -> Result<Judged, ServiceError> {
-    put_with(context, key, admits, new, &SentWith::default()).await
-}
-
-/// The same, with what else the request says about a new booking.
-pub(super) async fn put_with(
+pub(super) async fn put(
     context: &CouncilContext,
     key: &ExternalRef,
     admits: Option<Admits>,
@@ -45,13 +35,8 @@ pub(super) async fn put_with(
     let update = async |booking, admits| update(context, key, booking, admits, &new).await;
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
-        create_with(
-            context,
-            NewBooking { external_refs, ..new.clone() },
-            (with, async |_| Ok(())),
-            once,
-        )
-        .await
+        create(context, NewBooking { external_refs, ..new.clone() }, (with, async |_| Ok(())), once)
+            .await
     };
     update_or_create(admits, existing, update, create).await
 }

@@ -1,10 +1,11 @@
 //! Loads the items of a sitting. One item and a whole agenda need the same number of statements.
 
 use permanence_cases::child::children_load;
-use permanence_cases::store::{case_is_visible, case_list_by_ids};
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::panel::{BookingDetails, Target, details};
+use permanence_service::access::is_in_scope;
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::of_cases::distinct;
@@ -69,7 +70,7 @@ impl OfSitting {
         for case in
             case_list_by_ids(conn, council, &distinct(bookings.iter().map(|it| it.case_id))).await?
         {
-            if case_is_visible(conn, council, scope, &case).await? {
+            if is_in_scope(scope, &case) {
                 cases.push(case);
             }
         }

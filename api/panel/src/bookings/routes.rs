@@ -247,7 +247,7 @@ async fn create_booking(
         Ok(())
     };
     let wanted = (new.case_id, new.place.sitting_id, new.request_type.clone());
-    let create = async |once| service::create_with(&context, new, (&with, check), once).await;
+    let create = async |once| service::create(&context, new, (&with, check), once).await;
     match BookingView::created_by(&context, &key, Arc::clone(&checks), create).await {
         Err(problem) => Err(Box::pin(naming_first(&context, problem, wanted)).await),
         created => created,

@@ -42,7 +42,7 @@ async fn put_external_booking(
     let with = body.0.sent_with()?;
     let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
     let wanted = (new.case_id, new.place.sitting_id, new.request_type.clone());
-    match external::put_with(&context, &key, version.admits(), new, &with).await {
+    match external::put(&context, &key, version.admits(), new, &with).await {
         Ok(judged) => BookingView::tagged(&context, &judged).await,
         Err(error) => Err(naming_first(&context, error.into(), wanted).await),
     }

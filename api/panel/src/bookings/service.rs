@@ -88,16 +88,7 @@ impl Judged {
 /// [`ServiceError::Refused`] if the policy forbids the booking; [`ServiceError::Conflict`] if the slot is taken or the
 /// sitting is over or cancelled; [`ServiceError::Invalid`] if the sitting does not exist, or the case does not exist or
 /// is outside the caller's scope.
-pub async fn create(
-    context: &CouncilContext,
-    new: NewBooking,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
-    create_with(context, new, (&SentWith::default(), async |_| Ok(())), once).await
-}
-
-/// The same, with what else the request says.
-pub(super) async fn create_with(
+pub(super) async fn create(
     context: &CouncilContext,
     new: NewBooking,
     (with, if_late): (&SentWith, impl AsyncFn(Item) -> Result<(), ServiceError>),

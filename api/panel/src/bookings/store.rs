@@ -45,7 +45,7 @@ pub async fn booking_list(
     let request_type: Vec<&str> = filter.request_type.iter().map(Code::as_str).collect();
     let rows: Vec<BookingRow> = load!(conn, {
         let mut query = page_by_id!(bookings, BookingRow, council, after, limit);
-        within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        within_scope!(query, council, scope, case: dsl::case_id);
         query
             .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
             .filter_some(filter.sitting_id, |id| dsl::sitting_id.eq(id))

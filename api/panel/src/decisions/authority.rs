@@ -6,7 +6,7 @@ use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::claims::SEAT_LASTS;
-use permanence_service::access::covers;
+use permanence_service::access::is_in_scope;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
@@ -117,7 +117,7 @@ fn needs_no_post(context: &CouncilContext, decision: &Decision, is_readable: boo
 
 /// Whether a case is among those that the caller can open.
 pub(crate) fn is_readable(readable: &CaseScope, case: Option<&Case>) -> bool {
-    case.is_some_and(|it| covers(readable, it.id, it.social_worker.as_ref(), it.team.as_ref()))
+    case.is_some_and(|it| is_in_scope(readable, it))
 }
 
 /// The post that had the last word.

@@ -65,7 +65,7 @@ async fn withdraw_decision(
     permitted(&who, id).await?;
     let readable = who.scope_of(Right::CasesRead);
     let decided =
-        withdrawal::withdraw_as(&context, &readable, id, admits(version), body.0.reason).await?;
+        withdrawal::withdraw(&context, &readable, id, admits(version), body.0.reason).await?;
     let view = DecisionView::checked(&context, &readable, &decided).await?;
     Ok(Tagged::computed(view, decided.decision.version))
 }
@@ -114,7 +114,7 @@ async fn correct_decision(
     let origin = Origin::Sitting(old.sitting_id);
     let readable = who.scope_of(Right::CasesRead);
     let record = |once| {
-        withdrawal::correct_as(
+        withdrawal::correct(
             &context,
             &readable,
             id,

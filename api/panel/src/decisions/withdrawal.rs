@@ -48,21 +48,12 @@ pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
 
 /// Withdraws a decision. Its booking is on the agenda again, its open follow-ups are cancelled, and an urgent decision that
 /// it ratified or refused awaits ratification again. What was already sent or approved gets a task to put it right.
+/// `readable` has the cases that the caller can open.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is already withdrawn, or if the
 /// panel has ratified or refused it.
-pub async fn withdraw(
-    context: &CouncilContext,
-    id: DecisionId,
-    admits: Admits,
-    reason: String,
-) -> Result<Decided, ServiceError> {
-    withdraw_as(context, &context.caller.scope, id, admits, reason).await
-}
-
-/// The same for a caller who can open only these cases.
-pub(super) async fn withdraw_as(
+pub(super) async fn withdraw(
     context: &CouncilContext,
     readable: &CaseScope,
     id: DecisionId,
@@ -88,22 +79,11 @@ enum Replacement {
 
 /// Replaces a panel's decision by another one on the same booking, which follows the same rules as any other. A decision that
 /// is history, or was made outside panel, is replaced by another such one.
+/// `continued` has the earlier action that each new one continues.
 ///
 /// # Errors
 /// Any error of [`withdraw`] and of recording a decision.
-pub async fn correct(
-    context: &CouncilContext,
-    id: DecisionId,
-    admits: Admits,
-    reason: String,
-    new: NewDecision,
-    once: Idempotent<Decided>,
-) -> Result<Creation<Decided>, ServiceError> {
-    correct_as(context, &context.caller.scope, id, admits, (reason, new, Vec::new()), once).await
-}
-
-/// The same for a caller who can open only these cases. `continued` has the earlier action that each new one continues.
-pub(super) async fn correct_as(
+pub(super) async fn correct(
     context: &CouncilContext,
     readable: &CaseScope,
     id: DecisionId,

@@ -176,15 +176,14 @@ fn may_be_due(
     removed || (extent != Extent::Status && notifies(policy))
 }
 
-/// Whether a rule can remove a case from the list. Rulebooks without stated follow-ups may have such rules, too.
+/// Whether a rule can remove a case from the list.
 fn removes(policy: &Policy) -> bool {
     let mut stated = policy.rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
-    !policy.rulebook.states_follow_ups() || stated.any(|creates| creates.removes_from_list)
+    stated.any(|creates| creates.removes_from_list)
 }
 
 /// Whether a rule can create notices about a booking.
 fn notifies(policy: &Policy) -> bool {
     let mut stated = policy.rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
-    !policy.rulebook.states_follow_ups()
-        || stated.any(|creates| creates.kind == FollowUpKind::Notice)
+    stated.any(|creates| creates.kind == FollowUpKind::Notice)
 }

@@ -135,33 +135,6 @@ impl Draft {
     }
 }
 
-/// Lists follow-ups of one kind, earliest due date first. Also returns the cursor of the next page, if there is one.
-///
-/// The due work is done first.
-pub async fn list(
-    context: &CouncilContext,
-    kind: FollowUpKind,
-    filter: FollowUpFilter,
-    after: Option<(NaiveDate, FollowUpId)>,
-    limit: u16,
-) -> Result<(Vec<FollowUp>, Option<(NaiveDate, FollowUpId)>), ServiceError> {
-    catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
-    let work = context.work();
-    work.shown(async move |conn, caller, seal| {
-        let rows = (after.as_ref(), one_more(limit));
-        let found =
-            follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, rows).await?;
-        let (found, next) = seal.page(found, limit, |last| (last.due_key, last.id));
-        let found =
-            if filter.is_of_one_child() { found } else { once(conn, caller, found).await? };
-        Ok::<_, ServiceError>((
-            minutes_once(conn, (caller, None), found, MinutesOf::Children).await?,
-            next,
-        ))
-    })
-    .await
-}
-
 /// A follow-up as [`list`] has it, after the due work.
 pub(crate) async fn get(
     context: &CouncilContext,

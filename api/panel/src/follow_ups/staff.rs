@@ -23,7 +23,7 @@ pub(crate) struct Accounts {
     pub(super) chairs: BTreeSet<String>,
     /// Those of them who are a head of service, and so see every case.
     pub(super) heads: BTreeSet<String>,
-    /// What the role `panel_chair` covers, unless that is every case.
+    /// What the role `panel_chair` covers; `None` if it was not read, which takes the role to cover every case.
     pub(super) business: Option<Chairs>,
     /// The recorded people and the social workers who have never worked here.
     pub(super) missing: BTreeSet<String>,

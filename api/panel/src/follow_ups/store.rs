@@ -53,7 +53,7 @@ pub(super) async fn follow_up_get_within(
             .filter(dsl::id.eq(id))
             .select(FollowUpRow::as_select())
             .into_boxed::<Db>();
-        within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        within_scope!(query, council, scope, case: dsl::case_id);
         query
     })?;
     Ok(FollowUpRow::records(rows).pop())
@@ -151,7 +151,7 @@ pub(crate) async fn follow_up_list_within(
             .limit(page.1)
             .into_boxed::<Db>();
         if let Some(scope) = scope {
-            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+            within_scope!(query, council, scope, case: dsl::case_id);
         }
         query = query
             .filter_if(scope.is_none(), dsl::case_id.is_null())
@@ -234,7 +234,7 @@ pub async fn recent_actions_of_cases(
                 .order((dsl::due_key.asc(), dsl::id.asc()))
                 .select(FollowUpRow::as_select())
                 .into_boxed::<Db>();
-            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+            within_scope!(query, council, scope, case: dsl::case_id);
             query
         })?;
         all.extend(FollowUpRow::records(rows));

@@ -121,7 +121,7 @@ async fn list_legal_advice(
 ) -> Reply<About<Page<LegalAdviceView>>> {
     let after = listing.after(&query.0)?;
     let (context, id) = (who.context()?, path.booking_id.into());
-    let (case_id, found, next) = service::list_with_case(&context, id, after, query.limit).await?;
+    let (case_id, found, next) = service::list(&context, id, after, query.limit).await?;
     let clauses = check_privilege(&who, case_id).await?;
     let view = |one: &LegalAdvice| LegalAdviceView::new(one, &clauses);
     // That there is no advice is about the child too.
@@ -179,7 +179,7 @@ async fn record_legal_advice(
         advice: body.advice.clone(),
     };
     let record = async |once| {
-        service::record_for(
+        service::record(
             &context,
             path.booking_id.into(),
             new,

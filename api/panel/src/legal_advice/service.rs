@@ -37,20 +37,11 @@ pub struct NewAdvice {
 }
 
 /// Records legal advice on an item.
+/// With `for_siblings`, each other child on the item gets a copy.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Invalid`]; [`ServiceError::Conflict`] if the item is withdrawn.
-pub async fn record(
-    context: &CouncilContext,
-    id: BookingId,
-    new: NewAdvice,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
-    record_for(context, id, new, false, once).await
-}
-
-/// The same, and with `for_siblings` a copy for each other child on the item.
-pub(super) async fn record_for(
+pub(super) async fn record(
     context: &CouncilContext,
     id: BookingId,
     new: NewAdvice,
@@ -101,7 +92,7 @@ async fn add_in_txn(
 }
 
 /// Returns the case of an item, a page of its legal advice with the privileged text, and the cursor of the next page.
-pub(crate) async fn list_with_case(
+pub(crate) async fn list(
     context: &CouncilContext,
     id: BookingId,
     after: Option<LegalAdviceId>,

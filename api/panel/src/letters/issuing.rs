@@ -79,22 +79,12 @@ async fn drafted(
 }
 
 /// Marks a letter as issued, and stores its text as it is then. A letter without the content required by the policy is rejected with the clause.
+/// A draft replaces the stored one. The letter stays open until its addressees have it.
 ///
 /// # Errors
 /// [`ServiceError::Refused`]; [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the
 /// letter was already issued; [`ServiceError::Invalid`] for a date in the future or an unknown role.
-pub async fn issue(
-    context: &CouncilContext,
-    id: FollowUpId,
-    admits: Admits,
-    done: Completion,
-    sent_to: Vec<Code>,
-) -> Result<FollowUp, ServiceError> {
-    issue_as(context, id, admits, (done, sent_to), None).await
-}
-
-/// The same with a draft that replaces the stored one. The letter stays open until its addressees have it.
-pub(crate) async fn issue_as(
+pub(crate) async fn issue(
     context: &CouncilContext,
     id: FollowUpId,
     admits: Admits,

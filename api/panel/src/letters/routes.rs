@@ -163,6 +163,6 @@ async fn get_letter_page(
     who: Authz<scope::PanelRead>,
     path: Path<LetterPath>,
 ) -> Reply<About<Printed>> {
-    let (case_id, page) = service::page_with_case(&who.context()?, path.letter_id.into()).await?;
+    let (case_id, page) = service::page(&who.context()?, path.letter_id.into()).await?;
     Ok(About::cases(case_id, Printed::new("letter", page)))
 }

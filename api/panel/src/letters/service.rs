@@ -37,12 +37,7 @@ pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, Servi
 
 /// The codes of the letters that a policy can require.
 fn letters(policy: &Policy) -> Vec<Code> {
-    let rulebook = &policy.rulebook;
-    // A rulebook that does not state its follow-ups has one letter for all clauses on letters.
-    if !rulebook.states_follow_ups() && rulebook.clauses.iter().any(|one| one.topic == *"letter") {
-        return Code::new("decision_letter").into_iter().collect();
-    }
-    let stated = rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
+    let stated = policy.rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
     let stated = stated.filter(|one| FollowUpKind::from(one.kind) == FollowUpKind::Letter);
     stated.filter_map(|one| one.code.clone()).collect()
 }
@@ -100,7 +95,7 @@ pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, S
 }
 
 /// A letter as it was issued, or as it would be issued today, with the cases that it names.
-pub(crate) async fn page_with_case(
+pub(crate) async fn page(
     context: &CouncilContext,
     id: FollowUpId,
 ) -> Result<(Vec<CaseId>, Document), ServiceError> {

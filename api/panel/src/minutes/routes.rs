@@ -202,7 +202,7 @@ async fn draft_minutes(
     let (once, created) = once(&key, &context.caller, answer);
     let privileged = privileged(&who).await?;
     let (id, reason) = (path.sitting_id.into(), body.0.reason);
-    match service::draft_for_caller(&context, id, reason, privileged, once).await {
+    match service::draft(&context, id, reason, privileged, once).await {
         Err(error @ ServiceError::Conflict(_)) => {
             let all = service::list(&context, id).await.unwrap_or_default();
             let draft = all.iter().find(|it| it.status == MinutesStatus::Draft);
@@ -224,7 +224,7 @@ async fn get_minutes(
 ) -> Reply<About<Tagged<MinutesView>>> {
     let privileged = privileged(&who).await?;
     let id = path.minutes_id.into();
-    let mut found = service::get_for_caller(&who.context()?, id, privileged).await?;
+    let mut found = service::get(&who.context()?, id, privileged).await?;
     let all = || found.shown.minutes.content.items.iter().map(|it| it.case_id).collect();
     let cases = found.shown.with_siblings(&query.case_id.map_or_else(all, |id| vec![id.into()]));
     found.shown = found.shown.only(query.case_id.map(Into::into))?;
@@ -260,13 +260,8 @@ async fn update_minutes(
         closing: body.closing.into_change(),
         refresh: false,
     };
-    let changed = service::update_for_caller(
-        &context,
-        id,
-        admits(version),
-        (changes, for_siblings),
-        privileged,
-    );
+    let changed =
+        service::update(&context, id, admits(version), (changes, for_siblings), privileged);
     Ok(tagged(&context, &changed.await?).await)
 }
 
@@ -283,8 +278,7 @@ async fn get_minutes_page(
     let context = who.context()?;
     let restricted = matches!(query.part, Some(MinutesPart::Restricted));
     let privileged = privileged(&who).await?.filter(|_| restricted);
-    let found =
-        service::get_for_caller(&context, path.minutes_id.into(), privileged.clone()).await?;
+    let found = service::get(&context, path.minutes_id.into(), privileged.clone()).await?;
     let whole = found.shown.clone();
     let mut shown = found.shown.only(query.case_id.map(Into::into))?;
     let is_extract = query.case_id.is_some();

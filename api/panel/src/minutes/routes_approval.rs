@@ -63,7 +63,7 @@ async fn approve_sitting_minutes(
     let privileged = privileged(&who).await?;
     let (context, id) = (who.context()?, path.minutes_id.into());
     let (on, by) = (body.0.approved_on, body.0.on_behalf_of);
-    let shown = sign_off::approve_for_caller(&context, id, admits(version), on, by, privileged);
+    let shown = sign_off::approve(&context, id, admits(version), on, by, privileged);
     Ok(tagged(&context, &shown.await?).await)
 }
 
@@ -96,6 +96,6 @@ async fn distribute_minutes(
         chair_consent: body.chair_consent,
     };
     let sent = (on, sent_to, disclosure);
-    let shown = sign_off::distribute_for_caller(&context, id, admits(version), sent, privileged);
+    let shown = sign_off::distribute(&context, id, admits(version), sent, privileged);
     Ok(tagged(&context, &shown.await?).await)
 }

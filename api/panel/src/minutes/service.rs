@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_cases::store::{case_get, case_is_visible};
+use permanence_cases::store::case_get;
 use permanence_core::life_cycle::MinutesMove;
+use permanence_service::access::is_in_scope;
 use permanence_service::replay::{case_of, require_all};
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
@@ -79,7 +80,7 @@ pub struct ItemChanges {
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the sitting has not taken place, or has a draft;
 /// [`ServiceError::Invalid`] if a correction has no reason.
-pub(crate) async fn draft_for_caller<T: From<MinutesForCaller> + Send + 'static>(
+pub(crate) async fn draft<T: From<MinutesForCaller> + Send + 'static>(
     context: &CouncilContext,
     id: SittingId,
     reason: Option<String>,
@@ -192,7 +193,7 @@ pub(super) async fn shown(
             continue;
         };
         let may_read = match privileged {
-            Some(scope) => case_is_visible(conn, council, scope, &case).await?,
+            Some(scope) => is_in_scope(scope, &case),
             None => false,
         };
         if !may_read {
@@ -231,7 +232,7 @@ pub(super) async fn shown(
     })
 }
 
-pub(crate) async fn get_for_caller(
+pub(crate) async fn get(
     context: &CouncilContext,
     id: MinutesId,
     privileged: Option<CaseScope>,
@@ -259,7 +260,7 @@ pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are approved;
 /// [`ServiceError::Invalid`] for a booking that they do not contain, and for privileged text that the caller may not read.
-pub(crate) async fn update_for_caller(
+pub(crate) async fn update(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,

@@ -37,7 +37,7 @@ use crate::sittings::store::sitting_lock_in_txn;
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not a draft;
 /// [`ServiceError::Invalid`] for a date in the future or before the sitting, or if the caller does not name the chair.
-pub(crate) async fn approve_for_caller(
+pub(crate) async fn approve(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
@@ -97,7 +97,7 @@ pub(crate) async fn approve_for_caller(
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not approved or were
 /// sent; [`ServiceError::Refused`] with the clause if the policy does not allow it yet; [`ServiceError::Invalid`].
-pub(crate) async fn distribute_for_caller(
+pub(crate) async fn distribute(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
@@ -164,10 +164,10 @@ pub(crate) async fn take_step(
     let id = latest.ok_or(ServiceError::Stale)?.id;
     dated(context, &load(context, id, &any_version()).await?, done.on, "/completedOn").await?;
     if step == Step::Approve {
-        approve_for_caller(context, id, any_version(), done.on, None, None).await?;
+        approve(context, id, any_version(), done.on, None, None).await?;
     } else {
         let sent = (done.on, sent_to.to_vec(), Disclosure::of(done));
-        distribute_for_caller(context, id, any_version(), sent, None).await?;
+        distribute(context, id, any_version(), sent, None).await?;
     }
     // The task keeps what the caller said about it.
     let (task, mut done, today) =

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_service::access::claims::SEAT_LASTS;
-use permanence_service::access::covers;
+use permanence_service::access::is_in_scope;
 use permanence_service::fact_sheet::local_day;
 use permanence_store::CaseScope;
 
@@ -18,7 +18,7 @@ impl Kept {
     #[must_use]
     pub fn of(present: &CaseScope, item: &Item) -> Self {
         let case = &item.child.case;
-        let has_ended = !covers(present, case.id, case.social_worker.as_ref(), case.team.as_ref());
+        let has_ended = !is_in_scope(present, case);
         Self(item.sitting.held_on.checked_add_days(SEAT_LASTS).filter(|_| has_ended))
     }
 

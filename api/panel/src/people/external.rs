@@ -6,6 +6,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::PersonId;
 
+use super::cover::CoverChanges;
 use super::record::Person;
 use super::service::{NewPerson, PersonChanges, create, update};
 use super::store::person_find_by_reference;
@@ -23,7 +24,7 @@ pub async fn get(context: &CouncilContext, key: &ExternalRef) -> Result<Person, 
 ///
 /// # Errors
 /// As for [`create`] and [`update`]; [`ServiceError::Stale`] if the request names a version of a person who does not exist.
-pub(crate) async fn put_clearing(
+pub(crate) async fn put(
     context: &CouncilContext,
     key: &ExternalRef,
     admits: Option<Admits>,
@@ -31,8 +32,10 @@ pub(crate) async fn put_clearing(
     cleared: &[String],
 ) -> Result<Person, ServiceError> {
     let existing = async || existing(context, key, new.reference.as_ref()).await;
-    let update =
-        async |id, admits| update(context, id, admits, changes(new.clone(), key, cleared)).await;
+    let update = async |id, admits| {
+        update(context, id, admits, changes(new.clone(), key, cleared), CoverChanges::default())
+            .await
+    };
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
         create(context, NewPerson { external_refs, ..new.clone() }, once).await

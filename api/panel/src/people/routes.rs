@@ -334,7 +334,7 @@ async fn update_person(
     }
     let reference = changes.reference.clone().flatten();
     let sends_cover = cover.by.is_some() || cover.until.is_some();
-    let updated = service::update_with_cover(&context, id, admits(version), changes, cover).await;
+    let updated = service::update(&context, id, admits(version), changes, cover).await;
     let person = naming_other(&context, reference, updated).await?;
     let findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
     Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))

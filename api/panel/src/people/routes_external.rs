@@ -42,7 +42,7 @@ async fn put_external_person(
     let (context, key) = (who.context()?, path.key()?);
     let (cleared, new) = (body.cleared()?, new_person(body.0)?);
     let reference = new.reference.clone();
-    let person = external::put_clearing(&context, &key, version.admits(), new, &cleared).await;
+    let person = external::put(&context, &key, version.admits(), new, &cleared).await;
     let person = naming_other(&context, reference, person).await?;
     Ok(shown(&context, &person))
 }

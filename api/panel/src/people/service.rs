@@ -164,16 +164,7 @@ pub async fn list(
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::AlreadyExists`] if another person has the new
 /// reference; [`ServiceError::Invalid`] for an unknown role.
-pub async fn update(
-    context: &CouncilContext,
-    id: PersonId,
-    admits: Admits,
-    changes: PersonChanges,
-) -> Result<Person, ServiceError> {
-    update_with_cover(context, id, admits, changes, CoverChanges::default()).await
-}
-
-pub(super) async fn update_with_cover(
+pub(super) async fn update(
     context: &CouncilContext,
     id: PersonId,
     admits: Admits,

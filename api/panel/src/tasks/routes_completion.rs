@@ -21,7 +21,7 @@ use crate::follow_ups::record::{
 };
 use crate::follow_ups::routes::{FollowUpPath, shown};
 use crate::follow_ups::views::FollowUpView;
-use crate::letters::issuing::{LetterDraft, issue_as};
+use crate::letters::issuing::{LetterDraft, issue};
 use crate::minutes::sign_off::take_step;
 use crate::papers::service::{approvals_of, submit};
 
@@ -136,7 +136,7 @@ async fn complete_task(
         FollowUpKind::Letter => {
             let draft = (facts.is_some() || text.is_some())
                 .then(|| LetterDraft { facts: facts.unwrap_or_default(), text });
-            issue_as(&context, id, admits, (done, sent_to), draft).await
+            issue(&context, id, admits, (done, sent_to), draft).await
         }
     };
     let task = task?;

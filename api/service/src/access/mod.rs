@@ -34,6 +34,7 @@ use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_chairs::{Wanted, chairs};
 use self::store_claims::{OfPerson, claims_of_person, sitting_of_record, still_heard};
 use self::store_readers::access_list_of;
+use crate::records::Case;
 use crate::rights::{Principal, Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
 
@@ -207,7 +208,6 @@ impl Limits {
             all: reach.council,
             worker: reach.own.then(|| principal.subject.clone()),
             teams: principal.teams.iter().filter(|_| reach.teams).cloned().collect(),
-            person: None,
             cases: distinct(cases),
             hidden,
         }
@@ -313,6 +313,12 @@ pub async fn hidden_cases(
     let now = services.now();
     let read = async |conn: &mut Conn| withheld(conn, council, person, now, ways).await;
     Ok(services.store.read(read).await?.hidden)
+}
+
+/// Whether a case, in the state given here, is within a scope.
+#[must_use]
+pub fn is_in_scope(scope: &CaseScope, case: &Case) -> bool {
+    covers(scope, case.id, case.social_worker.as_ref(), case.team.as_ref())
 }
 
 /// Whether a scope covers a case with this social worker and team.

@@ -93,7 +93,7 @@ pub fn case_ids_within<'a>(
                 .filter(cases::id.eq_any(ids))
                 .select(cases::id)
                 .into_boxed::<Db>();
-            within_scope!(query, council, scope);
+            within_scope!(query, scope);
             query
         })
     })

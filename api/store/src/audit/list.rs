@@ -22,18 +22,7 @@ const MICROSECONDS_OF_A_DAY: i64 = 86_400_000_000;
 const MAX_POSITIONS: i64 = 20_000;
 
 /// Lists events after a position in the chain, oldest first; with `newest_first`, events before the position, newest first.
-pub async fn audit_list(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    filter: &AuditFilter,
-    cursor: Option<i64>,
-    newest_first: bool,
-    limit: i64,
-) -> Result<Vec<AuditEvent>, StoreError> {
-    list(conn, council, filter, cursor, newest_first, limit).await
-}
-
-fn list<'a>(
+pub fn audit_list<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
     filter: &'a AuditFilter,

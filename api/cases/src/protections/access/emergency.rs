@@ -1,6 +1,7 @@
 //! Access that a caller takes in an emergency: to a restricted case, or if the council allows it, to one outside their scope.
 
 use chrono::TimeDelta;
+use permanence_service::access::is_in_scope;
 use permanence_service::access::store::excluded_case_ids;
 use permanence_service::audit::kinds::EMERGENCY_ACCESS;
 use permanence_service::rights::Role;
@@ -12,7 +13,7 @@ use serde_json::json;
 use super::record::{AccessFilter, CaseAccess, Loan};
 use super::service::{NewAccess, granted};
 use super::store::case_access_list;
-use crate::store::{case_find_by_reference, case_is_visible};
+use crate::store::case_find_by_reference;
 
 /// How long it lasts.
 const DURATION: TimeDelta = TimeDelta::hours(24);
@@ -66,7 +67,7 @@ async fn hidden_case(
     let hidden = excluded_case_ids(unit.tx, unit.council, &unit.caller.actor.id, unit.now).await?;
     let is_hidden = unit.scope.hidden.contains(&case.id);
     let unrestricted = CaseScope { hidden, ..unit.scope.clone() };
-    if !case_is_visible(unit.tx, unit.council, &unrestricted, &case).await? {
+    if !is_in_scope(&unrestricted, &case) {
         let is_lent = may_borrow && !is_hidden && !case.restricted;
         return is_lent.then_some((case.id, Some(Loan::Read))).ok_or(ServiceError::NotFound);
     }

@@ -67,15 +67,15 @@ impl Caseload {
         Ok(())
     }
 
-    /// The cases in a scope that a question is about. `heard` are those of the scope's person. With `has_closed`, also the
+    /// The cases in a scope that a question is about. With `has_closed`, also the
     /// cases that may have been open on one of the days in question.
     pub fn select(
         &self,
-        (scope, heard): (&CaseScope, &[CaseId]),
+        scope: &CaseScope,
         question: &WeeklyQuestion,
         has_closed: bool,
     ) -> Vec<Arc<Group>> {
-        let named: HashSet<&CaseId> = scope.cases.iter().chain(heard).collect();
+        let named: HashSet<&CaseId> = scope.cases.iter().collect();
         let hidden: HashSet<&CaseId> = scope.hidden.iter().collect();
         let [with_named, with_hidden] = [&named, &hidden]
             .map(|ids| ids.iter().filter_map(|id| self.group_of.get(*id)).collect::<HashSet<_>>());

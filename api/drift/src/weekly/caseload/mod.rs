@@ -67,17 +67,10 @@ impl<'a> Selection<'a> {
         has_closed: bool,
     ) -> Result<Self, ServiceError> {
         let (scope, window, since) = (&context.caller.scope, question.window, question.since);
-        let mut heard = Vec::new();
-        if !scope.all && scope.person.is_some() {
-            let read = context.work().list(async move |conn, caller| {
-                store::heard_cases(conn, &caller.council, &caller.scope).await
-            });
-            heard = read.await?;
-        }
         let kept = context.services.kept.of::<OfCouncil>(&context.caller.council);
         let mut caseload = kept.caseload.lock().await;
         caseload.refresh(context).await?;
-        let mut groups = caseload.select((scope, &heard), question, has_closed);
+        let mut groups = caseload.select(scope, question, has_closed);
         let today = caseload.day;
         drop(caseload);
         // Only the usual questions are asked again and again. The results for others last as long as their request.

@@ -53,12 +53,3 @@ pub(super) async fn case_summaries(
         };
     Ok(rows.into_iter().map(read).collect())
 }
-
-/// The cases that are in a scope because its person attends their sittings.
-pub(super) async fn heard_cases(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    scope: &CaseScope,
-) -> Result<Vec<CaseId>, StoreError> {
-    load!(conn, within_scope!(@heard council, scope))
-}

@@ -6,12 +6,12 @@ use std::collections::HashSet;
 use permanence_cases::imported::Imported;
 use permanence_cases::merged::duplicates;
 use permanence_cases::record::Case;
+use permanence_returns::format::Table;
 use permanence_returns::plain::{self, Sheet};
-use permanence_returns::report::{Action, Issue, Rule, Severity};
+use permanence_returns::report::{Action, Issue, Rule, Section, Severity};
 use permanence_returns::{Child, reference_key};
 
 use crate::report::Line;
-use crate::service::ImportResult;
 use crate::tables::mapping::key;
 
 /// In the order of [`Child::ssd_ids`].
@@ -24,6 +24,8 @@ pub(crate) struct Restricted {
     pub(crate) rows_used: u32,
     /// The rows whose id cannot be read.
     pub(crate) refused: Vec<Line>,
+    /// What the import's report says about each of its sheets.
+    pub(crate) sections: Vec<Section>,
 }
 
 fn place_of(heading: &str, row: &[String]) -> Option<usize> {
@@ -47,6 +49,11 @@ impl Restricted {
     }
 
     fn add(&mut self, sheet: &Sheet) {
+        let mut section = Section {
+            file: sheet.title(),
+            table: Some(Table::RestrictedRecords),
+            ..Section::default()
+        };
         for (heading, ids) in HEADINGS.into_iter().zip(&mut self.ids) {
             let Some(place) = place_of(heading, &sheet.headings) else { continue };
             for (number, cells) in &sheet.rows {
@@ -58,25 +65,21 @@ impl Restricted {
                     Ok(id) if id.is_empty() => {}
                     Ok(id) => {
                         ids.insert(reference_key(&id));
-                        self.rows_used += 1;
+                        section.used += 1;
                     }
                     Err(rule) => {
                         let issue =
                             Issue::of_row(&sheet.title(), None, *number, rule, Action::RowNotUsed);
                         let issue = Issue { severity: Severity::Error, ..issue.in_column(heading) };
                         self.refused.push(issue.into());
+                        section.not_used += 1;
                     }
                 }
             }
         }
-    }
-
-    /// Adds its rows to the totals. It has no section, because the released list of tables lacks it.
-    pub(crate) fn count_in(&self, result: &mut ImportResult) {
-        let refused = u32::try_from(self.refused.len()).unwrap_or_default();
-        result.rows_read += self.rows_used + refused;
-        result.rows_used += self.rows_used;
-        result.rows_not_used += refused;
+        section.read = section.used + section.not_used;
+        self.rows_used += section.used;
+        self.sections.push(section);
     }
 
     pub(super) fn is_empty(&self) -> bool {

@@ -8,13 +8,13 @@ use permanence_cases::imported::{SYNCED, Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::record::{Case, merged_into};
 use permanence_cases::store::{
-    CaseFilter, CasePage, CaseSort, case_is_visible, case_list, case_list_by_ids,
-    case_list_by_reference,
+    CaseFilter, CasePage, CaseSort, case_list, case_list_by_ids, case_list_by_reference,
 };
 use permanence_cases::store_synced::sync_days;
 use permanence_core::care::Teller;
 use permanence_core::identifier::{self, is_same_reference};
 use permanence_returns::Child;
+use permanence_service::access::is_in_scope;
 use permanence_service::access::store::excluded_case_ids;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::store::external_ref_list;
@@ -105,7 +105,7 @@ pub(super) async fn find(
                 && identifier::reference(&case.reference) != case.reference
             {
                 let alike = case_list_by_reference(conn, &caller.council, &case.reference).await?;
-                child.ids.has_twin |= has_other(conn, caller, case, &alike).await?;
+                child.ids.has_twin |= has_other(caller, case, &alike);
             }
             // An error in the request itself shows nothing of the case.
             child.is_hidden &= child.refusals.is_empty();
@@ -155,28 +155,16 @@ async fn by_ids(
         }
         if let (Some(case), all @ [_, _, ..]) = (&matched.case, alike(&ids.own.id)) {
             let all: Vec<Case> = all.iter().map(|it| it.1.clone()).collect();
-            ids.has_twin = has_other(conn, caller, case, &all).await?;
+            ids.has_twin = has_other(caller, case, &all);
         }
     }
     Ok(())
 }
 
 /// Whether the caller can see another of these cases.
-async fn has_other(
-    conn: &mut Conn,
-    caller: &Caller,
-    case: &Case,
-    alike: &[Case],
-) -> Result<bool, StoreError> {
-    for other in alike {
-        if other.id != case.id
-            && merged_into(other).is_none()
-            && case_is_visible(conn, &caller.council, &caller.scope, other).await?
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+fn has_other(caller: &Caller, case: &Case, alike: &[Case]) -> bool {
+    let is_other = |it: &&Case| it.id != case.id && merged_into(it).is_none();
+    alike.iter().filter(is_other).any(|it| is_in_scope(&caller.scope, it))
 }
 
 /// The filter for the cases with a child's names and date of birth, if all are sent.
@@ -266,7 +254,7 @@ async fn load(
     for child in found.iter_mut() {
         let Some(case) = &child.matched.case else { continue };
         all.push(case.id);
-        child.is_hidden = !case_is_visible(conn, &caller.council, &caller.scope, case).await?;
+        child.is_hidden = !is_in_scope(&caller.scope, case);
         let mut imported = details_of(case)?.imported;
         child.values = imported.last_sent.of(Sender::System(system));
         match imported.synced.remove(system) {

@@ -266,9 +266,7 @@ async fn is_overdue(context: &CouncilContext, file: &ChildFile<'_>) -> Result<bo
             .flatten(),
     );
     let outlook = Outlook { situation, findings, ahead: Vec::new() };
-    Ok(!Assessment::with_reports(&outlook, Window { as_of: today, weeks: 0 }, |_| None)
-        .overdue
-        .is_empty())
+    Ok(!Assessment::of(&outlook, Window { as_of: today, weeks: 0 }, |_| None).overdue.is_empty())
 }
 
 /// The post that can grant what the panel has recommended, unless that is the panel itself.
