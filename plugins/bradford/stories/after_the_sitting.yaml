@@ -27,8 +27,8 @@ steps:
     tracker: panel_decision_tracker
     content: { targetDate: 2026-04-30 }
   gives: { BRA-ACTION-02: { status: open, dueDate: 2026-04-30 } }
-- panel_administrator listRecords:
-  has: { items: [{ code: summary, completedOn: 2026-04-01 }, { code: panel_decision_tracker, completedOn: 2026-04-01 }] }
+- panel_administrator listTasks: { kind: record, status: completed }
+  has: { items: [{ followUp: { code: summary, completedOn: 2026-04-01 } }, { followUp: { code: panel_decision_tracker, completedOn: 2026-04-01 } }] }
 - panel_administrator draftMinutes:
 - panel_chair approveSittingMinutes:
 - panel_administrator distributeMinutes: { sentTo: [parent] }
@@ -39,7 +39,7 @@ steps:
   lacks: { items: [{ followUp: { kind: record } }] }
 - panel_administrator distributeMinutes: { sentTo: [team_manager, service_manager, parent], legalAdviceTaken: true, chairConsent: true }
   clears: [BRA-CONFIDENTIALITY-01]
-- panel_administrator listDistribution:
+- panel_administrator listTasks: { kind: distribution, status: completed }
   gives: { BRA-DISTRIBUTION-01: { status: completed_on_time } }
 - day: 2026-05-01
 - team_manager submitForm: { form: departure_from_decision, content: { departure: non_compliance, aroseOn: 2026-04-28, administratorToldOn: 2026-04-29 } }
@@ -50,7 +50,7 @@ steps:
     BRA-DECISION-03: { code: variation_incomplete, responsibleRole: service_manager }
 - team_manager updateFormSubmission: { content: { discussedWithChairOn: 2026-05-01, exceptionalCircumstances: The father was in hospital. } }
   has: { check: { findings: [] } }
-- team_manager completeAction: { actionId: $visit_child }
+- team_manager completeTask: { followUpId: $visit_child }
 - panel_administrator updateTrackerEntry: { content: { completedOn: 2026-05-01 } }
   gives: { BRA-ACTION-02: { status: completed_late } }
 - team_manager listExceptions:

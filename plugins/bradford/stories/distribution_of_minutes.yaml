@@ -14,7 +14,9 @@ steps:
 - panel_chair recordDecision: { outcome: approved, rationale: The carers meet the child's needs. }
 - panel_administrator draftMinutes: {}
 - panel_chair approveSittingMinutes: {}
-- panel_administrator completeDistribution: { sentTo: [parent] }
+- panel_administrator listTasks: { kind: distribution }
+  name: to_send
+- panel_administrator completeTask: { followUpId: $to_send.items.0.id, sentTo: [parent] }
   refused: { BRA-CONFIDENTIALITY-01: disclosure_not_allowed }
 - panel_administrator distributeMinutes: { sentTo: [social_worker, parent], chairConsent: true }
   refused: { BRA-CONFIDENTIALITY-01: disclosure_not_allowed }
@@ -22,11 +24,11 @@ steps:
   clears: [BRA-CONFIDENTIALITY-01]
   has: { minutes: { chairConsent: true }, missingRecipients: [{ role: team_manager }, { role: service_manager }] }
   gives: { BRA-DISTRIBUTION-01: { role: team_manager } }
-- panel_administrator completeDistribution: { sentTo: [team_manager] }
+- panel_administrator completeTask: { followUpId: $to_send.items.0.id, sentTo: [team_manager] }
   has: { status: open, details: { missingRecipients: [service_manager] } }
 # Three working days have passed.
 - day: 2026-03-10
-- panel_administrator completeDistribution: { sentTo: [resources_service_manager] }
+- panel_administrator completeTask: { followUpId: $to_send.items.0.id, sentTo: [resources_service_manager] }
   has: { status: completed_late, details: { missingRecipients: [] } }
 - panel_administrator getMinutes: {}
   has: { missingRecipients: [] }

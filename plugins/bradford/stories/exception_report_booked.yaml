@@ -18,8 +18,8 @@ steps:
 - day: 2026-03-04
 - social_worker createBooking: { requestType: exception_report, requestedBy: social_worker }
 - day: 2026-03-11
-- social_worker listActions: { code: book_exception_report }
-  has: { items: [{ status: completed_on_time, completedOn: 2026-03-04 }] }
+- social_worker listTasks: { code: book_exception_report, status: completed }
+  has: { items: [{ followUp: { status: completed_on_time, completedOn: 2026-03-04 } }] }
 - social_worker withdrawBooking: { reason: It was booked on the wrong day. }
 - social_worker listTasks: { mine: true }
   has: { items: [{ followUp: { code: book_exception_report, status: overdue } }] }

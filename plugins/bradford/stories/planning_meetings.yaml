@@ -16,7 +16,7 @@ steps:
   lacks: { items: [{ followUp: { code: risk_assessment } }] }
 - social_worker submitForm: { form: family_group_conference, content: { referredOn: 2026-01-05 } }
 - social_worker createCareEvent: { kind: assessment, endedOn: 2026-01-05, details: { assessment: parenting } }
-- social_worker completeAction: { actionId: $sibling_assessment }
+- social_worker completeTask: { followUpId: $sibling_assessment }
 - social_worker listTasks: { mine: true }
   has: { items: [{ followUp: { code: connected_carer_viability } }] }
   lacks: { items: [{ followUp: { code: family_group_conference_referral } }, { followUp: { code: parenting_assessment } }, { followUp: { code: sibling_assessment } }] }

@@ -9,26 +9,9 @@ steps:
 - social_worker signOffExceptionReport: { role: social_worker }
   has: { findings: [], signatures: [{ counts: true, onBehalf: [] }] }
 - social_worker signOffExceptionReport: { role: team_manager }
-  if_strict: false
-  finds: { BRA-EXCEPTION-09: signature_not_counted }
-  has:
-    status: awaiting_signatures
-    signOff: { missing: [team_manager] }
-    signatures: [{ role: team_manager, counts: false, onBehalf: [{ post: team_manager, recordedBy: { id: social_worker } }] }]
-- social_worker signOffExceptionReport: { role: team_manager }
-  if_strict: false
-  status: 409
-- social_worker signOffExceptionReport: { role: team_manager }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /role, code: post_not_held }] }
 - team_manager signOffExceptionReport: { role: team_manager }
-  if_strict: false
-  has: { status: signed_off, findings: [] }
-  gives: { BRA-EXCEPTION-09: { results: { readyForPanel: true } } }
-  clears: [BRA-EXCEPTION-09]
-- team_manager signOffExceptionReport: { role: team_manager }
-  if_strict: true
   has: { status: signed_off, findings: [] }
   gives: { BRA-EXCEPTION-09: { results: { readyForPanel: true } } }
 - panel_administrator createSitting: { heldOn: 2026-03-10, startTime: "13:00" }
@@ -49,38 +32,20 @@ steps:
 - panel_administrator signOffExceptionReport: { role: social_worker, name: Rowan Ashdown }
   has: { findings: [], signatures: [{ onBehalf: [{ post: social_worker, finding: null }] }] }
 - panel_administrator signOffExceptionReport: { role: team_manager, name: Rowan Ashdown }
-  if_strict: false
-  has: { status: awaiting_signatures }
-- panel_administrator signOffExceptionReport: { role: team_manager, name: Rowan Ashdown }
-  if_strict: true
   status: 409
 - head_of_service signOffExceptionReport: { role: team_manager }
-  if_strict: false
-  has: { status: signed_off, findings: [{ code: post_not_held }] }
-- head_of_service signOffExceptionReport: { role: team_manager }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /role, code: post_not_held }] }
 - team_manager signOffExceptionReport: { role: team_manager }
-  if_strict: true
 # Whoever records a signature, the name on it tells whose it is.
 - day: 2026-10-16
 - panel_administrator createPerson: { reference: social_worker, name: Sue Example, kind: staff }
 - social_worker createExceptionReport: *report
 - social_worker signOffExceptionReport: { role: social_worker }
 - panel_administrator signOffExceptionReport: { role: team_manager, name: sue  EXAMPLE }
-  if_strict: false
-  has: { status: awaiting_signatures, findings: [{ code: signature_not_counted }] }
-- panel_administrator signOffExceptionReport: { role: team_manager, name: sue  EXAMPLE }
-  if_strict: true
   status: 409
 - panel_administrator signOffExceptionReport: { role: team_manager }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /name, code: required }] }
 - panel_administrator signOffExceptionReport: { role: team_manager, name: Kit Harrow }
-  if_strict: true
-  has: { status: signed_off }
-- panel_administrator signOffExceptionReport: { role: team_manager }
-  if_strict: false
   has: { status: signed_off }

@@ -5,14 +5,9 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-03-10, startTime: "13:00" }
 - social_worker createBooking: { requestType: care_planning_advice, requestedBy: social_worker }
 - social_worker submitPaperwork: { document: child_chronology, approvals: [team_manager] }
-  if_strict: false
-  has: { papers: [{ onBehalf: [{ post: team_manager, finding: { code: post_not_held } }] }] }
-- social_worker submitPaperwork: { document: child_chronology, approvals: [team_manager] }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /approvals, code: post_not_held }] }
 - team_manager submitPaperwork: { document: child_chronology, approvals: [team_manager] }
-  if_strict: true
 - panel_member getAgenda:
   has: { entries: [] }
 - panel_administrator appointMember: { role: iro_manager, name: Ellis Marlow, personRef: panel_member }

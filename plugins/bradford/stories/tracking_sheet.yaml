@@ -17,7 +17,7 @@ steps:
 - day: 2026-05-01
 - team_manager listExceptions:
   finds: { BRA-ACTION-02: { code: decision_not_carried_out, dueOn: 2026-04-30 } }
-- team_manager completeAction: { actionId: $visit_child }
+- team_manager completeTask: { followUpId: $visit_child }
 - team_manager listExceptions:
   clears: [BRA-ACTION-02]
 - day: 2026-06-01

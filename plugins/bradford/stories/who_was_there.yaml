@@ -5,25 +5,12 @@ steps:
 - include: booked
   with: { type: care_order_discharge, on: 2026-03-10 }
 - social_worker submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
-  if_strict: false
-  has: { findings: [&paper { code: post_not_held, responsibleRole: service_manager }, { code: post_not_held, responsibleRole: team_manager }] }
-- social_worker submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /approvals, code: post_not_held }] }
-- panel_chair getAgendaPage:
-  if_strict: false
-  says: [Approval not confirmed, Recorded by Social worker on behalf of]
 - team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
-  if_strict: false
-  has: { findings: [*paper] }
-  lacks: { findings: [{ code: post_not_held, responsibleRole: team_manager }] }
-- team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
-  if_strict: true
   has: { findings: [{ code: approval_missing }] }
 - panel_administrator createPerson: { reference: senior, name: Morgan Example, kind: staff, roles: [service_manager] }
 - team_manager/senior submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
-  if_strict: true
   lacks: { findings: [{ code: approval_missing }, { code: post_not_held }] }
 - legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_at_meeting, advice: The order can end. }
 - panel_administrator appointMember: { role: iro_manager, name: Kit Harrow, personRef: panel_member }
@@ -40,35 +27,16 @@ steps:
       personRef: panel_member
       interests: [{ bookingId: $item.booking.id, interest: Knows the family., standsDown: true }]
 - panel_member listLegalAdvice:
-  if_strict: false
-  status: 403
-- panel_member listLegalAdvice:
-  if_strict: true
   status: 404
 - panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
-  if_strict: false
-  has:
-    onBehalf: [{ post: panel, recordedBy: { id: stranger }, finding: { code: post_not_held } }]
-    findings: [*paper]
-- panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: "", code: post_not_held }] }
 - panel_chair recordDecision: { outcome: approved, rationale: The child is safe at home. }
-  if_strict: true
 - panel_administrator draftMinutes:
 - head_of_service approveSittingMinutes:
-  if_strict: false
-  has: { minutes: { onBehalf: [{ post: panel_chair, finding: { code: post_not_held } }] } }
-- head_of_service approveSittingMinutes:
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: "", code: post_not_held }] }
 - panel_administrator approveSittingMinutes: { onBehalfOf: Rowan Ashdown }
-  if_strict: true
-- panel_chair getMinutesPage:
-  if_strict: false
-  says: [Approved on behalf of the chair]
 - panel_chair getMinutesPage:
   says: ["Kit Harrow, ", (observer)]
 - panel_chair getMinutesPage: { part: restricted }

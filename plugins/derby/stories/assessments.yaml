@@ -18,14 +18,14 @@ steps:
   clears: [DER-ASSESSMENT-03]
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: permanent_fostering } }
 - team_manager updateCase: { service: children_in_care }
-- team_manager listActions: { code: allocate_single_assessment }
+- team_manager listTasks: { code: allocate_single_assessment }
   gives: { DER-ASSESSMENT-05: { status: open, responsibleRole: children_in_care } }
 - day: 2026-03-20
 - social_worker createCareEvent: { kind: assessment, startedOn: 2026-03-09, endedOn: 2026-03-20, details: { assessment: single } }
-- team_manager listActions: { code: allocate_single_assessment }
-  has: { items: [{ completedOn: 2026-03-09 }] }
+- team_manager listTasks: { code: allocate_single_assessment, status: completed }
+  has: { items: [{ followUp: { completedOn: 2026-03-09 } }] }
 # The transfer of a child with no such plan starts nothing.
 - { include: fostered_child, with: { reference: CH-2 } }
 - team_manager updateCase: { service: children_in_care }
-- team_manager listActions: { code: allocate_single_assessment }
-  lacks: { items: [{ status: open }] }
+- team_manager listTasks: { code: allocate_single_assessment }
+  lacks: { items: [{ followUp: { status: open } }] }

@@ -2,5 +2,5 @@
 steps:
 - social_worker createBooking: { requestType: special_guardianship_support }
   name: guardianship
-- social_worker submitPapers:
-    papers: [{ bookingId: $guardianship, document: baaf_form_c }, { bookingId: $guardianship, document: sgo_support_plan }]
+- social_worker submitPaperwork: { bookingId: $guardianship, document: baaf_form_c }
+- social_worker submitPaperwork: { bookingId: $guardianship, document: sgo_support_plan }

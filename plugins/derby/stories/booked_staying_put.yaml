@@ -2,8 +2,6 @@
 steps:
 - social_worker createBooking: { requestType: staying_put }
   name: staying
-- social_worker submitPapers:
-    papers:
-    - { bookingId: $staying, document: living_together_agreement }
-    - { bookingId: $staying, document: staying_put_proposal }
-    - { bookingId: $staying, document: latest_pathway_plan }
+- social_worker submitPaperwork: { bookingId: $staying, document: living_together_agreement }
+- social_worker submitPaperwork: { bookingId: $staying, document: staying_put_proposal }
+- social_worker submitPaperwork: { bookingId: $staying, document: latest_pathway_plan }

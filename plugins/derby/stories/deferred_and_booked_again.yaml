@@ -18,13 +18,13 @@ steps:
 - day: 2026-03-27
 - panel_administrator createSitting: { heldOn: 2026-04-22 }
 - social_worker createBooking: { requestType: staying_put }
-- social_worker listActions: { code: book_next_available_panel }
-  has: { items: [{ status: open }] }
+- social_worker listTasks: { code: book_next_available_panel }
+  has: { items: [{ followUp: { status: open } }] }
 - social_worker createBooking: { requestType: permanent_fostering_match, requestedBy: social_worker }
   name: again
 - day: 2026-04-03
-- social_worker listActions: { code: book_next_available_panel }
-  has: { items: [{ status: completed_on_time, completedOn: 2026-03-27 }] }
+- social_worker listTasks: { code: book_next_available_panel, status: completed }
+  has: { items: [{ followUp: { status: completed_on_time, completedOn: 2026-03-27 } }] }
 # The next sitting is full, so an item that is put off goes to the one after it.
 - panel_administrator createSitting: { heldOn: 2026-04-29, capacity: 1 }
   name: full

@@ -12,8 +12,8 @@ steps:
 - panel_chair recordDecision: { outcome: deferred, rationale: The assessment leaves contact open. }
   gives: { DER-BOOKING-03: { targetPanelOn: 2026-05-27 } }
 - day: 2026-04-30
-- social_worker listActions: { code: book_next_available_panel }
-  has: { items: [{ status: open, dueOn: 2026-05-27 }] }
+- social_worker listTasks: { code: book_next_available_panel }
+  has: { items: [{ followUp: { status: open, dueOn: 2026-05-27 } }] }
 - panel_administrator listTasks: { mine: true }
   lacks: { items: [{ followUp: { code: book_case_again } }] }
 - day: 2026-05-28

@@ -9,7 +9,7 @@ steps:
     DER-KPI-02: { code: send_stability_indicator, dueOn: 2026-03-31 }
     DER-REPORT-02: { code: write_annual_report, dueOn: 2026-03-31 }
   lacks: { items: [{ followUp: { code: hold_monthly_panel } }, { followUp: { status: overdue } }] }
-- panel_administrator completeAction: { actionId: $send_decision_indicator }
+- panel_administrator completeTask: { followUpId: $send_decision_indicator }
 - panel_administrator createSitting: { heldOn: 2026-05-20 }
   finds: { DER-FREQUENCY-02: off_pattern_panel_date }
 - panel_administrator updateSitting: { heldOn: 2026-05-27, reason: Back to the usual day. }

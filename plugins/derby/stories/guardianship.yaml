@@ -24,7 +24,7 @@ steps:
   clears: [DER-DEADLINE-02]
 - team_manager listTasks: { mine: true }
   gives: { DER-ACTION-01: { code: allocate_sgo_assessment, responsibleRole: team_manager } }
-- team_manager completeAction: { actionId: $allocate_sgo_assessment }
+- team_manager completeTask: { followUpId: $allocate_sgo_assessment }
 - day: 2026-03-31
 - team_manager listExceptions:
   finds:

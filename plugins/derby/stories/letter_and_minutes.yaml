@@ -38,7 +38,7 @@ steps:
 - panel_chair recordDecision: { bookingId: $first, outcome: approved, rationale: Wren wants to stay., timescale: 2026-06-30 }
   gives:
     DER-LETTER-03: { details: { to: [foster_carer] } }
-- panel_chair issueLetter: { sentTo: [foster_carer] }
+- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
   name: letter
 - panel_chair getLetterPage: { letterId: $letter }
   says:
@@ -51,10 +51,10 @@ steps:
   - Alex Moss, Social worker
   - Toni Brook, Supervising social worker
 - panel_chair recordDecision: { bookingId: $later, outcome: rejected, rationale: Ash wants to go home. }
-- panel_chair issueLetter: { sentTo: [foster_carer] }
+- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
   refused: { DER-LETTER-02: letter_field_missing }
 - panel_chair draftLetter: { facts: { addresseeNames: [Kit Fenwick] } }
-- panel_chair issueLetter: { sentTo: [foster_carer] }
+- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
   clears: [DER-LETTER-02]
 - panel_administrator draftMinutes: {}
   has: { entries: [{ number: 1, reference: CH-1 }, { number: 2, reference: CH-2 }] }

@@ -17,12 +17,12 @@ steps:
   gives: { DER-MINUTES-02: { code: minutes, dueOn: 2026-04-01 } }
 - panel_administrator listCheckpoints:
   finds: { DER-MINUTES-02: { code: minutes_overdue, dueOn: 2026-04-01 } }
-- panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
-  refused: { DER-DISTRIBUTION-01: distribution_before_approval }
-- panel_administrator listDistribution: { status: open }
+- panel_administrator listTasks: { kind: distribution }
   name: to_send
+- panel_administrator completeTask: { followUpId: $to_send.items.0.id, sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
+  refused: { DER-DISTRIBUTION-01: distribution_before_approval }
 - panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
-  has: { notOffered: [{ operation: completeDistribution }, { operation: completeTask }] }
+  has: { notOffered: [{ operation: completeTask }] }
 - panel_administrator draftMinutes: {}
 - panel_chair getMinutesPage:
   says: [Write a My Life My Journey note for the child]
@@ -30,7 +30,7 @@ steps:
 - panel_administrator listCheckpoints:
   clears: [DER-MINUTES-02]
 - panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
-  has: { operations: [completeDistribution, completeTask] }
-- panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
+  has: { operations: [completeTask] }
+- panel_administrator completeTask: { followUpId: $to_send.items.0.id, sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   clears: [DER-DISTRIBUTION-01]
   has: { details: { accepted: true, error: null } }

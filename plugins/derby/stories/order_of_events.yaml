@@ -20,5 +20,5 @@ steps:
   clears: [DER-PRINCIPLE-03]
   lacks: { items: [{ finding: { code: permanence_planning_meeting_late } }] }
 # The case had another plan when it was transferred.
-- team_manager listActions: { code: allocate_single_assessment }
-  lacks: { items: [{ status: open }] }
+- team_manager listTasks: { code: allocate_single_assessment }
+  lacks: { items: [{ followUp: { status: open } }] }

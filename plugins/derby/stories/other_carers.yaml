@@ -18,8 +18,8 @@ steps:
 - social_worker createCareEvent: { kind: episode, startedOn: 2026-01-05, details: { start: S, legalStatus: C2, placement: U6, provider: PR4 } }
 - panel_administrator createSitting: { heldOn: 2026-04-29 }
 - social_worker createBooking: { requestType: permanent_fostering_match, about: next_carers }
-- social_worker listActions: { code: invite_transfer_to_council }
-  lacks: { items: [{ status: open }] }
+- social_worker listTasks: { code: invite_transfer_to_council }
+  lacks: { items: [{ followUp: { status: open } }] }
 - social_worker createBooking: { requestType: special_guardianship_support, about: next_carers, papers: [baaf_form_c, sgo_support_plan] }
   gives: { DER-BOOKING-05: { documentsRequested: [baaf_form_c, sgo_support_plan] } }
 # A newer version of a paper is not late.

@@ -24,8 +24,8 @@ steps:
 # A Staying Put hearing is not the carers' assessment.
 - panel_administrator createSitting: { heldOn: 2026-01-28 }
 - include: booked_staying_put
-- panel_administrator listNotices:
-  lacks: { items: [{ code: booking_email }] }
+- panel_administrator listTasks: { kind: notice, status: [open, completed, cancelled] }
+  lacks: { items: [{ followUp: { code: booking_email } }] }
 - day: 2026-01-28
 - panel_chair recordDecision: { outcome: approved, rationale: Everybody agrees. }
 - day: 2026-07-06
@@ -34,7 +34,7 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-07-29 }
 - include: booked_match
 - day: 2026-07-15
-- panel_administrator listNotices:
+- panel_administrator listTasks: { kind: notice }
   gives:
     DER-ATTENDANCE-01:
     - { code: booking_email, dueOn: 2026-07-15, responsibleRole: supervising_social_worker }

@@ -13,7 +13,7 @@ steps:
 - day: 2026-03-25
 - panel_chair recordDecision: { outcome: approved, rationale: The carers meet the child's needs. }
 - panel_chair draftLetter: { facts: { childName: Wren Example, addresseeNames: [Kit Fenwick], panelChairName: Rowan Ashdown } }
-- panel_chair issueLetter: { sentTo: [foster_carer] }
+- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
   name: letter
 - panel_administrator draftMinutes: {}
 - panel_chair approveSittingMinutes: {}
@@ -28,5 +28,5 @@ steps:
   has: { entries: [{ decision: { outcome: approved, withdrawnOn: 2026-04-20 } }] }
 - panel_chair getLetterPage: { letterId: $letter }
   says: [the decision in this letter was withdrawn on 20 April 2026, Dear Kit Fenwick]
-- panel_administrator listActions: { code: move_item_not_reached }
-  has: { items: [{ status: open, dueOn: 2026-04-27 }] }
+- panel_administrator listTasks: { code: move_item_not_reached }
+  has: { items: [{ followUp: { status: open, dueOn: 2026-04-27 } }] }

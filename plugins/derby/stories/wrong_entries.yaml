@@ -35,7 +35,7 @@ steps:
 - panel_administrator listCheckpoints:
   lacks: { findings: [{ code: minutes_overdue }] }
 - panel_chair draftLetter: { facts: { addresseeNames: [Kit Fenwick], childName: Wren, panelChairName: Rowan Ashdown } }
-- panel_chair issueLetter: { sentTo: [foster_carer, social_worker] }
+- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer, social_worker] }
 - panel_administrator listTasks: { mine: true }
   has:
     items:

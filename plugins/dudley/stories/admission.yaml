@@ -6,7 +6,7 @@ steps:
   gives: { DUD-BOOKING-01: { targetPanelOn: 2026-03-09 }, DUD-ROUTE-03: { notified: [social_worker, team_manager] } }
 - panel_administrator listTasks: { mine: true }
   gives: { DUD-ROUTE-03: { code: invite_to_panel, responsibleRole: permanency_coordinator } }
-- panel_administrator completeAction: { actionId: $invite_to_panel }
+- panel_administrator completeTask: { followUpId: $invite_to_panel }
 - day: 2026-03-16
 - team_manager listExceptions: {}
   lacks: { items: [{ finding: { code: early_permanence_panel_overdue } }] }

@@ -22,23 +22,22 @@ steps:
     content: { talkedOn: 2026-04-15, workers: [social_worker, fostering_permanency_worker], talkedAbout: [special_guardianship], transferRuledOut: true }
 - social_worker listTasks: { mine: true }
   gives: { DUD-ROUTE-06: [{ code: request_fee_reduction }, { code: complete_and_send_arp_referral }] }
-- panel_administrator completeAction: { actionId: $arrange_matching_meeting }
-- social_worker completeAction: { actionId: $request_fee_reduction }
-- social_worker completeAction: { actionId: $complete_and_send_arp_referral }
+- panel_administrator completeTask: { followUpId: $arrange_matching_meeting }
+- social_worker completeTask: { followUpId: $request_fee_reduction }
+- social_worker completeTask: { followUpId: $complete_and_send_arp_referral }
 - team_manager listExceptions: {}
   has: { items: [{ step: { responsibleRole: head_of_service, taskCodes: [head_of_service_lac_sign_off] } }] }
 - head_of_service listTasks: { mine: true }
   gives: { DUD-ROUTE-06: { code: head_of_service_lac_sign_off } }
 - social_worker completeTask: { followUpId: $head_of_service_lac_sign_off }
-  if_strict: true
   status: 422
   has: { errors: [{ code: post_not_held }] }
-- head_of_service completeAction: { actionId: $head_of_service_lac_sign_off }
+- head_of_service completeTask: { followUpId: $head_of_service_lac_sign_off }
 - team_manager listExceptions: {}
   finds: { DUD-DECISION-03: arp_sign_off_missing }
   clears: [DUD-ACTION-04, DUD-ACTION-05, DUD-ROUTE-06]
   has: { items: [{ step: { responsibleRole: panel_administrator, taskCodes: [chief_officer_sign_off] } }] }
-- panel_administrator completeAction: { actionId: $chief_officer_sign_off }
+- panel_administrator completeTask: { followUpId: $chief_officer_sign_off }
 - team_manager listExceptions: {}
   clears: [DUD-DECISION-03]
 - social_worker getBooking: {}

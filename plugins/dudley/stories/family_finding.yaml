@@ -6,7 +6,7 @@ steps:
   gives: { DUD-ROUTE-04: { route: family_finding }, DUD-ROUTE-07: { nextStep: create_pen_picture } }
 - social_worker listTasks: { mine: true }
   gives: { DUD-ROUTE-07: { code: create_pen_picture } }
-- social_worker completeAction: { actionId: $create_pen_picture }
+- social_worker completeTask: { followUpId: $create_pen_picture }
 - day: 2026-04-08
 - social_worker submitForm:
     form: family_finding_record
@@ -29,14 +29,14 @@ steps:
     DUD-ACTION-07: permission_not_sent_to_placements
   clears: [DUD-ACTION-06]
 - social_worker updateFormSubmission: { content: { allowedOn: 2026-04-29, allowedBy: service_manager, allowedInWriting: true } }
-- social_worker completeAction: { actionId: $send_permission_to_placements_team }
+- social_worker completeTask: { followUpId: $send_permission_to_placements_team }
 - team_manager listExceptions: {}
   clears: [DUD-DECISION-05, DUD-ACTION-07]
 - day: 2026-05-20
 - panel_administrator updateFormSubmission: { content: { repliesGatheredOn: 2026-05-19, repliesToSocialWorkerOn: 2026-05-20 } }
 - team_manager listExceptions: {}
   finds: { DUD-ACTION-08: responses_not_passed_on }
-- panel_administrator completeAction: { actionId: $pass_responses_to_workers }
+- panel_administrator completeTask: { followUpId: $pass_responses_to_workers }
 - team_manager listExceptions: {}
   clears: [DUD-ACTION-08]
 - social_worker getCaseOverview: {}

@@ -7,7 +7,7 @@ steps:
 - panel_administrator listTasks: { mine: true }
   gives: { DUD-ROUTE-02: { code: give_panel_date, responsibleRole: court_progression_manager } }
   lacks: { items: [{ followUp: { code: invite_to_panel } }] }
-- panel_administrator completeAction: { actionId: $give_panel_date }
+- panel_administrator completeTask: { followUpId: $give_panel_date }
 # The papers for the 18th were due on the 13th, and the 25th is a bank holiday.
 - panel_administrator createSitting: { panel: early_permanence_panel, heldOn: 2026-06-01 }
 - social_worker createBooking: { requestType: early_permanence_consideration }

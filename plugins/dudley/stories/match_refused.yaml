@@ -27,14 +27,6 @@ steps:
 - panel_administrator getBooking: {}
   has: { outcomes: [{ code: ratified, schema: { required: [onBehalfOf] } }] }
 - panel_administrator recordDecision: { outcome: ratified, rationale: A good match., decidedBy: head_of_service, onBehalfOf: sue example }
-  if_strict: false
-  has: { findings: [{ code: post_not_held }] }
-- panel_administrator recordDecision: { outcome: ratified, rationale: A good match., decidedBy: head_of_service, onBehalfOf: sue example }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /onBehalfOf, code: post_not_held }] }
 - panel_administrator draftMinutes: {}
-- panel_administrator getMinutesPage: {}
-  if_strict: false
-  says: [The person named for this post is the child]
-  omits: [sue example]

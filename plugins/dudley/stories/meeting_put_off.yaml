@@ -10,13 +10,13 @@ steps:
 - day: 2026-03-31
 - team_manager listExceptions: {}
   lacks: { items: [{ finding: { code: initial_sections_overdue } }] }
-- social_worker listActions: { code: complete_initial_sections }
-  has: { items: [{ status: open, dueOn: 2026-04-05 }] }
+- social_worker listTasks: { code: complete_initial_sections }
+  has: { items: [{ followUp: { status: open, dueOn: 2026-04-05 } }] }
 - day: 2026-04-06
 - team_manager listExceptions: {}
   finds: { DUD-ACTION-01: { code: initial_sections_overdue, dueOn: 2026-04-05 } }
 # The day on which it is held replaces the planned one.
 - day: 2026-04-13
 - social_worker createCareEvent: { kind: planning_meeting, startedOn: 2026-04-13 }
-- social_worker listActions: { code: complete_initial_sections }
-  has: { items: [{ dueOn: 2026-04-12 }] }
+- social_worker listTasks: { code: complete_initial_sections }
+  has: { items: [{ followUp: { dueOn: 2026-04-12 } }] }

@@ -6,7 +6,7 @@ steps:
   gives: { DUD-ROUTE-04: { route: internal_match }, DUD-ROUTE-05: { nextStep: explore_sgo_with_carer } }
 - social_worker listTasks: { mine: true }
   gives: { DUD-ROUTE-05: { code: explore_sgo_with_carer } }
-- social_worker completeAction: { actionId: $explore_sgo_with_carer }
+- social_worker completeTask: { followUpId: $explore_sgo_with_carer }
 - day: 2026-04-14
 - social_worker submitForm: { form: matching_meeting_report, content: { metOn: 2026-04-14, markedComplex: true, chair: social_worker } }
 - team_manager listExceptions: {}
@@ -66,6 +66,6 @@ steps:
   gives: { DUD-ROUTE-05: { code: explore_sgo_with_carer } }
 - team_manager listExceptions: {}
   finds: { DUD-ROUTE-05: matching_meeting_missing }
-- panel_administrator completeAction: { actionId: $arrange_matching_meeting }
+- panel_administrator completeTask: { followUpId: $arrange_matching_meeting }
 - team_manager listExceptions: {}
   clears: [DUD-ROUTE-05]

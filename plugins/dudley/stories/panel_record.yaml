@@ -14,7 +14,7 @@ steps:
 - panel_administrator listTasks: {}
   gives: { DUD-ACTION-02: [{ code: allocate_family_finder }, { code: agree_planning_meeting }] }
 # An edit of the record does not bring back what was done.
-- team_manager completeAction: { actionId: $allocate_family_finder }
+- team_manager completeTask: { followUpId: $allocate_family_finder }
 - day: 2026-03-25
 - panel_administrator updateFormSubmission: { content: { firstPlanningMeetingOn: 2026-04-16 } }
 - panel_administrator listTasks: {}

@@ -22,7 +22,7 @@ steps:
 - day: 2026-03-30
 - team_manager listExceptions: {}
   finds: { DUD-ACTION-01: { code: initial_sections_overdue, dueOn: 2026-03-29 } }
-- social_worker completeAction: { actionId: $complete_initial_sections }
+- social_worker completeTask: { followUpId: $complete_initial_sections }
 - team_manager listExceptions: {}
   clears: [DUD-ACTION-01]
 - day: 2026-04-21

@@ -21,10 +21,10 @@ steps:
 # The week that ends the report counts too.
 - panel_administrator getReport: { report: weekly_admissions_report, periodFrom: 2026-03-02, periodTo: 2026-03-08 }
   finds: { DUD-REPORT-01: weeks_unchecked }
-- panel_administrator listActions: { code: [check_weekly_admissions], overdue: true }
+- panel_administrator listTasks: { code: [check_weekly_admissions], overdue: true }
   name: late
   gives: { DUD-REPORT-01: { dueOn: 2026-03-08, responsibleRole: permanency_coordinator } }
-- panel_administrator completeAction: { actionId: $late.items.0.id }
+- panel_administrator completeTask: { followUpId: $late.items.0.id }
 - panel_administrator getReport: { report: weekly_admissions_report }
   clears: [DUD-REPORT-01]
 - panel_administrator listTasks: {}

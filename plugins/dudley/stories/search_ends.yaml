@@ -2,13 +2,13 @@ title: A search for carers needs its result, and ends with a carer or with the p
 steps:
 - include: fostering_plan
   with: { placement: K2, provider: PR4 }
-- social_worker completeAction: { actionId: $create_pen_picture }
+- social_worker completeTask: { followUpId: $create_pen_picture }
 - day: 2026-04-08
 - social_worker submitForm:
     form: family_finding_record
     content: { beganOn: 2026-04-01, pictureSentOn: 2026-04-08, ownCarers: 40, ownCarersReached: 38 }
 - day: 2026-04-22
-- panel_administrator completeAction: { actionId: $record_internal_search_result }
+- panel_administrator completeTask: { followUpId: $record_internal_search_result }
 - team_manager listExceptions: {}
   finds: { DUD-ROUTE-07: internal_search_result_missing, DUD-ACTION-06: pen_picture_incomplete }
 - social_worker updateFormSubmission: { content: { ownCarersResult: internal_carer_found } }

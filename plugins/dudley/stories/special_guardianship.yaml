@@ -17,13 +17,13 @@ steps:
 - social_worker createCareEvent: { kind: review, startedOn: 2026-05-20 }
 - team_manager listExceptions: {}
   finds: { DUD-CHECKPOINT-01: sgo_recommendation_missing_at_second_review }
-- social_worker completeAction: { actionId: $recommend_at_second_review, completedOn: 2026-05-20 }
+- social_worker completeTask: { followUpId: $recommend_at_second_review, completedOn: 2026-05-20 }
 - team_manager listExceptions: {}
   clears: [DUD-CHECKPOINT-01]
 # 25 May is a bank holiday.
 - day: 2026-05-29
 - team_manager listExceptions: {}
   finds: { DUD-DEADLINE-04: { code: sgo_referral_overdue, dueOn: 2026-05-28 } }
-- social_worker completeAction: { actionId: $send_sgo_referral_form }
+- social_worker completeTask: { followUpId: $send_sgo_referral_form }
 - team_manager listExceptions: {}
   clears: [DUD-DEADLINE-04]

@@ -27,9 +27,9 @@ steps:
 - team_manager listExceptions:
   clears: [ERY-PAPERWORK-01, ERY-DEADLINE-03]
   finds: { ERY-DISTRIBUTION-02: adoption_plan_not_circulated }
-- social_worker completeDistribution: { distributionId: $adoption_plan, sentTo: [adoption_core_group_members] }
+- social_worker completeTask: { followUpId: $adoption_plan, sentTo: [adoption_core_group_members] }
   has: { status: open }
-- social_worker completeDistribution: { distributionId: $adoption_plan, sentTo: [independent_reviewing_officer] }
+- social_worker completeTask: { followUpId: $adoption_plan, sentTo: [independent_reviewing_officer] }
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-02]
 

@@ -26,9 +26,9 @@ steps:
 - team_manager listExceptions:
   clears: [ERY-MEETING-01, ERY-ACTION-01, ERY-ACTION-02]
   finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
-- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [child, mother] }
+- social_worker completeTask: { followUpId: $proposed_plan, sentTo: [child, mother] }
   has: { status: open }
-- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [father, current_carer] }
+- social_worker completeTask: { followUpId: $proposed_plan, sentTo: [father, current_carer] }
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-01]
 
@@ -37,7 +37,7 @@ steps:
 - social_worker submitForm: { form: plan_consultation, content: { consultee: previous_carer, talkedOn: 2026-03-16 } }
 - team_manager listExceptions:
   finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
-- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [previous_carer] }
+- social_worker completeTask: { followUpId: $proposed_plan, sentTo: [previous_carer] }
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-01]
 
@@ -47,6 +47,6 @@ steps:
   with: { on: 2026-03-23, option: return_home }
 - team_manager listExceptions:
   finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
-- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [child, mother, father, current_carer, previous_carer] }
+- social_worker completeTask: { followUpId: $proposed_plan, sentTo: [child, mother, father, current_carer, previous_carer] }
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-01]

@@ -19,7 +19,7 @@ steps:
 - social_worker submitForm: { form: plan_consultation, content: { consultee: mother, talkedOn: 2026-03-09, whyNoViews: She would not say. } }
 - team_manager listExceptions:
   finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
-- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [mother] }
+- social_worker completeTask: { followUpId: $proposed_plan, sentTo: [mother] }
 - day: 2026-04-20
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-04-20, details: { option: return_home } }
 - team_manager listExceptions:

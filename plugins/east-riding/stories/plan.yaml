@@ -15,7 +15,7 @@ steps:
   finds: { ERY-CHECKPOINT-07: plan_not_endorsed_by_team_manager }
 - team_manager listTasks: { mine: true }
   gives: { ERY-CHECKPOINT-07: { code: endorse_permanence_plan, responsibleRole: team_manager } }
-- team_manager completeAction: { actionId: $endorse_permanence_plan }
+- team_manager completeTask: { followUpId: $endorse_permanence_plan }
 - team_manager listCheckpoints:
   clears: [ERY-CHECKPOINT-07]
 
@@ -47,6 +47,6 @@ steps:
 - day: 2026-04-01
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-04-01, details: { option: residential } }
   finds: { ERY-CHECKPOINT-07: plan_not_endorsed_by_team_manager }
-- team_manager completeAction: { actionId: $endorse_permanence_plan }
+- team_manager completeTask: { followUpId: $endorse_permanence_plan }
 - team_manager listCheckpoints:
   lacks: { findings: [{ code: plan_not_endorsed_by_team_manager }] }

@@ -29,9 +29,9 @@ steps:
 - head_of_service recordDecision: *decided
   status: 409
 - day: 2026-06-20
-- head_of_service listActions: { code: obtain_decision }
-  has: { items: [{ completedOn: 2026-05-20 }] }
-  lacks: { items: [{ status: open }, { status: overdue }] }
+- head_of_service listTasks: { code: obtain_decision, status: [open, completed, cancelled] }
+  has: { items: [{ followUp: { completedOn: 2026-05-20 } }] }
+  lacks: { items: [{ followUp: { status: open } }, { followUp: { status: overdue } }] }
 - head_of_service listDecisions:
   has: { items: [{ outcome: supported }] }
   lacks: { items: [{ outcome: recommend_support }] }

@@ -17,7 +17,7 @@ steps:
 - panel_chair recordUrgentDecision: { <<: *move, decidedBy: strategic_manager_resources, facts: { deputyDirectorAbsent: true } }
   clears: [SOM-URGENT-01]
   gives: { SOM-RETROSPECTIVE-01: { code: ratify_urgent_decision, dueOn: 2026-02-19, responsibleRole: panel_administrator } }
-- panel_administrator listRecords:
+- panel_administrator listTasks: { kind: record, status: [open, completed, cancelled] }
   has: { items: [] }
 - panel_administrator createSitting: { heldOn: 2026-03-05 }
 - social_worker createBooking: { requestType: placement_move }
@@ -35,8 +35,8 @@ steps:
   has: { findings: [] }
 - day: 2026-02-19
 - panel_chair recordDecision: { outcome: ratified, rationale: The move was right., timescale: 2026-03-31 }
-- panel_administrator listActions:
-  has: { items: [{ code: ratify_urgent_decision, completedOn: 2026-02-19 }] }
+- panel_administrator listTasks: { kind: action, status: completed }
+  has: { items: [{ followUp: { code: ratify_urgent_decision, completedOn: 2026-02-19 } }] }
 
 # A later move is an ordinary one.
 - day: 2026-02-20

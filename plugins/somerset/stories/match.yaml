@@ -9,20 +9,20 @@ steps:
 - social_worker submitPaperwork: { document: form_f_assessment }
   clears: [SOM-PAPERWORK-14]
 - social_worker submitForm: { form: carers_approval, content: { approvedForPermanence: false } }
-- panel_administrator listActions:
+- panel_administrator listTasks: { kind: action }
   gives: { SOM-CHECKPOINT-03: { code: present_carers_to_fostering_panel, responsibleRole: supervising_social_worker, status: open } }
 - day: 2026-03-19
 - include: all_present
 - panel_chair recordDecision: &ratified { outcome: ratified, rationale: A good match., timescale: 2026-06-30 }
   refused: { SOM-CHECKPOINT-03: carers_not_approved_long_term }
 - social_worker submitForm: { form: carers_approval, content: { approvedForPermanence: true } }
-- panel_administrator listActions:
-  has: { items: [{ code: present_carers_to_fostering_panel, completedOn: 2026-03-19 }] }
+- panel_administrator listTasks: { kind: action, status: completed }
+  has: { items: [{ followUp: { code: present_carers_to_fostering_panel, completedOn: 2026-03-19 } }] }
 - panel_chair recordDecision: *ratified
   clears: [SOM-CHECKPOINT-03]
 - panel_administrator draftMinutes:
 - panel_chair approveSittingMinutes:
-- panel_administrator listRecords:
+- panel_administrator listTasks: { kind: record }
   gives: { SOM-RECORD-02: { code: add_minutes_to_carer_file, responsibleRole: panel_administrator } }
 
 # The confirmation does not serve a second match, and this Form F is too old by now.

@@ -15,7 +15,7 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-01-08 }
 - panel_administrator createBooking: { requestType: permanence_plan_tracking }
   has: { findings: [] }
-- panel_administrator listNotices:
+- panel_administrator listTasks: { kind: notice, status: [open, completed, cancelled] }
   has: { items: [] }
 - day: 2026-01-08
 - panel_administrator submitForm:
@@ -40,7 +40,7 @@ steps:
 - team_manager listExceptions:
   clears: [SOM-ATTENDANCE-01]
 - day: 2026-01-13
-- panel_administrator listNotices:
+- panel_administrator listTasks: { kind: notice }
   gives:
     SOM-BOOKING-01:
     - { code: booking_email, dueOn: 2026-01-13, responsibleRole: social_worker }

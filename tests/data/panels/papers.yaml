@@ -49,7 +49,7 @@ steps:
 - panel_chair recordDecision: { bookingId: $plan, outcome: approved, rationale: &why The panel heard the case. }
 - panel_chair recordDecision: { bookingId: $proceedings, outcome: agreed, rationale: *why, facts: { panel: challenge_panel } }
   refused: { ANY-OUTCOME-02: outcome_not_allowed }
-- panel_administrator listRecords:
+- panel_administrator listTasks: { kind: record, status: [open, completed, cancelled] }
   has: { items: [] }
 - panel_chair recordDecision: { bookingId: $admission, outcome: agreed, rationale: *why }
   gives: { ANY-MINUTES-01: { code: minutes, dueOn: 2026-03-19 }, ANY-MINUTES-02: { code: minutes, dueOn: 2026-03-23 } }

@@ -14,7 +14,7 @@ steps:
 - panel_chair recordUrgentDecision: { <<: *urgent, decidedBy: head_of_service }
   name: admission
   has: { ratification: { panel: challenge_panel, dueOn: 2026-03-05 } }
-- panel_administrator listRecords:
+- panel_administrator listTasks: { kind: record, status: [open, completed, cancelled] }
   has: { items: [] }
 
 # The legal gateway sits as called, and has no sitting yet.

@@ -9,7 +9,7 @@ steps:
   finds:
     ANY-MOVES-01: { code: moved_often, evidence: { recentMoves: 2 } }
     ANY-MEETING-01: { code: meeting_overdue, dueOn: 2025-01-20 }
-- panel_administrator listActions: { code: [visit_child] }
+- panel_administrator listTasks: { code: [visit_child] }
   gives: { ANY-ACTION-01: { dueOn: 2026-03-02 } }
 - social_worker createCareEvent: { kind: planning_meeting, startedOn: 2026-02-16 }
 - team_manager listExceptions:

@@ -7,12 +7,10 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-03-25 }
 - social_worker createBooking: { requestType: permanent_fostering_match }
   name: match
-- social_worker submitPapers:
-    papers:
-    - { bookingId: $match, document: updated_single_assessment }
-    - { bookingId: $match, document: child_chronology }
-    - { bookingId: $match, document: last_statutory_review_minutes }
-    - { bookingId: $match, document: agency_ssw_report }
+- social_worker submitPaperwork: { bookingId: $match, document: updated_single_assessment }
+- social_worker submitPaperwork: { bookingId: $match, document: child_chronology }
+- social_worker submitPaperwork: { bookingId: $match, document: last_statutory_review_minutes }
+- social_worker submitPaperwork: { bookingId: $match, document: agency_ssw_report }
 # A paper that does not list its contents is not known to lack any.
 - social_worker getBooking:
   lacks: { findings: [{ code: assessment_content_incomplete, certainty: certain }] }
@@ -23,14 +21,14 @@ steps:
   with: { on: 2026-06-01, status: C2, placement: U6, why: CREQB }
 - team_manager listExceptions:
   finds: { DER-BOOKING-01: { code: permanent_fostering_not_booked, since: 2026-06-01, certainty: certain } }
-- panel_administrator listActions:
+- panel_administrator listTasks: { kind: action, status: [open, completed, cancelled] }
   has:
     items:
-    - { code: change_carer_approval_long_term, status: cancelled, details: { cancelledBecause: placement_ended } }
-  lacks: { items: [{ code: update_child_file, status: cancelled }] }
+    - { followUp: { code: change_carer_approval_long_term, status: cancelled, details: { cancelledBecause: placement_ended } } }
+  lacks: { items: [{ followUp: { code: update_child_file, status: cancelled } }] }
 # The move was a mistake: only the code of the placement changed.
 - social_worker updateCareEvent: { careEventId: $episode, details: { start: T, placement: U4 } }
-- panel_administrator listActions:
-  lacks: { items: [{ status: cancelled }] }
+- panel_administrator listTasks: { kind: action, status: [open, completed, cancelled] }
+  lacks: { items: [{ followUp: { status: cancelled } }] }
 - team_manager listExceptions:
   clears: [DER-BOOKING-01]

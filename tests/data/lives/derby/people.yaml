@@ -29,7 +29,7 @@ steps:
     chair: head_of_service_specialist_services
     present: [{ role: head_of_service_specialist_services, capacity: member, personRef: panel_chair }]
 - panel_chair recordDecision: { outcome: rejected, rationale: The carers are about to retire. }
-- panel_chair issueLetter: { sentTo: [foster_carer] }
+- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
   name: letter
 - panel_chair getLetterPage: { letterId: $letter }
   says: [Dear Robin Heath, Toni Brook]

@@ -20,5 +20,5 @@ steps:
   with: { on: 2026-11-02, status: C2, placement: K2, why: ALLEG }
 - team_manager listExceptions:
   omits: [special_guardianship_assessment]
-- panel_administrator listActions:
-  has: { items: [{ code: allocate_sgo_assessment, status: cancelled, details: { cancelledBecause: placement_ended } }] }
+- panel_administrator listTasks: { kind: action, status: [open, completed, cancelled] }
+  has: { items: [{ followUp: { code: allocate_sgo_assessment, status: cancelled, details: { cancelledBecause: placement_ended } } }] }

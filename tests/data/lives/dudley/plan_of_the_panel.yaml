@@ -15,10 +15,10 @@ steps:
   clears: [ENG-PLAN-01]
 - day: 2026-09-01
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-09-01, details: { option: permanent_fostering } }
-- panel_administrator listActions: { code: allocate_family_finder }
-  has: { items: [{ status: cancelled, details: { cancelledBecause: plan_ended } }, { status: open, clauses: [DUD-ACTION-01] }] }
+- panel_administrator listTasks: { code: allocate_family_finder, status: [open, completed, cancelled] }
+  has: { items: [{ followUp: { status: cancelled, details: { cancelledBecause: plan_ended } } }, { followUp: { status: open, clauses: [DUD-ACTION-01] } }] }
 # A ratified match breaks down, and the work on a match begins again once the new carers are proposed.
-- social_worker completeAction: { actionId: $explore_sgo_with_carer }
+- social_worker completeTask: { followUpId: $explore_sgo_with_carer }
 - day: 2026-10-13T16:00
 - panel_administrator createSitting: { panel: fostering_panel, heldOn: 2026-10-13 }
 - social_worker createBooking: { requestType: permanent_fostering_match }

@@ -43,13 +43,13 @@ steps:
 - panel_administrator distributeMinutes: { sentTo: [fostering_agency_decision_maker] }
 - head_of_service getDecision: { decisionId: $advice }
   has: { minutesReceivedOn: 2026-03-30 }
-- head_of_service listActions: { code: obtain_decision }
-  has: { items: [{ status: open, dueOn: 2026-04-10 }] }
+- head_of_service listTasks: { code: obtain_decision }
+  has: { items: [{ followUp: { status: open, dueOn: 2026-04-10 } }] }
 - head_of_service listExceptions:
   omits: [agency_decision_overdue]
 - day: 2026-04-11
-- head_of_service listActions: { code: obtain_decision }
-  has: { items: [{ status: overdue }] }
+- head_of_service listTasks: { code: obtain_decision }
+  has: { items: [{ followUp: { status: overdue } }] }
 - head_of_service listExceptions:
   finds: { ANY-DECISION-02: { code: agency_decision_overdue, dueOn: 2026-04-10, ranOutOn: 2026-04-11 } }
 
@@ -68,8 +68,8 @@ steps:
   clears: [ANY-DECISION-01]
   gives: { ANY-NOTICE-01: [{ code: give_decision_orally, dueOn: 2026-04-15 }, { code: send_decision_letter, dueOn: 2026-04-20 },
     { code: visit_child, dueOn: 2026-05-12 }] }
-- head_of_service listActions: { code: obtain_decision, status: completed }
-  has: { items: [{ dueOn: 2026-04-10, completedOn: 2026-04-13 }] }
+- head_of_service listTasks: { code: obtain_decision, status: completed }
+  has: { items: [{ followUp: { dueOn: 2026-04-10, completedOn: 2026-04-13 } }] }
 - day: 2026-04-21
 - head_of_service listExceptions:
   clears: [ANY-DECISION-02]

@@ -7,7 +7,7 @@ steps:
   name: first
 - social_worker createBooking: { requestType: connected_person_placement_review }
   name: second
-- panel_administrator listActions: { code: send_papers_to_members }
+- panel_administrator listTasks: { code: send_papers_to_members }
   gives: { ANY-PAPERS-01: { dueOn: 2026-03-30, responsibleRole: panel_administrator } }
 
 - day: 2026-04-08

@@ -7,7 +7,6 @@ steps:
   gives: { ANY-FUNDING-01: { code: agree_funding }, ANY-CARERS-01: { code: find_carers } }
 - team_manager completeTask: { followUpId: $find_carers }
 - team_manager completeTask: { followUpId: $agree_funding }
-  if_strict: true
   status: 422
   has: { errors: [{ code: post_not_held }] }
 - head_of_service completeTask: { followUpId: $agree_funding }

@@ -7,7 +7,7 @@ steps:
 - social_worker putCaseFact: { fact: parentsAgree, value: true }
 - team_manager listExceptions:
   lacks: { items: [{ finding: { clauses: [ANY-AGREE] } }] }
-- social_worker listActions:
+- social_worker listTasks: { kind: action }
   gives: { ANY-LETTER: { dueOn: 2025-06-09 } }
 - day: 2026-03-16
 - social_worker updateCareEvent: { careEventId: $first, endedOn: 2026-01-05, details: { end: X1 } }
@@ -16,7 +16,7 @@ steps:
 - team_manager listExceptions:
   finds: { ANY-AGREE: late }
   lacks: { items: [{ finding: { clauses: [ANY-DRIFT] } }] }
-- social_worker listActions:
+- social_worker listTasks: { kind: action }
   gives: { ANY-LETTER: { dueOn: 2026-01-12 } }
 - day: 2026-10-06
 - team_manager listExceptions:

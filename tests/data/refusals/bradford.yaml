@@ -4,30 +4,20 @@ steps:
 - include: a_year_with_parents
 - include: booked
   with: { type: care_order_discharge, on: 2026-03-10 }
-- legal_adviser recordLegalAdvice: &advice { givenBy: head_of_service, kind: advice_at_meeting, advice: The order can end. }
-  if_strict: false
-- legal_adviser recordLegalAdvice: *advice
-  if_strict: true
+- legal_adviser recordLegalAdvice: { givenBy: head_of_service, kind: advice_at_meeting, advice: The order can end. }
   status: 422
   has: { errors: [{ pointer: /givenBy, code: post_not_held }] }
-- panel_chair recordUrgentDecision: &urgent
+- panel_chair recordUrgentDecision:
     requestType: placement_with_parents
     decidedBy: head_of_service
     outcome: approved
     rationale: The child is safe at home.
     reason: The court sits tomorrow.
-  if_strict: false
-  has: { findings: [{ code: post_not_held }] }
-- panel_chair recordUrgentDecision: *urgent
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /decidedBy, code: post_not_held }] }
-- social_worker updateCase: &post { people: [{ role: team_manager, person: social_worker }] }
-  if_strict: true
+- social_worker updateCase: { people: [{ role: team_manager, person: social_worker }] }
   status: 422
   has: { errors: [{ pointer: /people, code: post_not_held }] }
-- social_worker updateCase: *post
-  if_strict: false
 - social_worker submitForm:
     form: exception_report_form
     content:
@@ -37,7 +27,6 @@ steps:
       reasonsForLackOfProgress: [{ reason: The assessment came late. }]
       socialWorkerSignature: { name: Sue Example, signedOn: 2026-03-02 }
 - social_worker updateFormSubmission: &signed { content: { teamManagerSignature: { name: Kit Harrow, signedOn: 2026-03-02 } } }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: /content/teamManagerSignature, code: post_not_held }] }
 - team_manager updateFormSubmission: *signed
@@ -49,14 +38,12 @@ steps:
     - { role: social_work_service_manager, capacity: member }
     - { role: court_consultant, capacity: member }
 - panel_chair/stranger recordDecision: &decision { outcome: approved, rationale: The child is safe at home., onBehalfOf: Rowan Ashdown }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: "", code: post_not_held }] }
 - panel_administrator recordDecision: *decision
-- panel_administrator listRecords: { code: minutes }
+- panel_administrator listTasks: { kind: record, code: minutes }
   name: records
 - panel_chair/stranger approveMinutes: &minutes { recordId: $records.items.0.id }
-  if_strict: true
   status: 422
   has: { errors: [{ pointer: "", code: post_not_held }] }
 - panel_chair approveMinutes: *minutes

@@ -6,15 +6,9 @@ steps:
 - panel_administrator createSitting: { panel: fostering_panel, heldOn: 2026-05-12 }
 - social_worker createBooking: { requestType: permanent_fostering_match }
 - panel_chair recordRecommendation: &other { outcome: advice_given, rationale: The child is settled there. }
-  if_strict: false
-  has: { findings: [{ code: unknown_outcome }] }
-- panel_chair recordRecommendation: *other
-  if_strict: true
   status: 422
   has: &unknown { errors: [{ pointer: /outcome, code: unknown_outcome }] }
 - panel_chair recordRecommendation: { outcome: ratified, rationale: The child is settled there. }
-  if_strict: true
 - head_of_service recordDecision: *other
-  if_strict: true
   status: 422
   has: *unknown
