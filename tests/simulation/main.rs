@@ -42,9 +42,6 @@ struct Options {
     /// Uses PostgreSQL in place of SQLite.
     #[arg(long)]
     postgres: bool,
-    /// Runs the server in strict mode.
-    #[arg(long)]
-    strict: bool,
     /// Plays these steps, such as 'Life(A, Enters); Wait(40)'.
     #[arg(long, value_parser = fitting, conflicts_with_all = ["seconds", "seed", "length"])]
     steps: Option<Box<[Step]>>,
@@ -78,12 +75,8 @@ impl Options {
 
     /// Plays steps and prints the result. Returns whether they have passed.
     fn play(&self, name: &str, council: &'static Council, steps: &[Step]) -> bool {
-        let simulation = Simulation {
-            council,
-            on_postgres: self.postgres,
-            is_strict: self.strict,
-            keeps_going: self.keep_going,
-        };
+        let simulation =
+            Simulation { council, on_postgres: self.postgres, keeps_going: self.keep_going };
         if let Some(folder) = &self.trace {
             let file = folder.join(format!("{}-{}.txt", name.replace(' ', "-"), council.code));
             let written = std::fs::write(&file, simulation.trace(steps));

@@ -14,7 +14,6 @@ use crate::model::step::{Step, print};
 pub struct Simulation {
     pub council: &'static Council,
     pub on_postgres: bool,
-    pub is_strict: bool,
     /// Whether it goes on after a fault.
     pub keeps_going: bool,
 }
@@ -74,7 +73,7 @@ impl Simulation {
         runtime.block_on(async {
             let database =
                 if self.on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
-            let driver = Driver::start(self.council, database, self.is_strict).await;
+            let driver = Driver::start(self.council, database).await;
             run(driver.expect("the server starts")).await
         })
     }
@@ -97,9 +96,8 @@ impl Simulation {
     /// The command that plays these steps.
     pub fn command(&self, steps: &[Step]) -> String {
         let database = if self.on_postgres { " --postgres" } else { "" };
-        let mode = if self.is_strict { " --strict" } else { "" };
         format!(
-            "./test --simulate --council {}{database}{mode} --steps '{}'",
+            "./test --simulate --council {}{database} --steps '{}'",
             self.council.code,
             print(steps)
         )

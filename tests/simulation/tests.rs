@@ -20,11 +20,7 @@ const LENGTH: usize = 25;
 
 fn simulation(council: &str) -> Simulation {
     let council = Council::named(council).unwrap();
-    Simulation { council, on_postgres: false, is_strict: false, keeps_going: false }
-}
-
-fn strict(council: &str) -> Simulation {
-    Simulation { is_strict: true, ..simulation(council) }
+    Simulation { council, on_postgres: false, keeps_going: false }
 }
 
 fn assert_passes(simulation: &Simulation, name: &str, steps: &[Step], checks: Checks) {
@@ -103,8 +99,8 @@ fn a_seed_passes_under_the_law_alone() {
 }
 
 #[test]
-fn a_seed_passes_in_bradford_in_strict_mode() {
-    assert_seed_passes(&strict("bradford"), 1);
+fn a_seed_passes_in_bradford() {
+    assert_seed_passes(&simulation("bradford"), 1);
 }
 
 #[test]
@@ -113,8 +109,8 @@ fn a_seed_passes_in_derby() {
 }
 
 #[test]
-fn a_seed_passes_in_dudley_in_strict_mode() {
-    assert_seed_passes(&strict("dudley"), 3);
+fn a_seed_passes_in_dudley() {
+    assert_seed_passes(&simulation("dudley"), 3);
 }
 
 #[test]
@@ -123,8 +119,8 @@ fn a_seed_passes_in_east_riding() {
 }
 
 #[test]
-fn a_seed_passes_in_somerset_in_strict_mode() {
-    assert_seed_passes(&strict("somerset"), 5);
+fn a_seed_passes_in_somerset() {
+    assert_seed_passes(&simulation("somerset"), 5);
 }
 
 /// The steps that a short seed seldom reaches.
@@ -147,12 +143,14 @@ fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
 #[test]
 #[ignore = "needs PostgreSQL: run ./test --release"]
 fn a_run_goes_on_after_a_move_to_postgres() {
-    let rare = RARE_STEPS
-        .replace("BackUp; Hold(A);", "Hold(A); Restrict(C); MoveDatabase; Unrestrict(C); BackUp;");
+    let rare = RARE_STEPS.replace(
+        "BackUp; Hold(A);",
+        "Hold(A); Resimulation(C); MoveDatabase; Unresimulation(C); BackUp;",
+    );
     assert_passes(&simulation("law"), "It", &fitting(&rare).unwrap(), Checks::AtTheEnd);
     let mut steps = generate::steps(8, LENGTH);
     steps.insert(LENGTH / 2, Step::MoveDatabase);
-    assert_passes(&strict("derby"), "Seed 8", &steps, Checks::AtTheEnd);
+    assert_passes(&simulation("derby"), "Seed 8", &steps, Checks::AtTheEnd);
 }
 
 /// The shortest steps of each fault that was corrected, with its council.
@@ -239,16 +237,16 @@ const CORRECTED: &[(&str, &str)] = &[
     ),
     // Access follows the child's people, and those who manage access learn of a task that no one sees.
     ("law", "Life(A, Enters); EnterTwice(A); Reallocate(A)"),
-    ("law", "Life(A, Enters); Restrict(A); Reallocate(A)"),
-    ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100)"),
-    ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100); GiveAccess(A)"),
+    ("law", "Life(A, Enters); Resimulation(A); Reallocate(A)"),
+    ("bradford", "Life(A, Enters); Book(A); Resimulation(A); Wait(100)"),
+    ("bradford", "Life(A, Enters); Book(A); Resimulation(A); Wait(100); GiveAccess(A)"),
     (
         "law",
-        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Restrict(A); Life(A, Enters); Reallocate(A)",
+        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Resimulation(A); Life(A, Enters); Reallocate(A)",
     ),
     (
         "somerset",
-        "Life(A, Enters); Restrict(A); Book(A); MoveSitting(-7); WorkerLeaves(A); Wait(19)",
+        "Life(A, Enters); Resimulation(A); Book(A); MoveSitting(-7); WorkerLeaves(A); Wait(19)",
     ),
     // Access ends with its reason, and siblings in two homes get two letters.
     ("derby", "SiblingsEnter; Book(A); Book(B); Life(B, Breakdown); Hear; Wait(43)"),
@@ -305,9 +303,7 @@ const SIBLINGS: &str = "SiblingsEnter; Life(C, Enters); Book(A); Book(B); Book(C
 fn siblings_and_offers_pass_in_each_council() {
     for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
         let steps = fitting(SIBLINGS).unwrap();
-        for simulation in [simulation(council.code), strict(council.code)] {
-            assert_passes(&simulation, council.code, &steps, Checks::AtTheEnd);
-        }
+        assert_passes(&simulation(council.code), council.code, &steps, Checks::AtTheEnd);
     }
 }
 
@@ -317,14 +313,17 @@ const ACCESS: &[(&str, &str)] = &[
     // The minutes of 12 May stay a draft.
     ("east-riding", "Life(A, Enters); Book(A); Hear; DeputyChaired; DoTasks; Wait(85)"),
     ("east-riding", "Life(A, Enters); Book(A); Hear; DoTasks; Life(A, GoesHome); Wait(85)"),
-    ("bradford", "Life(A, Enters); ChairPromotes; Cover(A); Restrict(A); Emergency(A); DoTasks"),
+    (
+        "bradford",
+        "Life(A, Enters); ChairPromotes; Cover(A); Resimulation(A); Emergency(A); DoTasks",
+    ),
     ("dudley", "Life(A, Enters); OtherPanelSits; SyncAdopted; Wait(200)"),
     ("bradford", "Life(A, Enters); Book(A); Hear; Wait(43); LateFile(A)"),
 ];
 
 fn assert_access_ends(on_postgres: bool) {
     for (council, steps) in ACCESS {
-        let simulation = Simulation { on_postgres, ..strict(council) };
+        let simulation = Simulation { on_postgres, ..simulation(council) };
         assert_passes(&simulation, steps, &fitting(steps).unwrap(), Checks::AtTheEnd);
     }
 }
@@ -343,14 +342,14 @@ fn access_ends_and_work_passes_on_with_postgres() {
 #[test]
 fn a_worker_cannot_sign_for_their_manager() {
     let steps = fitting("Life(A, Enters); Life(A, Plan(Adoption)); DoTasks").unwrap();
-    assert_passes(&strict("east-riding"), "It", &steps, Checks::AtTheEnd);
+    assert_passes(&simulation("east-riding"), "It", &steps, Checks::AtTheEnd);
 }
 
 /// A policy may refuse a booking or a decision, so a run would not notice if it refused all.
 #[tokio::test]
-async fn each_panel_decides_in_strict_mode() {
+async fn each_panel_decides() {
     for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
-        let mut driver = Driver::start(council, TestDatabase::sqlite(), true).await.unwrap();
+        let mut driver = Driver::start(council, TestDatabase::sqlite()).await.unwrap();
         for step in fitting("Life(B, Enters); Book(B); Wait(25); Hear").unwrap() {
             driver.take(step).await.unwrap();
         }

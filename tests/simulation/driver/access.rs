@@ -1,4 +1,4 @@
-//! The steps after which access must end, or work must pass to another person. Only strict mode ends access.
+//! The steps after which access must end, or work must pass to another person.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use chrono::{Days, Months};
@@ -56,9 +56,6 @@ impl Driver {
     }
 
     pub(super) async fn promote(&mut self) -> Outcome {
-        if !self.server.is_strict {
-            return Ok(());
-        }
         let head = json!({ "reference": Deputy.subject(), "name": "Example deputy", "kind": "staff", "roles": ["head_of_service"] });
         let path = self.record_of(Head).await?;
         let leaving = self.server.merge(Chair, &path, json!({ "leftOn": "2099-01-01" }));
@@ -167,9 +164,7 @@ impl Driver {
         child: Option<Child>,
         subject: &str,
     ) -> Outcome {
-        if self.server.is_strict
-            && self.server.get(person, path).allowing(&[404]).await?.status == 200
-        {
+        if self.server.get(person, path).allowing(&[404]).await?.status == 200 {
             self.faults.push(Symptom::Leak.of(child, subject, format!("{person:?} opens it")));
         }
         Ok(())

@@ -55,9 +55,8 @@ impl Driver {
     pub(super) async fn rehearse(&mut self, child: Child) -> Outcome {
         let snapshot = Snapshot::take(self).await?;
         let saved = self.save().await?;
-        let (Server { council, clock, is_strict, .. }, log) = (&self.server, self.log_folder());
-        let copy =
-            Server::start(council, self.put_back(saved)?, clock, *is_strict, &[(LOG, &log)]).await;
+        let (Server { council, clock, .. }, log) = (&self.server, self.log_folder());
+        let copy = Server::start(council, self.put_back(saved)?, clock, &[(LOG, &log)]).await;
         let live = std::mem::replace(&mut self.server, copy);
         self.dispose_at_any_cost(child).await?;
         let copy = std::mem::replace(&mut self.server, live);
@@ -138,7 +137,6 @@ impl Driver {
             self.server.council,
             database,
             self.server.clock,
-            self.server.is_strict,
             &[&self.mailbox.settings()[..], &[(LOG, &self.log_folder())]].concat(),
         )
         .await;

@@ -71,16 +71,12 @@ pub struct Records {
 }
 
 impl Driver {
-    pub async fn start(
-        council: &'static Council,
-        database: TestDatabase,
-        is_strict: bool,
-    ) -> Outcome<Self> {
+    pub async fn start(council: &'static Council, database: TestDatabase) -> Outcome<Self> {
         let (world, mailbox) = (World::new(), Mailbox::open());
         let folder = tempfile::tempdir().expect("a folder");
         let log = folder.path().join("log").display().to_string();
         let settings = [&mailbox.settings()[..], &[(backups::LOG, &log)]].concat();
-        let server = Server::start(council, database, new_clock(), is_strict, &settings).await;
+        let server = Server::start(council, database, new_clock(), &settings).await;
         let mut driver = Self {
             records: Records { facts: Facts::of(&server).await?, ..Records::default() },
             server,

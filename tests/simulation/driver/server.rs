@@ -22,7 +22,6 @@ pub struct Server {
     pub app: TestApp,
     pub council: &'static Council,
     pub clock: &'static AtomicI64,
-    pub is_strict: bool,
     clients: RefCell<BTreeMap<Person, Client>>,
     /// The responses that have not been searched for leaks yet.
     pub responses: RefCell<Vec<Shown>>,
@@ -40,17 +39,12 @@ impl Server {
         council: &'static Council,
         database: TestDatabase,
         clock: &'static AtomicI64,
-        is_strict: bool,
         settings: &[(&str, &str)],
     ) -> Self {
         let code = council.code.to_uppercase().replace('-', "_");
         let tracked = format!("PERMANENCE__COUNCILS__{code}__STEPS_TRACKED_FROM");
         let first_day = FIRST_DAY.to_string();
-        let own = [
-            (tracked.as_str(), first_day.as_str()),
-            ("PERMANENCE__SERVER__WORKERS", "1"),
-            ("PERMANENCE__STRICT", if is_strict { "true" } else { "false" }),
-        ];
+        let own = [(tracked.as_str(), first_day.as_str()), ("PERMANENCE__SERVER__WORKERS", "1")];
         let app = TestApp::with_clock(
             database,
             council.rules(),
@@ -58,14 +52,7 @@ impl Server {
             &[&own, settings].concat(),
         )
         .await;
-        Self {
-            app,
-            council,
-            clock,
-            is_strict,
-            clients: RefCell::default(),
-            responses: RefCell::default(),
-        }
+        Self { app, council, clock, clients: RefCell::default(), responses: RefCell::default() }
     }
 
     /// Moves the clock to a day, or by a second within it.
@@ -124,6 +111,12 @@ impl Server {
             next = page["nextCursor"].as_str().map(|cursor| format!("{first}&cursor={cursor}"));
         }
         Ok(all)
+    }
+
+    /// The records of the tasks that a query of `listTasks` selects.
+    pub async fn tasks(&self, person: Person, query: &str) -> Outcome<Vec<Value>> {
+        let rows = self.list(person, &format!("/tasks?{query}")).await?;
+        Ok(rows.into_iter().map(|mut row| row["followUp"].take()).collect())
     }
 }
 

@@ -40,7 +40,7 @@ pub struct Copies {
 
 impl Copies {
     pub async fn start(council: &'static Council) -> Outcome<Self> {
-        let server = Server::start(council, TestDatabase::sqlite(), new_clock(), false, &[]).await;
+        let server = Server::start(council, TestDatabase::sqlite(), new_clock(), &[]).await;
         Ok(Self { facts: Facts::of(&server).await?, server })
     }
 
@@ -54,7 +54,7 @@ impl Copies {
             ids.insert(child, self.send(&case.life).await?);
         }
         let (copied, mut faults) = (Findings::read(&self.server).await?, Vec::new());
-        let actions = driver.server.list(Clerk, "/actions?status=completed").await?;
+        let actions = driver.server.tasks(Clerk, "kind=action&status=completed").await?;
         for (child, [whole, other_past]) in ids {
             let events = world.stored.cases[&child].life.events();
             let had_match = events

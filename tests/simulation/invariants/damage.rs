@@ -29,8 +29,7 @@ const CODES: [(&str, &[&str]); 4] = [
 
 pub async fn check(driver: &Driver, child: Child) -> Outcome {
     let (world, council) = (&driver.world, driver.server.council);
-    let is_strict = driver.server.is_strict;
-    let server = Server::start(council, TestDatabase::sqlite(), new_clock(), is_strict, &[]).await;
+    let server = Server::start(council, TestDatabase::sqlite(), new_clock(), &[]).await;
     server.move_to(world.today);
     let (life, today) = (&world.lives[&child], world.today);
     let seed = u64::from(today.num_days_from_ce().unsigned_abs()) * 3 + child as u64;

@@ -1,4 +1,4 @@
-//! Invariants 5 and 6 in strict mode: what a seat or the chair gave has an end, and those who are asked to approve minutes can.
+//! Invariants 5 and 6: what a seat or the chair gave has an end, and those who are asked to approve minutes can.
 
 use chrono::Days;
 use serde_json::json;
@@ -12,9 +12,6 @@ use crate::model::staff::Person::{Administrator, Chair, Deputy, Head, Member, Ot
 const CHAIRING: Days = Days::new(12 * 7);
 
 pub async fn hold(driver: &mut Driver) -> Outcome {
-    if !driver.server.is_strict {
-        return Ok(());
-    }
     let today = driver.world.today;
     let listed =
         driver.server.get(OtherChair, "/overdue-children?list=tracker").allowing(&[]).await?;

@@ -23,8 +23,8 @@ const OTHER_LISTS: &[&str] = &[
     "/weekly-changes",
     "/exceptions",
     "/tasks",
-    "/actions",
-    "/letters",
+    "/tasks?kind=action&status=open&status=completed&status=cancelled",
+    "/tasks?kind=letter&status=open&status=completed&status=cancelled",
     "/bookings",
     "/decisions",
     "/redactions",
@@ -61,7 +61,7 @@ pub async fn check_letters(driver: &mut Driver) -> Outcome {
     if driver.world.siblings_may_share() || driver.world.stored.merge.is_some() {
         return Ok(());
     }
-    for letter in driver.server.list(Officer, "/letters?status=open").await? {
+    for letter in driver.server.tasks(Officer, "kind=letter").await? {
         let path = format!("/letters/{}/page", text(&letter["id"]));
         let page = driver.server.get(Officer, &path).allowing(&[]).await?;
         if SIBLINGS.iter().all(|child| page.text.contains(&child.marker())) {

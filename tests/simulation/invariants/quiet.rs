@@ -16,7 +16,7 @@ pub async fn is_noticed(driver: &Driver) -> Outcome<Vec<Fault>> {
     let is_quiet = |last: NaiveDate| last + QUIET_AFTER <= world.today;
     let open = driver.server.list(Officer, "/tasks").await?;
     let open = open.iter().filter(|it| it["followUp"]["code"] == "restore_sync").count();
-    let done = driver.server.list(Officer, "/actions?code=restore_sync&status=completed").await?;
+    let done = driver.server.tasks(Officer, "code=restore_sync&status=completed").await?;
     let has_task =
         open > 0 || done.iter().any(|it| it["completedBy"] != permanence_api::jobs::ACTOR);
     if is_quiet(synced_on) && !has_task {

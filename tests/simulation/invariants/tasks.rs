@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use permanence_core::contract::code::RATIFY;
 use permanence_tests::support::{Operation, Spec};
 use serde_json::{Value, json};
 
@@ -16,15 +17,7 @@ static OPERATIONS: LazyLock<BTreeMap<String, Operation>> = LazyLock::new(|| {
     Spec::of_this_build().operations().into_iter().map(|it| (it.id.clone(), it)).collect()
 });
 
-/// The operations of the tasks that need no other record.
-const COMPLETING: [&str; 6] = [
-    "completeTask",
-    "completeAction",
-    "completeRecord",
-    "completeNotice",
-    "completeDistribution",
-    "issueLetter",
-];
+const COMPLETE: &str = "completeTask";
 
 /// The tasks by which the policies ask for the signature of a manager or a chair.
 const SIGNATURES: [&str; 4] = [
@@ -53,9 +46,16 @@ impl Task {
     }
 }
 
+/// The operation that a task waits for. A task to book or to write minutes suggests one, but its owner can also just complete it.
+fn operation_of(row: &Value) -> &'static Operation {
+    let task = &row["followUp"];
+    let waits = task["details"]["operation"].is_string() || task["code"] == RATIFY;
+    &OPERATIONS[if waits { text(&row["nextOperation"]) } else { COMPLETE }]
+}
+
 async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
     let task = |mut row: Value| Task {
-        operation: &OPERATIONS[text(&row["operation"])],
+        operation: operation_of(&row),
         follow_up: row["followUp"].take(),
         schema: row["schema"].take(),
         listed_for: Vec::new(),
@@ -73,7 +73,7 @@ async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
         for task in &mut tasks {
             if let Some(row) = own.iter().find(|row| row["followUp"]["id"] == task.follow_up["id"])
             {
-                let needed = OPERATIONS[text(&row["operation"])].scope.as_deref();
+                let needed = operation_of(row).scope.as_deref();
                 let may =
                     items(&me["permissions"]).iter().any(|it| it["permission"].as_str() == needed);
                 task.listed_for.push(person);
@@ -98,7 +98,7 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
     let mut completed = Vec::new();
     for task in open_tasks(driver).await? {
         let Some(owner) = task.owner else { continue };
-        if !COMPLETING.contains(&task.operation.id.as_str()) {
+        if task.operation.id != COMPLETE {
             continue;
         }
         let follow_up = format!("/follow-ups/{}", text(&task.follow_up["id"]));
@@ -122,7 +122,7 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
             };
         }
         let etag = text(&now["etag"]);
-        if driver.server.is_strict && SIGNATURES.contains(&text(&now["code"])) {
+        if SIGNATURES.contains(&text(&now["code"])) {
             for worker in driver.world.workers.map(Person::Worker) {
                 let attempt = driver.server.post(worker, &path, json!({})).version(etag);
                 if attempt.allowing(&[404, 422]).await?.status == 200 {

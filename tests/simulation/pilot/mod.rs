@@ -97,7 +97,7 @@ impl Pilot {
         let office = Office::of(council);
         let mail = office.mailbox.settings();
         Self {
-            server: Server::start(council, database, new_clock(), true, &mail).await,
+            server: Server::start(council, database, new_clock(), &mail).await,
             today: FIRST_DAY,
             system,
             office,
