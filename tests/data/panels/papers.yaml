@@ -47,11 +47,11 @@ steps:
   has: { outcomes: [{ code: approved }, { code: rejected }, { code: deferred }] }
   lacks: { outcomes: [{ code: noted }, { code: ratified }] }
 - panel_chair recordDecision: { bookingId: $plan, outcome: approved, rationale: &why The panel heard the case. }
-- panel_chair recordDecision: { bookingId: $proceedings, outcome: agreed, rationale: *why, facts: { panel: challenge_panel } }
+- panel_chair recordDecision: { bookingId: $proceedings, outcome: approved, rationale: *why, facts: { panel: challenge_panel } }
   refused: { ANY-OUTCOME-02: outcome_not_allowed }
 - panel_administrator listTasks: { kind: record, status: [open, completed, cancelled] }
   has: { items: [] }
-- panel_chair recordDecision: { bookingId: $admission, outcome: agreed, rationale: *why }
+- panel_chair recordDecision: { bookingId: $admission, outcome: approved, rationale: *why }
   gives: { ANY-MINUTES-01: { code: minutes, dueOn: 2026-03-19 }, ANY-MINUTES-02: { code: minutes, dueOn: 2026-03-23 } }
 - day: 2026-03-19
 - panel_administrator draftMinutes: { sittingId: $challenge }

@@ -3,7 +3,7 @@ steps:
 - day: 2026-03-03
 - include: child
 - panel_chair recordUrgentDecision: &urgent
-    { requestType: admission, decidedBy: service_manager, outcome: supported, rationale: It could not wait. }
+    { requestType: admission, decidedBy: service_manager, outcome: approved, rationale: It could not wait. }
   refused: { ANY-URGENT-01: decision_maker_not_authorised }
 - panel_chair recordUrgentDecision: { <<: *urgent, facts: { panel: legal_gateway_panel } }
   refused: { ANY-URGENT-01: decision_maker_not_authorised }
@@ -11,14 +11,14 @@ steps:
   status: 422
   has: { errors: [{ pointer: /panel, code: request_type_not_panel_business }] }
   says: [(challenge_panel)]
-- panel_chair recordUrgentDecision: { <<: *urgent, decidedBy: head_of_service }
+- head_of_service recordUrgentDecision: &by_head { <<: *urgent, decidedBy: head_of_service }
   name: admission
   has: { ratification: { panel: challenge_panel, dueOn: 2026-03-05 } }
 - panel_administrator listTasks: { kind: record, status: [open, completed, cancelled] }
   has: { items: [] }
 
 # The legal gateway sits as called, and has no sitting yet.
-- panel_chair recordUrgentDecision: { <<: *urgent, requestType: care_planning_advice, panel: legal_gateway_panel }
+- head_of_service recordUrgentDecision: { <<: *by_head, outcome: supported, requestType: care_planning_advice, panel: legal_gateway_panel }
   name: advice
   has: { ratification: { panel: legal_gateway_panel, dueOn: null } }
 - panel_administrator createSitting: { panel: challenge_panel, heldOn: 2026-03-04 }
@@ -35,7 +35,7 @@ steps:
   name: legal
 - panel_administrator listTasks:
   gives: { ANY-RATIFY-02: { code: ratify_urgent_decision, dueOn: 2026-03-11 } }
-- panel_chair recordUrgentDecision: { <<: *urgent, requestType: proceedings }
+- head_of_service recordUrgentDecision: { <<: *by_head, outcome: supported, requestType: proceedings }
   has: { ratification: { panel: legal_gateway_panel, dueOn: 2026-03-11 } }
 
 - social_worker createBooking: { sittingId: $challenge, requestType: care_planning_advice }

@@ -3,6 +3,7 @@ steps:
 - day: 2026-01-05
 - include: enters
   with: { on: 2026-01-05, status: C1, placement: U5 }
+- panel_administrator createPerson: { reference: head_of_service, name: Morgan Example, kind: staff, roles: [fostering_agency_decision_maker] }
 - head_of_service recordUrgentDecision: &endorsement
     { requestType: early_permanence_consideration, decidedBy: fostering_agency_decision_maker, outcome: approved, rationale: No relative can care. }
 - day: 2026-02-02

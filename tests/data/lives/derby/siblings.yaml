@@ -47,7 +47,7 @@ steps:
 - panel_administrator listTasks: {}
   omits: [decision_letter]
 - day: 2026-03-27
-- panel_administrator listTasks: { kind: letter, decisionId: $of_ash }
+- panel_administrator listTasks: { kind: letter, decisionId: $of_ash, status: completed }
   name: letters
 - panel_chair getLetterPage: { letterId: $letters.items.0.id }
   says: [Dear Robin Heath, 26 March 2026, "Wren Example: Wren wants to stay.", "Ash Example: Ash has settled at school."]

@@ -19,3 +19,4 @@ mod scheduled_backups;
 mod secrets;
 mod stories;
 mod unattended;
+mod upgrading;

@@ -149,7 +149,7 @@ fn conditions_and_deadlines_agree_on_what_a_hearing_is_about() {
 
 #[test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
-fn the_stories_of_the_short_format_pass_on_postgres_in_strict_mode() {
+fn the_stories_of_the_short_format_pass_on_postgres() {
     let files = [
         "examples/fellside.yaml",
         "examples/spiretown.yaml",
@@ -160,7 +160,7 @@ fn the_stories_of_the_short_format_pass_on_postgres_in_strict_mode() {
     ];
     let books = files.map(|file| {
         let document = permanence_plugin::build::compile(&docs().join(file)).unwrap();
-        Book { strict: true, ..Book::of(&Arc::new(from_document(&document).unwrap())) }
+        Book::of(&Arc::new(from_document(&document).unwrap()))
     });
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();

@@ -80,7 +80,7 @@ async fn its_people_decide_a_case_and_a_reset_undoes_everything() {
             "contents": ["child_involvement", "danger_statements", "safety_statements"],
         });
         let papers = format!("{}/papers", bookings[0]);
-        // Only strict mode refuses this.
+        // A social worker cannot approve for their manager.
         sandbox.post(SocialWorker, &papers, &paper).await.expect(422);
         sandbox.post(TeamManager, &papers, &paper).success().await;
 

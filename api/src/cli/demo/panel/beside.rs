@@ -26,7 +26,8 @@ impl Panel<'_> {
     pub(super) async fn appoint_chairs(&self) -> Result<(), Failure> {
         let council = self.remote.get(&self.base).await?;
         for panel in list(council.get("panels")) {
-            let posts = list(panel.get("chair")).filter_map(Value::as_str);
+            let parts = std::iter::once(panel).chain(list(panel.get("sessions")));
+            let posts = parts.flat_map(|part| list(part.get("chair"))).filter_map(Value::as_str);
             for post in posts.chain([PANEL_CHAIR]) {
                 let term = json!({
                     "panel": panel["code"], "role": post, "personRef": CHAIR.0, "name": CHAIR.1, "fromOn": self.day(-90),

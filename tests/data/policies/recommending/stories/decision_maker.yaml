@@ -16,7 +16,7 @@ steps:
     decidedBy: fostering_agency_decision_maker
     rationale: As the panel recommends.
   refused: { ANY-DECISION-01: recommendation_missing }
-- panel_chair recordRecommendation: { outcome: recommend_support, rationale: Wren is settled. }
+- panel_chair recordRecommendation: { outcome: approved, rationale: Wren is settled. }
   name: advice
 - panel_administrator listTasks: { mine: true }
   has: { items: [{ operation: distributeMinutes, followUp: { code: send_recommendation, dueOn: 2026-03-25 } }] }

@@ -21,7 +21,7 @@ steps:
   has:
     quorum:
     - { state: not_quorate, results: { quorate: null }, findings: [{ certainty: cannot_be_known, missing: [qualifiedOn] }] }
-- panel_chair recordRecommendation: &recommended { bookingId: $first, outcome: recommend_support, rationale: Wren is settled. }
+- panel_chair recordRecommendation: &recommended { bookingId: $first, outcome: approved, rationale: Wren is settled. }
   refused: { ANY-QUORUM-01: not_quorate }
   says: [qualifiedOn, social worker with 3 years of experience]
 - panel_administrator updateMember: { memberId: $sam, qualifiedOn: 2026-04-09 }
@@ -76,5 +76,5 @@ steps:
   has: { bookingQuorum: [{ bookingId: $first, lost: false }, { bookingId: $second, lost: true }] }
 - panel_chair recordRecommendation: *recommended
   clears: [ANY-QUORUM-01]
-- panel_chair recordRecommendation: { bookingId: $second, outcome: recommend_support, rationale: The carers are suitable. }
+- panel_chair recordRecommendation: { bookingId: $second, outcome: approved, rationale: The carers are suitable. }
   refused: { ANY-QUORUM-01: not_quorate }

@@ -47,7 +47,7 @@ fn the_check_finds_an_unknown_council_and_a_misplaced_key() {
     assert!(said.contains("warning `auth.issuers[0].councils` names anytown"), "{said}");
     assert!(!said.contains("names derby"), "{said}");
     for section in [issuer.as_str(), "[plugins]"] {
-        let said = check(&format!("{section}\nstrict = true"));
-        assert!(said.contains("put `strict` above all sections"), "{said}");
+        let said = check(&format!("{section}\ncopy = true"));
+        assert!(said.contains("put `copy` above all sections"), "{said}");
     }
 }

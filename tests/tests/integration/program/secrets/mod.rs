@@ -21,13 +21,13 @@ fn run(home: &Path, arguments: &[&str], settings: Settings<'_>) -> (bool, String
     )
 }
 
-fn succeeds(home: &Path, arguments: &[&str], settings: Settings<'_>) -> String {
+pub(super) fn succeeds(home: &Path, arguments: &[&str], settings: Settings<'_>) -> String {
     let (is_ok, said) = run(home, arguments, settings);
     assert!(is_ok, "{arguments:?}: {said}");
     said
 }
 
-fn fails(home: &Path, arguments: &[&str], settings: Settings<'_>, why: &str) -> String {
+pub(super) fn fails(home: &Path, arguments: &[&str], settings: Settings<'_>, why: &str) -> String {
     let (is_ok, said) = run(home, arguments, settings);
     assert!(!is_ok && said.contains(why), "{arguments:?}: {said}");
     said

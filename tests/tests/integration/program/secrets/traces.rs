@@ -147,7 +147,7 @@ async fn a_long_read_delays_the_overwriting_and_no_writer() {
 }
 
 /// A database of a release, which has deleted the files of an import.
-fn released(home: &Path) {
+fn stored_by_an_old_version(home: &Path) {
     std::fs::create_dir_all(home.join("data")).expect("a folder");
     let mut conn = open(home);
     conn.batch_execute(&dump("44fc3f5.sqlite")).expect("it loads");
@@ -165,7 +165,7 @@ fn released(home: &Path) {
 #[test]
 fn migrate_removes_the_traces_of_a_release_once() {
     let home = tempfile::tempdir().expect("a folder");
-    released(home.path());
+    stored_by_an_old_version(home.path());
     assert!(succeeds(home.path(), &["migrate"], &[]).contains("Rebuilt the database file"));
     assert_eq!(containing(home.path(), DISTRICT), [] as [&Path; 0]);
     assert_eq!(succeeds(home.path(), &["migrate"], &[]), "The database is up to date.\n");
@@ -175,7 +175,7 @@ fn migrate_removes_the_traces_of_a_release_once() {
 #[test]
 fn without_room_for_that_migrate_warns_and_tries_again() {
     let disk = FaultyDisk::new();
-    released(disk.home());
+    stored_by_an_old_version(disk.home());
     let file = disk.home().join("data/permanence.db");
     permanence_api::store::migrations::run(file.to_str().unwrap()).expect("it migrates");
     // An open connection keeps the log and its index, which could not be created on a full disk.

@@ -1,4 +1,4 @@
-//! Every council's stories pass on both databases and in both modes, and prove what its officers' page says.
+//! Every council's stories pass on both databases, and prove what its officers' page says.
 
 mod command;
 mod plain_words;
@@ -67,14 +67,14 @@ fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
 
 #[test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
-fn every_story_passes_on_postgres_in_strict_mode() {
+fn every_story_passes_on_postgres() {
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();
         let url = database.url().to_owned();
         let keeper: Box<dyn Any> = Box::new(database);
         Ok((url, keeper))
     };
-    let books: Vec<_> = books().into_iter().map(|book| Book { strict: true, ..book }).collect();
+    let books = books();
     assert_pass(&books, &stories::run_on(&books, false, &database).unwrap());
 }
 

@@ -37,7 +37,7 @@ fn run(all: &[&str]) -> Report {
         files.insert(format!("story_{index:02}"), story);
     }
     let council = Arc::clone(councils().get("somerset").unwrap());
-    stories::run(&[Book { council, files, only: None, strict: false }], false).unwrap().remove(0)
+    stories::run(&[Book { council, files, only: None }], false).unwrap().remove(0)
 }
 
 /// Each story, which begins with `start`, must fail with its words.
@@ -94,6 +94,19 @@ fn a_mistake_is_named_with_its_place_and_the_right_word() {
             ("- day: soon", "takes a day or a time"),
             ("- just words", "a step is"),
             ("- { unclosed", "story_13.yaml:"),
+        ],
+    );
+}
+
+#[test]
+fn a_deleted_operation_is_refused_with_its_successor() {
+    assert_fail(
+        "- panel_administrator ",
+        &[
+            ("listLetters:", "`listLetters` no longer exists: use `listTasks`"),
+            ("completeAction: { actionId: $wren }", "use `completeTask` with `followUpId`"),
+            ("submitPapers: { papers: [] }", "use `submitPaperwork`"),
+            ("recordAttendanceLists: { sittings: [] }", "use `recordAttendance`"),
         ],
     );
 }

@@ -1,0 +1,100 @@
+//! What the program does with the settings, options and panels of an installation of 1.4.0.
+
+use std::fs;
+
+use permanence_api::auth::Role;
+use serde_json::json;
+use tempfile::tempdir;
+
+use super::secrets::{fails, succeeds};
+use crate::support::{Process, pinned};
+
+#[tokio::test]
+async fn a_server_starts_with_strict_true_and_with_any_access_strict() {
+    let home = tempdir().unwrap();
+    let file = home.path().join("own.toml");
+    let starts = async |settings: &[(&str, &str)]| {
+        let server = Process::start(home.path(), settings);
+        // Without strict access, 1.4.0 showed a carer to every social worker.
+        let carer = json!({ "name": "Robin Example", "kind": "carer" });
+        let clerk = server.client("derby", Role::PanelAdministrator);
+        let carer = clerk.post("/people", &carer).success().await;
+        let path = format!("/people/{}", carer["id"].as_str().unwrap());
+        server.client("derby", Role::SocialWorker).get(&path).await.expect(404);
+        server.stop();
+    };
+    for text in ["strict = true", "[access]\nstrict = true", "[access]\nstrict = false"] {
+        fs::write(&file, text).unwrap();
+        let rules = pinned("derby");
+        let file = file.to_str().unwrap();
+        starts(&[("PERMANENCE_CONFIG", file), ("PERMANENCE__PLUGINS__LIBRARIES", &rules)]).await;
+    }
+    for variable in [
+        ("PERMANENCE__STRICT", "true"),
+        ("PERMANENCE__ACCESS__STRICT", "true"),
+        ("PERMANENCE__ACCESS__STRICT", "false"),
+    ] {
+        starts(&[variable]).await;
+    }
+}
+
+#[test]
+fn strict_false_stops_the_program_with_the_reason_and_the_remedy() {
+    let home = tempdir().unwrap();
+    let home = home.path();
+    fs::write(home.join("own.toml"), "strict = false").unwrap();
+    for command in ["serve", "migrate"] {
+        for said in [
+            fails(home, &["--config", "own.toml", command], &[], "`strict"),
+            fails(home, &[command], &[("PERMANENCE__STRICT", "false")], "`strict"),
+        ] {
+            assert!(
+                said.contains("has one behaviour") && said.contains("Delete this key"),
+                "{said}"
+            );
+        }
+    }
+    assert!(!home.join("data/permanence.db").exists());
+}
+
+#[test]
+fn rulebook_check_accepts_the_option_strict_and_refuses_if_strict() {
+    let home = tempdir().unwrap();
+    let home = home.path();
+    succeeds(home, &["rulebook", "new", "anytown"], &[]);
+    let rulebook = fs::read_to_string(home.join("anytown.yaml")).unwrap();
+    fs::write(home.join("anytown.yaml"), format!("{rulebook}\nstories: stories\n")).unwrap();
+    fs::create_dir(home.join("stories")).unwrap();
+    let story = "title: A case\nsteps:\n- day: 2026-01-05\n- social_worker createCase: { reference: CH-1 }\n";
+    fs::write(home.join("stories/own.yaml"), story).unwrap();
+
+    let check = ["rulebook", "check", "anytown.yaml"];
+    let with_option = ["rulebook", "check", "anytown.yaml", "--strict"];
+    assert_eq!(succeeds(home, &with_option, &[]), succeeds(home, &check, &[]));
+    assert!(!succeeds(home, &["rulebook", "check", "--help"], &[]).contains("--strict"));
+
+    for value in [true, false] {
+        fs::write(home.join("stories/own.yaml"), format!("{story}  if_strict: {value}\n")).unwrap();
+        let said = fails(home, &check, &[], "own.yaml:4: `if_strict` no longer exists");
+        assert!(said.contains("delete each step with `if_strict: false`"), "{said}");
+    }
+}
+
+#[tokio::test]
+async fn migrate_prints_each_panel_without_an_appointed_chair() {
+    const PANELS: [&str; 2] = ["early_permanence_panel", "fostering_panel"];
+    let home = tempdir().unwrap();
+    let settings = [("PERMANENCE__PLUGINS__LIBRARIES", &*pinned("dudley"))];
+    let printed = || {
+        let said = succeeds(home.path(), &["migrate"], &settings);
+        PANELS.map(|panel| said.contains(&format!("No appointed chair: dudley, panel {panel}\n")))
+    };
+    let server = Process::start(home.path(), &settings);
+    let clerk = server.client("dudley", Role::PanelAdministrator);
+    assert_eq!(printed(), [true, true]);
+    for (panel, left) in PANELS.into_iter().zip([[false, true], [false, false]]) {
+        let chair = json!({ "panel": panel, "role": "panel_chair", "name": "Kit Example", "personRef": "chair-1" });
+        clerk.post("/members", &chair).success().await;
+        assert_eq!(printed(), left);
+    }
+}
