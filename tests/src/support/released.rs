@@ -1,14 +1,17 @@
 //! Reads the files of releases, which are stored with gzip.
 
 use std::collections::BTreeMap;
-use std::fs::{File, read_dir};
+use std::fs::File;
 use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
 use serde_json::Value;
 
 const DATABASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data/released");
-const DESCRIPTIONS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/released");
+const DESCRIPTION: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/released/01c0ec76.json.gz");
+const EARLIER_RULEBOOKS: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/released/earlier-rulebooks.json.gz");
 
 /// The SQL of a release's database. `name` is its commit and its kind, such as `44fc3f5.sqlite`.
 pub fn dump(name: &str) -> String {
@@ -32,18 +35,14 @@ pub fn tables(name: &str) -> BTreeMap<String, String> {
         .expect("JSON")
 }
 
-/// The API description of a release.
-pub fn description(commit: &str) -> Value {
-    serde_json::from_str(&decompressed(&format!("{DESCRIPTIONS}/{commit}.json.gz"))).expect("JSON")
+/// The API description of 1.4.0.
+pub fn description() -> Value {
+    serde_json::from_str(&decompressed(DESCRIPTION)).expect("JSON")
 }
 
-/// The commit and the API description of each release.
-pub fn descriptions() -> impl Iterator<Item = (String, Value)> {
-    read_dir(DESCRIPTIONS).expect("it is committed").map(|entry| {
-        let name = entry.expect("an entry").file_name().into_string().expect("a name");
-        let commit = name.strip_suffix(".json.gz").expect("each file is named COMMIT.json.gz");
-        (commit.to_owned(), description(commit))
-    })
+/// The rulebook files that the releases before 1.4.0 built, by commit and format.
+pub fn earlier_rulebooks() -> BTreeMap<String, String> {
+    serde_json::from_str(&decompressed(EARLIER_RULEBOOKS)).expect("JSON")
 }
 
 fn decompressed(path: &str) -> String {

@@ -39,13 +39,6 @@ fn a_correct_library_passes_every_check() {
 }
 
 #[test]
-fn the_library_of_a_released_plugin_passes() {
-    let (passed, report) = check(&released_plugin());
-    assert_eq!(failed(&report), []);
-    assert!(passed);
-}
-
-#[test]
 fn every_check_finds_its_fault() {
     for (rule, expected) in [
         (

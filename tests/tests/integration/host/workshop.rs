@@ -60,11 +60,6 @@ pub fn rust_plugin(name: &str) -> PathBuf {
     support::library(&format!("examples/lib{name}.so"))
 }
 
-/// The plugin of a released version, compiled unchanged against today's SDK: `released/plugin-31c073b/`.
-pub fn released_plugin() -> PathBuf {
-    support::library("libpermanence_released_plugin.so")
-}
-
 /// The rulebook of these plugins.
 pub fn rulebook() -> String {
     std::fs::read_to_string(bad_plugins().join("anytown.json")).unwrap()

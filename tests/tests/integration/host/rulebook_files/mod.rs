@@ -3,11 +3,13 @@
 mod law_alone;
 mod loading;
 mod released;
+mod released_plugins;
+mod released_tasks;
 mod reload;
 mod upgraded_decisions;
 mod with_library;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use permanence_api::auth::Role;
@@ -57,6 +59,11 @@ fn rulebook(days: u32) -> Value {
             ],
         }],
     })
+}
+
+/// A file that 1.4.0 wrote or accepted.
+fn of_release(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("released/01c0ec76").join(name)
 }
 
 /// A folder in which the program runs.
