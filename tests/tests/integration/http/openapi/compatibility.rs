@@ -92,9 +92,7 @@ impl<'a> Comparison<'a> {
         }
         let same =
             |one: &&Value, other: &Value| one["name"] == other["name"] && one["in"] == other["in"];
-        // Every operation accepts the request id, so the description has it once, in its general part.
-        let own = |parameter: &&Value| parameter["name"] != "X-Request-ID";
-        for parameter in items(&was["parameters"]).filter(own) {
+        for parameter in items(&was["parameters"]) {
             let at = format!("{at}, parameter {}", parameter["name"]);
             match items(&is["parameters"]).find(|other| same(other, parameter)) {
                 Some(now) => self.schema(&at, &parameter["schema"], &now["schema"], Reader::Server),

@@ -1,47 +1,70 @@
-//! This version offers everything that the released specifications offer.
+//! This version offers everything that the API description of 1.4.0 offers, apart from the breaks that are named here.
+
+use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
 use super::compatibility::broken;
-use crate::support::{Spec, released};
+use crate::support::{Spec, released, text};
 
-/// The specifications to which the exceptions below apply.
-const BEFORE_CORRECTIONS: [&str; 3] = ["31c073b", "44fc3f5", "6f36ac9"];
-
-/// Incompatible changes that correct a mistake in a released specification, each with the reason.
-const CORRECTED: [&str; 1] = [
-    // Control characters in file names: PostgreSQL rejected some of them in the middle of an import.
-    "POST /v1/councils/{council}/imports/files/items/name: has another pattern",
+/// The operations that 1.4.0 marked as deprecated. Their schemas go with them.
+const DELETED_OPERATIONS: [&str; 13] = [
+    "completeAction",
+    "completeActions",
+    "completeDistribution",
+    "completeNotice",
+    "completeRecord",
+    "issueLetter",
+    "listActions",
+    "listDistribution",
+    "listLetters",
+    "listNotices",
+    "listRecords",
+    "recordAttendanceLists",
+    "submitPapers",
 ];
 
-/// The released servers refused the same values of these filters, although their schemas allowed any text.
-fn is_format_of_filter(line: &str) -> bool {
-    let filters =
-        ["clause", "code", "form", "outcome", "requestType", "responsibleRole", "role", "section"];
-    line.split_once("\"/items: ").is_some_and(|(at, change)| {
-        filters.iter().any(|name| at.ends_with(&format!(", parameter \"{name}")))
-            && ["has another pattern", "has a narrower maxLength"].contains(&change)
+/// Each operation of a description, with its method and path.
+fn operations(document: &Value) -> impl Iterator<Item = (String, &Value)> {
+    document["paths"].as_object().unwrap().iter().flat_map(|(path, methods)| {
+        let methods = methods.as_object().unwrap().iter();
+        methods.map(move |(method, it)| (format!("{} {path}", method.to_uppercase()), it))
     })
 }
 
-/// The comparison cannot see that one pattern allows all that another does. A request may add `:00` to a time of day.
-fn without_seconds(document: &Value) -> Value {
-    serde_json::from_str(&document.to_string().replace("[0-5][0-9](:00)?$", "[0-5][0-9]$")).unwrap()
+fn is_deleted(operation: &Value) -> bool {
+    DELETED_OPERATIONS.iter().any(|id| operation["operationId"] == *id)
 }
 
 #[test]
-fn clients_of_every_released_description_still_work() {
-    let now = without_seconds(Spec::of_this_build().document());
-    let mut compared = 0;
-    for (commit, old) in released::descriptions() {
-        let mut found = broken(&old, &now);
-        if BEFORE_CORRECTIONS.contains(&commit.as_str()) {
-            found.retain(|line| !CORRECTED.contains(&line.as_str()) && !is_format_of_filter(line));
+fn only_the_intended_changes_break_a_client_of_1_4() {
+    let old = released::description();
+    let mut intended = BTreeSet::new();
+    for (at, operation) in operations(&old) {
+        assert_eq!(is_deleted(operation), operation["deprecated"] == true, "{at}");
+        if is_deleted(operation) {
+            intended.insert(format!("{at}: is gone"));
         }
-        assert!(found.is_empty(), "{commit}:\n{}", found.join("\n"));
-        compared += 1;
+        // A patch no longer ignores a null, so there is nothing to list.
+        if operation["responses"]["200"]["headers"]["Ignored-Nulls"].is_object() {
+            intended.insert(format!("{at}, 200: has no header Ignored-Nulls"));
+        }
     }
-    assert!(compared > BEFORE_CORRECTIONS.len());
+    let found = BTreeSet::from_iter(broken(&old, Spec::of_this_build().document()));
+    let unintended = Vec::from_iter(found.difference(&intended));
+    assert!(unintended.is_empty(), "{unintended:#?}");
+    assert_eq!(found, intended);
+}
+
+/// Generated clients take their class names from the tags.
+#[test]
+fn operations_keep_their_tags() {
+    let tags = |document: &Value| -> BTreeSet<String> {
+        let kept = operations(document).filter(|(_, it)| !is_deleted(it));
+        kept.map(|(_, it)| format!("{} {}", text(&it["operationId"]), it["tags"])).collect()
+    };
+    let (old, now) = (tags(&released::description()), tags(Spec::of_this_build().document()));
+    assert_eq!(Vec::from_iter(old.difference(&now)), Vec::<&String>::new());
 }
 
 fn document(schema: Value, answer: Value) -> Value {
