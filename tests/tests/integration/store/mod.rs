@@ -7,6 +7,7 @@ mod migrations;
 mod query_plans;
 mod reads;
 mod released;
+mod released_facts;
 mod released_pilot;
 mod released_responses;
 mod roles;

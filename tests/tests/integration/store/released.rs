@@ -2,6 +2,7 @@
 //!
 //! `tests/data/released/` contains a small database of each format with records of every kind, and the responses that
 //! the released version gave for it. All people in it are invented. A path without a council is Derby's.
+//! The responses of 1.4.0 are those of its strict mode, and the earlier ones are not.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,12 +11,15 @@ use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
-use super::released_responses::{lost, mark_recommendations, take_later_work, without_other_child};
+use super::released_responses::{
+    changed, kind_of_deleted_list, lost, mark_recommendations, name_successors, take_chairs_access,
+    take_later_work, without_other_child,
+};
 use crate::databases::TestDatabase;
 use crate::support::moving::moved;
 use crate::support::{TestApp, councils, id, released, text};
 
-struct Release {
+pub(super) struct Release {
     commit: &'static str,
     format: u32,
     /// The time of its responses.
@@ -24,6 +28,7 @@ struct Release {
     roles: &'static [Role],
     councils: &'static [&'static str],
     /// What today's server adds to its lists: the list and the code of a task or an operation, with the number of entries.
+    /// It also has the changes of who can open a case.
     later_work: &'static [(&'static str, usize)],
     /// The number of facts with the last day of a synced child's records that it gave wrongly.
     corrected_last_days: usize,
@@ -36,8 +41,9 @@ const FORMAT_1: Release = Release {
     roles: &[],
     councils: &["derby"],
     corrected_last_days: 0,
-    // The council's repeating duties.
+    // The panel has no appointed chair. The others are the council's repeating duties.
     later_work: &[
+        ("actions appoint_chair", 1),
         ("actions report_undecided_children", 1),
         ("actions send_decision_indicator", 1),
         ("actions send_stability_indicator", 1),
@@ -89,6 +95,8 @@ const FORMAT_23: Release = Release {
         ("actions check_case_access", 1),
         ("actions give_case_access", 1),
         ("history runJobs", 2),
+        ("openTo gains chair", 6),
+        ("openTo gains weekly_list", 4),
         ("tasks check_case_access", 1),
         ("tasks give_case_access", 1),
     ],
@@ -104,6 +112,9 @@ const FORMAT_24: Release = Release {
     later_work: &[
         ("actions check_case_access", 1),
         ("history runJobs", 1),
+        ("openTo gains chair", 10),
+        ("openTo gains weekly_list", 5),
+        ("openTo loses role", 2),
         ("tasks check_case_access", 1),
     ],
     corrected_last_days: 0,
@@ -111,10 +122,35 @@ const FORMAT_24: Release = Release {
 };
 /// The database of 1.2.0, which 1.3.0 then worked on in the same format. It adds an accepted delay, emergency access with its
 /// task, and a sync with descriptions in place of codes and a match with adopters.
-const RELEASE_1_3: Release =
-    Release { commit: "7cf1a27a", time: "2026-04-16T09:00:00Z", later_work: &[], ..FORMAT_24 };
+const RELEASE_1_3: Release = Release {
+    commit: "7cf1a27a",
+    time: "2026-04-16T09:00:00Z",
+    later_work: &[
+        ("openTo gains chair", 10),
+        ("openTo gains weekly_list", 5),
+        ("openTo loses role", 2),
+    ],
+    ..FORMAT_24
+};
+/// The database of 1.3.0, which 1.4.0 then worked on in the same format. Its responses have `getFollowUp` for every task.
+///
+/// | Cases | What it adds |
+/// | --- | --- |
+/// | 14001 to 14004 | two SSD extracts with reviewing officers, other references, two changes of plan, and a restriction from a list |
+/// | CH-25230 | two agreed actions, of which one is done |
+/// | CH-8001 to CH-8005 | a sitting with agenda times, guests, named apologies, and people who arrive, leave or stand down at an item |
+/// | CH-8001 | a corrected decision with continued actions, a paper of the type `other`, and a discussion that a sibling shares |
+/// | CH-8002 | a dropped action, a dropped letter and a reopened action |
+/// | CH-8003, CH-8006 | a corrected recommendation, and a corrected urgent decision |
+/// | CH-8004 | an adjourned booking that has moved |
+/// | CH-8001, CH-8003, CH-8004 | facts with older names and forms; see `released_facts.rs` |
+pub(super) const RELEASE_1_4: Release =
+    Release { commit: "01c0ec76", time: "2026-04-30T09:00:00Z", later_work: &[], ..FORMAT_24 };
 
-async fn upgraded(database: TestDatabase, release: &Release, kind: &str) -> TestApp {
+const ALL: [Release; 8] =
+    [FORMAT_1, FORMAT_9, FORMAT_16, FORMAT_19, FORMAT_23, FORMAT_24, RELEASE_1_3, RELEASE_1_4];
+
+pub(super) async fn upgraded(database: TestDatabase, release: &Release, kind: &str) -> TestApp {
     database.run(&released::dump(&format!("{}.{kind}", release.commit))).await;
     let before = database.lines("SELECT version AS line FROM __diesel_schema_migrations").await;
     let applied = migrations::run(database.url()).expect("the migrations are applied");
@@ -124,8 +160,19 @@ async fn upgraded(database: TestDatabase, release: &Release, kind: &str) -> Test
     TestApp::with(database, councils(), release.time, &[]).await
 }
 
-async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
-    let app = upgraded(database, release, kind).await;
+/// Today's response to a recorded path. A list that no longer exists is read with `listTasks`.
+async fn read(app: &TestApp, token: &str, path: &str) -> Value {
+    if let Some(kind) = kind_of_deleted_list(path) {
+        let tasks = app.client_with("derby", token).tasks(&format!("kind={kind}")).await;
+        return json!({ "items": tasks });
+    }
+    let council = if path.starts_with("/v1/") { "" } else { "/v1/councils/derby" };
+    let answer = app.get(&format!("{council}{path}")).token(token).send().await.expect(200);
+    if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
+}
+
+/// The token of the user who read the recorded responses.
+fn reader(app: &TestApp, release: &Release) -> String {
     let roles = [
         Role::HeadOfService,
         Role::PanelChair,
@@ -134,31 +181,11 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         Role::LegalAdviser,
         Role::Auditor,
     ];
-    let roles = [roles.as_slice(), release.roles].concat();
-    let token = app.mint("reader", release.councils, &roles, &[], 3600);
-    let get = async |path: &str| {
-        let council = if path.starts_with("/v1/") { "" } else { "/v1/councils/derby" };
-        let answer = app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
-        if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
-    };
-    let mut answers = released::responses(&format!("{}.{kind}", release.commit));
-    mark_recommendations(&mut answers);
-    let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
-    for (path, then) in answers.as_object_mut().unwrap() {
-        let mut now = get(path).await;
-        for entry in take_later_work(path, then, &mut now) {
-            *later_work.entry(entry).or_insert(0) += 1;
-        }
-        if release.format < 19 && path.ends_with("/history") {
-            without_other_child(then["items"].as_array_mut().unwrap());
-        }
-        // A history no longer has the ids of a sibling's bookings.
-        let changes = then.get_mut("items").and_then(Value::as_array_mut).into_iter().flatten();
-        for differences in changes.filter_map(|it| it.get_mut("differences")?.as_array_mut()) {
-            differences.retain(|it| it["pointer"] != "/details/formerlyWith");
-        }
-        lost(then, &now, path, &mut found);
-    }
+    app.mint("reader", release.councils, &[roles.as_slice(), release.roles].concat(), &[], 3600)
+}
+
+/// Removes the differences that come from a correction of an earlier release.
+fn remove_corrections(found: &mut Vec<String>, release: &Release) {
     // One child's sync has the start `S` directly after an episode with `X1`, which no longer restarts the time in care.
     let corrected = [
         r#""becameLookedAfterOn"/value: "2025-10-01" is now "2025-05-01""#,
@@ -169,10 +196,9 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/operations: "recordRecommendation" is now null"#,
         r#"/operations: "recordDecision" is now null"#,
         r#"/operations: "draftMinutes" is now null"#,
-        // So were these: a decision followed the recommendation, the case is not booked, or the minutes are not approved.
+        // So were these: a decision followed the recommendation, or the case is not booked.
         r#"/operations: "withdrawDecision" is now null"#,
         r#"/operations: "ratifyUrgentDecision" is now null"#,
-        r#"/operations: "completeDistribution" is now null"#,
     ];
     // Derby's booking about the next carers no longer counts as one for the present carers.
     found.retain(|line| {
@@ -199,6 +225,49 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
             || line.contains(r#""recordsKnownTo": {"name":"recordsKnownTo","value":"2026-02-10""#)
     });
     assert_eq!(of_syncs.count(), release.corrected_last_days);
+}
+
+async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
+    let app = upgraded(database, release, kind).await;
+    let token = reader(&app, release);
+    let get = async |path: &str| read(&app, &token, path).await;
+    let mut answers = released::responses(&format!("{}.{kind}", release.commit));
+    let is_before_1_4 = release.commit != RELEASE_1_4.commit;
+    mark_recommendations(&mut answers);
+    let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
+    for (path, then) in answers.as_object_mut().unwrap() {
+        let mut now = get(path).await;
+        name_successors(path, then, release.format);
+        let mut later = take_later_work(path, then, &mut now);
+        if is_before_1_4 {
+            later.extend(take_chairs_access(then, &mut now));
+        }
+        for entry in later {
+            *later_work.entry(entry).or_insert(0) += 1;
+        }
+        if !is_before_1_4 {
+            changed(then, &now, path, &mut found);
+            continue;
+        }
+        if release.format < 19 && path.ends_with("/history") {
+            without_other_child(then["items"].as_array_mut().unwrap());
+        }
+        // A history no longer has the ids of a sibling's bookings.
+        let changes = then.get_mut("items").and_then(Value::as_array_mut).into_iter().flatten();
+        for differences in changes.filter_map(|it| it.get_mut("differences")?.as_array_mut()) {
+            differences.retain(|it| it["pointer"] != "/details/formerlyWith");
+        }
+        lost(then, &now, path, &mut found);
+        if kind_of_deleted_list(path).is_some() {
+            for task in then["items"].as_array().unwrap() {
+                let own = format!("/follow-ups/{}", id(task));
+                lost(task, &get(&own).await, &format!("{path}{own}"), &mut found);
+            }
+        }
+    }
+    if is_before_1_4 {
+        remove_corrections(&mut found, release);
+    }
     assert!(found.is_empty(), "{}", found.join("\n"));
     let later_work: Vec<_> =
         later_work.iter().map(|(entry, count)| (entry.as_str(), *count)).collect();
@@ -220,22 +289,16 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     assert_eq!(written[0], written[1], "a second run of the jobs has written something");
 }
 
-/// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test --release"]
 async fn each_upgraded_database_moves_to_postgres() {
-    for release in [FORMAT_1, FORMAT_9, FORMAT_16, FORMAT_19, FORMAT_23, FORMAT_24, RELEASE_1_3] {
+    for release in ALL {
         let recorded = released::responses(&format!("{}.sqlite", release.commit));
         let read = async |app: &TestApp| {
-            let roles = [Role::HeadOfService, Role::IntegrationClient, Role::DataProtectionOfficer];
-            let token = app.mint("reader", release.councils, &roles, &[], 3600);
-            let mut all = Vec::new();
+            let (token, mut all) = (reader(app, &release), Vec::new());
             // Each read adds to the audit log.
             for path in recorded.as_object().unwrap().keys().filter(|it| !it.contains("/audit")) {
-                let council = if path.starts_with("/v1/") { "" } else { "/v1/councils/derby" };
-                let answer =
-                    app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
-                all.push((path, serde_json::from_str(&answer.text).unwrap_or(json!(answer.text))));
+                all.push((path, read(app, &token, path).await));
             }
             all
         };
@@ -252,6 +315,7 @@ async fn each_upgraded_database_moves_to_postgres() {
     }
 }
 
+/// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.
 async fn the_sync_continues(database: TestDatabase, release: &Release, kind: &str) {
     let app = upgraded(database, release, kind).await;
     let (system, head) =
@@ -390,4 +454,26 @@ async fn a_sync_continues_in_a_database_of_release_1_3_on_sqlite() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_sync_continues_in_a_database_of_release_1_3_on_postgres() {
     the_sync_continues(TestDatabase::empty_postgres(), &RELEASE_1_3, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_database_of_release_1_4_opens_without_loss_on_sqlite() {
+    opens_whole(TestDatabase::empty_sqlite(), &RELEASE_1_4, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_database_of_release_1_4_opens_without_loss_on_postgres() {
+    opens_whole(TestDatabase::empty_postgres(), &RELEASE_1_4, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_sync_continues_in_a_database_of_release_1_4_on_sqlite() {
+    the_sync_continues(TestDatabase::empty_sqlite(), &RELEASE_1_4, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_sync_continues_in_a_database_of_release_1_4_on_postgres() {
+    the_sync_continues(TestDatabase::empty_postgres(), &RELEASE_1_4, "postgres").await;
 }

@@ -32,10 +32,7 @@ async fn upgraded() -> TestDatabase {
 }
 
 async fn on(database: &TestDatabase, day: &str) -> Day {
-    let settings = [
-        ("PERMANENCE__COUNCILS__DERBY__STEPS_TRACKED_FROM", FIRST_DAY),
-        ("PERMANENCE__STRICT", "true"),
-    ];
+    let settings = [("PERMANENCE__COUNCILS__DERBY__STEPS_TRACKED_FROM", FIRST_DAY)];
     let now = format!("{day}T05:00:00Z");
     let app = TestApp::with(database.clone(), own_councils(), &now, &settings).await;
     Day { app, council: "derby" }

@@ -4,7 +4,87 @@ use serde_json::{Value, json};
 
 use crate::support::text;
 
-/// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
+/// The operations that completed one kind of task. `completeTask` has replaced them.
+const COMPLETIONS: [&str; 5] =
+    ["completeAction", "issueLetter", "completeRecord", "completeDistribution", "completeNotice"];
+
+/// The kind of task that a list had, if `listTasks` has replaced that list.
+pub(super) fn kind_of_deleted_list(path: &str) -> Option<&'static str> {
+    Some(match path.trim_end_matches("?limit=200") {
+        "/actions" => "action",
+        "/letters" => "letter",
+        "/records" => "record",
+        "/distribution" => "distribution",
+        "/notices" => "notice",
+        _ => return None,
+    })
+}
+
+/// Writes `completeTask` where a response offered or refused one of the operations that it replaces.
+/// A history or an audit event keeps the name of its operation.
+pub(super) fn name_successors(path: &str, then: &mut Value, format: u32) {
+    let rename = |name: &mut Value| {
+        if COMPLETIONS.iter().any(|it| name == it) {
+            *name = json!("completeTask");
+        }
+    };
+    match then {
+        Value::Array(items) => items.iter_mut().for_each(|it| name_successors(path, it, format)),
+        Value::Object(members) => {
+            for (name, value) in members {
+                match (name.as_str(), value) {
+                    ("operation", name) if path.starts_with("/tasks") => rename(name),
+                    ("operations", Value::Array(names)) => {
+                        // It was offered before the minutes were approved, and then refused.
+                        names.retain(|it| format >= 19 || it != "completeDistribution");
+                        names.iter_mut().for_each(rename);
+                        names.dedup();
+                    }
+                    ("notOffered", Value::Array(refusals)) => {
+                        refusals.iter_mut().for_each(|it| rename(&mut it["operation"]));
+                        refusals.dedup();
+                    }
+                    (_, value) => name_successors(path, value, format),
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Takes out of the list of who can open a case what is different for chairs today, and names each entry.
+/// The appointed chair has the panel's children and the weekly list, and the role alone no longer gives them.
+pub(super) fn take_chairs_access(then: &mut Value, now: &mut Value) -> Vec<String> {
+    let (Some(Value::Array(then)), Some(Value::Array(now))) =
+        (then.get_mut("openTo"), now.get_mut("openTo"))
+    else {
+        return Vec::new();
+    };
+    let loses = then.extract_if(.., |it| it["post"] == "panel_chair" && it["basis"] == "role");
+    let gains = now.extract_if(.., |it| it["post"] == "panel_chair" && it["person"] == "keeper");
+    let named = |change: &str, entry: Value| format!("openTo {change} {}", text(&entry["basis"]));
+    loses.map(|it| named("loses", it)).chain(gains.map(|it| named("gains", it))).collect()
+}
+
+/// Finds members of a response of 1.4.0 that are missing or different in `now`. Additional members are allowed.
+pub(super) fn changed(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
+    match (then, now) {
+        (Value::Object(then), Value::Object(_)) => {
+            for (name, value) in then {
+                changed(value, &now[name], &format!("{at}/{name}"), found);
+            }
+        }
+        (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
+            for (place, (then, now)) in then.iter().zip(now).enumerate() {
+                changed(then, now, &format!("{at}/{place}"), found);
+            }
+        }
+        _ if then == now => {}
+        _ => found.push(format!("{at}: {then} is now {now}")),
+    }
+}
+
+/// The same for an earlier release, apart from what was corrected or added up to 1.4.0.
 pub(super) fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
     match (then, now) {
         (Value::Object(then), Value::Object(now)) => {
@@ -39,14 +119,6 @@ pub(super) fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>)
         (Value::Array(then), Value::Array(now)) if at.ends_with("/operations") => {
             let gone = then.iter().filter(|one| !now.contains(one));
             gone.for_each(|one| lost(one, &Value::Null, at, found));
-        }
-        // The list now has the role of a chair too, if that gives the child's papers.
-        (Value::Array(then), Value::Array(now))
-            if at.ends_with("/openTo") && now.len() > then.len() =>
-        {
-            let others =
-                now.iter().filter(|it| it["basis"] != "role" || it["post"] != "panel_chair");
-            lost(&json!(then), &others.cloned().collect(), &format!("{at}/others"), found);
         }
         // A form can offer more choices than before.
         (Value::Array(then), Value::Array(now))
