@@ -14,10 +14,10 @@ const DRIFT: &str = "trackers steps weekly exceptions exception_reports comparis
 const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings papers legal_advice bookings \
     decisions letters minutes panel_file forms duties due_work calendars mail";
 const PANEL_USE_CASES: &str = "refusal panel_file members people posts follow_ups duties sittings bookings due_work \
-    attendance letters decisions minutes legal_advice papers offers hearings forms calendars mail tasks bulk";
-const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings hearings minutes forms tasks bulk";
+    attendance letters decisions minutes legal_advice papers offers hearings forms calendars mail tasks";
+const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings hearings minutes forms tasks";
 const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance hearings letters decisions minutes \
-    legal_advice bulk papers forms calendars tasks";
+    legal_advice papers forms calendars tasks";
 
 const DUE_WORK_FIRST: &str = "a request first does the due work of what it is about";
 
@@ -34,7 +34,6 @@ const UPWARD: &[(&str, &str, &str)] = &[
         "sittings::service",
         "recipients depend on the sitting",
     ),
-    ("api/panel/src/follow_ups/mod.rs", "letters::issuing", "re-export at a released path"),
 ];
 
 /// The layer of a path, and the position of its top-level module there. `None` if the order lacks the module.
@@ -93,17 +92,14 @@ fn upward_imports(subject: &str, files: &[Source]) -> Vec<String> {
         let (_, inside) = file.path.split_once("/src/").unwrap();
         let module: Vec<&str> =
             inside.trim_end_matches(".rs").trim_end_matches("/mod").split('/').collect();
-        if matches!(module[0], "lib" | "released") {
+        if module[0] == "lib" {
             continue;
         }
         let Some(own) = rank(subject, &module) else {
             found.push(format!("{}: give its module a place in the order", file.path));
             continue;
         };
-        // `released` is above all modules, which may only re-export from it.
-        let lines = file.code_lines().map(|(_, line)| line);
-        let code: Vec<&str> =
-            lines.filter(|line| !line.starts_with("pub use crate::released::")).collect();
+        let code: Vec<&str> = file.code_lines().map(|(_, line)| line).collect();
         for path in paths(&code.join("\n")) {
             if let Some(target) = from_root(&module, &path)
                 && rank(subject, &target).is_none_or(|other| other > own)
@@ -136,7 +132,7 @@ fn an_upward_import_is_found() {
         ("panel", "people/store.rs", "use super::{record, service};", "people::service"),
         ("cases", "store.rs", "// crate::routes\nsuper::service::get();", "service::get"),
         ("drift", "weekly/page/mod.rs", "use super::super::exceptions;", "exceptions"),
-        ("drift", "weekly/lists.rs", "use crate::released::old;", "released::old"),
+        ("drift", "weekly/lists.rs", "use crate::unlisted::item;", "unlisted::item"),
         ("drift", "forecasts/mod.rs", "", "a place in the order"),
     ] {
         let planted = [Source::planted(&format!("api/{subject}/src/{file}"), text)];

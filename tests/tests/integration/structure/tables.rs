@@ -8,7 +8,7 @@ use permanence_api::auth::{Reach, Right, Role, reach};
 use permanence_api::problem::ProblemCode;
 use permanence_core::life_cycle::{
     BookingState, DecisionState, ExceptionReportState, FollowUpState, LifeCycle, MinutesState,
-    PaperState, drawn,
+    PaperState,
 };
 
 use super::root;
@@ -57,7 +57,7 @@ fn the_documented_roles_are_those_of_the_code() {
     let mut table = "| Role | Cases in scope | Permissions |\n| --- | --- | --- |\n".to_owned();
     for role in Role::ALL {
         for (scope, name) in &scopes {
-            // The manual describes strict mode, in which a chair has one scope.
+            // The matrix has the widest reach of a chair, which the server limits to their own sittings.
             let of = |right: Right| match reach(*role, right) {
                 widest if *role == Role::PanelChair && !widest.is_none() => Reach::SITTINGS,
                 other => other,
@@ -108,10 +108,4 @@ fn the_documented_life_cycles_are_those_of_the_code() {
     ] {
         assert_generated("docs/life-cycles.md", name, &table);
     }
-}
-
-#[test]
-fn released_code_can_still_draw_a_life_cycle() {
-    let diagram = "stateDiagram-v2\n    [*] --> Received\n    Received --> Withdrawn : Withdraw\n";
-    assert_eq!(drawn::<PaperState>(), diagram);
 }

@@ -3,9 +3,8 @@
 use super::{Source, assert_finds, assert_none, server_sources};
 
 /// Code that builds a task's row, changes one of its fields, or writes it.
-const WRITES: [&str; 14] = [
+const WRITES: [&str; 13] = [
     "task_create_in_txn(",
-    "follow_up_create_in_txn(",
     "follow_up_update_in_txn(",
     "insert_into(follow_ups",
     "update(follow_ups",
@@ -21,10 +20,9 @@ const WRITES: [&str; 14] = [
 ];
 
 /// The files that may have such code, and why.
-const WRITERS: [(&str, &str); 13] = [
+const WRITERS: [(&str, &str); 12] = [
     ("panel/src/follow_ups/engine.rs", "the engine"),
     ("panel/src/follow_ups/store.rs", "the queries"),
-    ("panel/src/released/mod.rs", "a released path"),
     ("panel/src/follow_ups/upgraded.rs", "the audit events of a migration"),
     ("panel/src/follow_ups/own.rs", "a user creates an action"),
     ("panel/src/follow_ups/management.rs", "a user changes, cancels or escalates a task"),
