@@ -10,7 +10,7 @@ use permanence_service::access::is_in_scope;
 use permanence_service::{Caller, ServiceError, case_people, spelled_like};
 use permanence_store::ids::CaseId;
 use permanence_store::keyset::{after, before};
-use permanence_store::schema::{attendance, audit_events, bookings, cases};
+use permanence_store::schema::{audit_events, cases};
 use permanence_store::types::JsonDoc;
 use permanence_store::{
     CaseScope, Conn, Document, Filters as _, Limited, Locked, Moment, Row as _, StoreError, Tx,

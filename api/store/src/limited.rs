@@ -46,4 +46,4 @@ impl<Q: Query> Query for Limited<Q> {
     type SqlType = Q::SqlType;
 }
 
-impl<Q, C> diesel::RunQueryDsl<C> for Limited<Q> {}
+impl<Q> diesel::query_dsl::RunQueryDslSupport for Limited<Q> {}

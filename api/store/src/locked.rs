@@ -29,4 +29,4 @@ impl<Q: Query> Query for Locked<Q> {
     type SqlType = Q::SqlType;
 }
 
-impl<Q, C> diesel::RunQueryDsl<C> for Locked<Q> {}
+impl<Q> diesel::query_dsl::RunQueryDslSupport for Locked<Q> {}

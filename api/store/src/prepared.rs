@@ -38,7 +38,7 @@ impl<Q: Query> Query for Prepared<Q> {
     type SqlType = Q::SqlType;
 }
 
-impl<Q, C> diesel::RunQueryDsl<C> for Prepared<Q> {}
+impl<Q> diesel::query_dsl::RunQueryDslSupport for Prepared<Q> {}
 
 /// Like [`Prepared`], and the text for PostgreSQL is also written only once. It must be the same for every call from this place.
 ///
@@ -112,4 +112,4 @@ impl<Q: Query> Query for Written<'_, Q> {
     type SqlType = Q::SqlType;
 }
 
-impl<Q, C> diesel::RunQueryDsl<C> for Written<'_, Q> {}
+impl<Q> diesel::query_dsl::RunQueryDslSupport for Written<'_, Q> {}

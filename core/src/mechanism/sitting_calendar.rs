@@ -81,7 +81,7 @@ impl SittingCalendar {
                 context.finding(rule, error, Effect::Block, |label| format!("{label}: {anchor}."));
             answer.findings.push(finding);
         }
-        Some(anchor).filter(|_| taken)
+        taken.then_some(anchor)
     }
 
     fn calendar(

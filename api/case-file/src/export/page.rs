@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::care_events::history::PREVIOUS_PERMANENCE;
-use permanence_cases::child::child_of;
+use permanence_cases::facts::child::child_of;
 use permanence_cases::retention::kept_until;
 use permanence_cases::service::case_of;
 use permanence_core::calendar::london;

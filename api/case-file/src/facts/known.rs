@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_cases::child::{Child, child_load};
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::FactName;

@@ -2,7 +2,7 @@
 //! own permission.
 
 use permanence_api_macros::op;
-use permanence_cases::child::child_of;
+use permanence_cases::facts::child::child_of;
 use permanence_cases::record::Case;
 use permanence_cases::routes::CasePath;
 use permanence_cases::service as cases;

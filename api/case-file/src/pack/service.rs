@@ -1,10 +1,10 @@
 //! Collects the pack for one reader. Each part needs the same permission and scope as the operation that returns it alone.
 
 use itertools::Itertools as _;
-use permanence_cases::child::{Child, child_to_show};
+use permanence_cases::facts::child::{Child, child_to_show};
 use permanence_core::Finding;
 use permanence_core::rulebook::Policy;
-use permanence_drift::exceptions::listing::exception_page;
+use permanence_drift::exceptions::listing::exceptions;
 use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use permanence_pages::Document;
 use permanence_panel::bookings::agenda_page::agenda;
@@ -103,7 +103,7 @@ async fn drift(reader: &Reader, id: CaseId) -> Result<Vec<Finding>, ServiceError
     };
     let filter = ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() };
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, services.today());
-    let (found, _) = exception_page(services, council, caller, question).await?;
+    let (found, _) = exceptions(services, council, caller, question).await?;
     Ok(found.into_iter().map(|one| one.finding).collect())
 }
 

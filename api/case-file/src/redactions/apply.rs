@@ -163,7 +163,7 @@ impl Gathered {
             let (Place::Event(at, _) | Place::Reason(at)) = piece.place else { continue };
             let Some(stored) = self.rows.get(at) else { continue };
             let row = rows.entry(at).or_insert_with(|| stored.clone());
-            let left = Some(&piece.document).filter(|_| piece.state == State::Edited);
+            let left = (piece.state == State::Edited).then_some(&piece.document);
             match (piece.place, left) {
                 (Place::Event(_, index), left) => match (row.events.get_mut(index), left) {
                     (Some(event), Some(left)) => event.document = Some(left.to_string()),

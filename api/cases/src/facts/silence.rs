@@ -129,7 +129,7 @@ impl Sheet<'_> {
             None if self.settled.contains_key(fact::SHORT_BREAKS_STARTED_ON) => {
                 let held = self.child.own_reviews().filter(|on| *on <= self.as_of);
                 let held = held.map(|on| json!({ camel(fact::REVIEW_ON): on })).collect();
-                vec![(fact::REVIEWS, Some(held).filter(|_| self.complete.delivered_to.is_none()))]
+                vec![(fact::REVIEWS, self.complete.delivered_to.is_none().then_some(held))]
             }
             None => return,
         };

@@ -8,7 +8,7 @@ use permanence_core::{CouncilCode, FactName};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;
 use permanence_store::schema::case_facts;
-use permanence_store::{Conn, Row as _, StoreError, Tx, load, of_cases, on, row};
+use permanence_store::{Conn, Row as _, StoreError, Tx, of_cases, on, row};
 
 use super::record::CaseFact;
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::evaluator::{Extent, Survey};
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Outlook, Window};

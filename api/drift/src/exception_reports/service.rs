@@ -1,8 +1,8 @@
 //! Creating and reading exception reports on overdue children.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
+use permanence_cases::facts::child::{Child, child_of, with_child};
 use permanence_core::weekly::Window;
 use permanence_core::{ClauseId, Code, CouncilCode};
 use permanence_panel::people::names::Names;

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::record::Case;
 use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::life_cycle::ExceptionReportMove;

@@ -4,7 +4,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::Finding;
 use permanence_core::weekly::Window;
 use permanence_host::plugins::Council;

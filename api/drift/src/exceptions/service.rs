@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use chrono::NaiveDate;
-use permanence_cases::child::{Child, child_load, children_load};
+use permanence_cases::facts::child::{Child, child_load, children_load};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::store::CaseFilter;
 use permanence_core::evaluation::Severity;

@@ -14,7 +14,7 @@ pub mod views;
 mod work;
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Basis, Progress, Reason, Wait};
 use permanence_core::{Code, FactName, Finding};

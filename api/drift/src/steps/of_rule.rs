@@ -92,7 +92,6 @@ fn stated(place: RecordedIn, given: &Given<'_>) -> Option<Action> {
         RecordedIn::Decision(request) => Place::Decision(request),
         RecordedIn::ExceptionReport => return Some(Action::WriteReport),
         RecordedIn::AcceptedDelay => return Some(Action::AcceptDelay(None)),
-        _ => return None,
     }))
 }
 

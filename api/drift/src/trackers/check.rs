@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::assessment::Assessment;
-use permanence_cases::child::child_of;
+use permanence_cases::facts::child::child_of;
 use permanence_core::contract::fact;
 use permanence_core::{Capability, Code};
 use permanence_service::{CouncilContext, ServiceError};

@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
-use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
+use permanence_cases::facts::child::{Child, child_of, with_child};
 use permanence_core::contract::fact;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Policy, Tracker};

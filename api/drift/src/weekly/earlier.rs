@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
-use permanence_cases::child::{Child, children_as_stored, split_withdrawn};
+use permanence_cases::facts::child::{Child, children_as_stored, split_withdrawn};
 use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
 use permanence_cases::record::{Case, CaseStatus};

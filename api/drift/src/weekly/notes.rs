@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{Months, NaiveDate};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::Code;
 use permanence_core::weekly::{Reason, Reported};
 use permanence_returns::format::Table;

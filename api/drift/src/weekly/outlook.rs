@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::syncs::{Syncs, Unsent};
 use permanence_core::care::{CareState, Involvement, Timeline};
 use permanence_core::code::camel;

@@ -1,7 +1,7 @@
 //! Reasons for listing a child that come from the state of their records, not from a rule.
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::imported::details_of;
 use permanence_cases::syncs::Unsent;
 use permanence_core::care::Doubt;

@@ -10,8 +10,7 @@ use permanence_core::evaluator::{Evaluation, Extent};
 use permanence_core::rulebook::{CouncilPolicy, Policy, Step};
 use permanence_core::statute;
 use permanence_core::{
-    Answer, Capability, ClauseId, CouncilCode, FactError, FactName, FactValue, Facts, Finding,
-    Request,
+    Answer, Capability, ClauseId, CouncilCode, FactError, FactName, FactValue, Facts, Request,
 };
 use permanence_plugin_abi::BATCH_LIMIT;
 use serde::Serialize;

@@ -105,7 +105,7 @@ pub(super) fn policy_of(json: &str) -> Result<CouncilPolicy, Vec<LoadProblem>> {
 
 fn document_of(json: &str) -> Result<PolicyDocument, Vec<LoadProblem>> {
     PolicyDocument::from_json(json)
-        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))
+        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")).into())
 }
 
 /// The schemas, and what else the program checks in each edition.

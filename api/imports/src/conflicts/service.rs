@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::origin::NOTE;
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::child::{Child, children_load};
+use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::imported::{Imported, SYNCED, details_of};
 use permanence_cases::last_sent::Sender;
 use permanence_cases::merged::merged_into;

@@ -4,7 +4,7 @@
 //! a policy may count a hearing that prepared the admission.
 
 use chrono::{Months, NaiveDate};
-use permanence_cases::child::children_load;
+use permanence_cases::facts::child::children_load;
 use permanence_returns::report::{Action, Severity};
 use permanence_service::ServiceError;
 

@@ -155,7 +155,7 @@ impl Update<'_> {
                 if is_of_ssd && self.context.staff.lacks(text) {
                     unmatched = Some((id.clone(), text.clone()));
                 }
-                offer(&mut worker, Some(id).filter(|_| !allocation.has_ended));
+                offer(&mut worker, (!allocation.has_ended).then_some(id));
                 names_worker = true;
             }
         }

@@ -82,9 +82,8 @@ impl Update<'_> {
         events: impl IntoIterator<Item = &'e CareEvent>,
         lists: &[ListedFacts],
     ) -> Evidence {
-        let mut evidence = Evidence::default();
-        evidence.sources = sources;
-        evidence.date_of_birth = self.case.date_of_birth;
+        let mut evidence =
+            Evidence { sources, date_of_birth: self.case.date_of_birth, ..Evidence::default() };
         if !is_in_care(&evidence.sources) {
             evidence.records = records_of_care(events, lists, self.context.today);
         }

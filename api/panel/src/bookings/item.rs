@@ -1,7 +1,7 @@
 //! An agenda item: a booking with all records that policy questions about it need.
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::contract::Papers;
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::kinds::CareEventKind;
-use permanence_cases::child::{Child, child_load};
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AnyId, CaseId};

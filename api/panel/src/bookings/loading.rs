@@ -1,6 +1,6 @@
 //! Loads the items of a sitting. One item and a whole agenda need the same number of statements.
 
-use permanence_cases::child::children_load;
+use permanence_cases::facts::child::children_load;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::task::OBTAIN_DECISION;

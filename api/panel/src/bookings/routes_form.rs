@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 use permanence_api_macros::{dto, op};
-use permanence_cases::child::{Child, child_load};
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::routes::CasePath;
 use permanence_core::Code;
 use permanence_core::contract::code::SOCIAL_WORKER;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::{DateTime, NaiveDate, Utc};
 use futures_util::future::join;
 use itertools::Itertools as _;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::care::About;
 use permanence_core::contract::Output;
 use permanence_core::panel::Due;

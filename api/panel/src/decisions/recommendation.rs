@@ -2,14 +2,13 @@
 //! decision refers to the recommendation.
 
 use permanence_core::contract::code::PANEL;
-use permanence_core::{Code, Effect, Finding};
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
 
 use super::hearing::Hearing;
 use super::judgement::{check, not_before_sitting};
-use super::outcomes::{UNKNOWN_OUTCOME, outcomes_of, require_among};
+use super::outcomes::{outcomes_of, require_among};
 use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};

@@ -3,8 +3,8 @@
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_cases::child::child_load;
 use permanence_cases::closure::refuse_after_closure;
+use permanence_cases::facts::child::child_load;
 use permanence_cases::posts::NO_POST;
 use permanence_cases::posts::roles_in_post;
 use permanence_cases::record::Case;

@@ -28,17 +28,17 @@ struct Vacancy {
 }
 
 /// The panels of a policy that have no appointed chair.
-pub async fn panels_without_chair<'a>(
+pub async fn panels_without_chair(
     conn: &mut Conn,
     council: &CouncilCode,
-    policy: &'a Policy,
+    policy: &Policy,
     today: NaiveDate,
-) -> Result<Vec<&'a Code>, StoreError> {
+) -> Result<Vec<Code>, StoreError> {
     let all = MemberFilter::default();
     let terms = panel_member_list(conn, council, &all, None, i64::from(i32::MAX)).await?;
     let (posts, panels) =
         (ChairPosts::of(policy), policy.rulebook.panels.iter().map(|it| &it.code));
-    Ok(panels.filter(|it| vacancy(&terms, &posts, it.as_str(), today).is_some()).collect())
+    Ok(panels.filter(|it| vacancy(&terms, &posts, it.as_str(), today).is_some()).cloned().collect())
 }
 
 fn vacancy(

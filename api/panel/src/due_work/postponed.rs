@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 
 use chrono::{Days, NaiveDate};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::facts::stated::Stated;
 use permanence_core::care::Timeline;
 use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING};

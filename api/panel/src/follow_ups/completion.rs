@@ -280,7 +280,7 @@ pub(crate) async fn store_change_in_txn(
     Ok(follow_up)
 }
 
-pub(super) fn refuse_approval(follow_up: &FollowUp) -> Result<(), ServiceError> {
+fn refuse_approval(follow_up: &FollowUp) -> Result<(), ServiceError> {
     if Step::of(follow_up) == Some(Step::Approve) {
         return Err(ServiceError::Conflict(
             "The chair's approval completes this. Use approveSittingMinutes.".into(),

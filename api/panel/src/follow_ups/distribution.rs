@@ -1,7 +1,7 @@
 //! Checks a distribution of minutes against the council's policy: who may receive them, and who has not received them yet.
 
 use chrono::NaiveDate;
-use permanence_cases::child::child_of;
+use permanence_cases::facts::child::child_of;
 use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, Reading, fact};

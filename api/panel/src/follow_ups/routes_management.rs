@@ -18,7 +18,6 @@ use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
 use super::assignees::warnings;
-use super::judgement::load_any;
 use super::management;
 use super::management::FollowUpChanges;
 use super::own::{self, CreatedAction, OwnAction};

@@ -7,7 +7,6 @@ use permanence_core::panel::Notice;
 use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
 use permanence_service::access::chairs::Chairing;
-use permanence_service::pages::one_more;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
@@ -15,12 +14,10 @@ use serde_json::{Map, Value, json};
 
 use super::of_council::{PostHolder, is_of_council};
 use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, Wanted};
-use super::siblings::once;
-use super::stand_ins::{MinutesOf, minutes_once};
-use super::store::{follow_up_get, follow_up_get_within, follow_up_list};
+use super::store::{follow_up_get, follow_up_get_within};
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
-use crate::due_work::{About, Extent, catch_up, catch_up_within};
+use crate::due_work::{About, Extent, catch_up};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {

@@ -12,7 +12,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::approval::approvable;
-use super::completion::{refuse_approval, status_after};
+use super::completion::status_after;
 use super::for_post::right_to_change;
 use super::management::{cancellable, escalatable};
 use super::marks::Marks;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::facts::stated::{Named, Stated};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{FIRST_SAVED_ON, Record, RecordKind};

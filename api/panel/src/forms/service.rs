@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use permanence_cases::care_events::service::case_of;
-use permanence_cases::child::{Child, child_load};
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::merged::unmerged_in_txn;
 use permanence_cases::store::case_get;
 use permanence_core::Code;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_cases::child::{Child, child_load};
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::service::visible;
 use permanence_core::code::camel;
 use permanence_core::contract::code::{PANEL_CHAIR, is_favourable};

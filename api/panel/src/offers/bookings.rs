@@ -222,7 +222,7 @@ impl<'a> Deciding<'a> {
     pub(super) fn speaks_for<'p>(&self, any: impl IntoIterator<Item = &'p str>) -> Check {
         let Some(posts) = &self.posts else { return Ok(()) };
         let case = self.hearing.item.map(|it| &it.child.case);
-        any_of(any.into_iter().map(|post| posts.require(self.context, post, case)))
+        any_of(any.into_iter().map(|post| posts.require(post, case)))
     }
 
     /// Whether the caller holds a post that gives an outcome.

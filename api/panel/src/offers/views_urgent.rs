@@ -1,7 +1,7 @@
 //! The outcomes of a decision outside panel, each with its form.
 
 use itertools::Itertools as _;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::posts::roles_in_post;
 use permanence_core::Code;
 use permanence_core::contract::fact;

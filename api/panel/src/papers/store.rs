@@ -5,7 +5,7 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::panel::details::readable;
-use permanence_store::ids::{BookingId, CaseId, PaperworkId};
+use permanence_store::ids::{CaseId, PaperworkId};
 use permanence_store::schema::paperwork;
 use permanence_store::{Conn, Document, StoreError, load, row};
 

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use chrono::NaiveDate;
-use permanence_cases::child::{Child, child_load};
 use permanence_cases::closure::{closed, refuse_closed};
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::record::Case;
 use permanence_core::panel::places::{
     SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,

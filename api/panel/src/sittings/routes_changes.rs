@@ -13,7 +13,7 @@ use super::findings::add_to_sittings;
 use super::routes::SittingPath;
 use super::views::SittingView;
 use super::views_sessions::{SessionInput, settings};
-use super::{changes, reinstatement, service};
+use super::{changes, reinstatement};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(update_sitting).add(reinstate_sitting);

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use chrono::{Months, NaiveDate};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::calendar::Period;
 use permanence_core::care::Home;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::calendar::Period;
 use permanence_core::care::{CareHistory, FromAdmission, Gap, Stability, Timeliness};
 use permanence_core::contract::fact;

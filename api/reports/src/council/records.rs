@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_cases::child::{Child, children_load};
+use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::merged::duplicates;
 use permanence_cases::record::CaseFilter;
 use permanence_core::CouncilCode;

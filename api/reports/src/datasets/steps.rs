@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::care_events::history::{EPISODE, PLACED_FOR_ADOPTION};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::care_event_list_with_withdrawn;
-use permanence_cases::child::{Child, children_load};
+use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::store::case_fact_list_withdrawn;

@@ -17,7 +17,7 @@ use crate::report::Rule;
 /// How many bytes of a file are read to detect the separator.
 const MAX_SAMPLE_BYTES: u64 = 64 << 10;
 
-const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
+const SEPARATORS: [u8; 4] = *b",;\t|";
 
 pub(super) fn read(
     name: &str,

@@ -1,6 +1,6 @@
 //! Gives the rules what people have typed under "Missing data by child", as an imported table of facts.
 
-use permanence_cases::child::child_of;
+use permanence_cases::facts::child::child_of;
 use permanence_core::rulebook::Policy;
 use permanence_drift::weekly::lists::{ListKind, Weekly};
 use permanence_drift::weekly::service::References;

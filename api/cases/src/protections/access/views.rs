@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_core::{Code, Effect, Finding};
+use permanence_core::Finding;
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;

@@ -14,7 +14,7 @@ use std::sync::{Arc, OnceLock};
 
 use chrono::{Days, NaiveDate};
 use futures_util::{TryStreamExt as _, stream};
-use permanence_cases::child::{Child, child_load, children_load};
+use permanence_cases::facts::child::{Child, child_load, children_load};
 use permanence_cases::merged::merged_into;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::weekly::Window;

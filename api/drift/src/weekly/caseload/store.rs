@@ -1,13 +1,13 @@
 //! Reads the columns of each case that decide whose lists include it.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
+use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::ADULT_AGE;
 use permanence_store::ids::CaseId;
-use permanence_store::schema::{attendance, bookings, cases};
-use permanence_store::{CaseScope, Conn, Filters as _, Moment, StoreError, load, within_scope};
+use permanence_store::schema::cases;
+use permanence_store::{Conn, Filters as _, Moment, StoreError, load};
 
 /// What the cases of a group have in common. Most callers see all of them or none.
 #[derive(Clone, Default, PartialEq, Eq)]

@@ -95,7 +95,6 @@ impl<'a> Comparison<'a, '_> {
                     format!("The records no longer have the match of {on}."),
                 )
             }
-            _ => return None,
         })
     }
 }

@@ -1,7 +1,7 @@
 //! Asks the council's policy all that a child's tasks depend on, so that the kinds of task need no IO.
 
 use chrono::{Days, NaiveDate};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::stated::Stated;
 use permanence_cases::merged::entered_at;

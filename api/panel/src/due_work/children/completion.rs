@@ -1,7 +1,7 @@
 //! Completes follow-ups by the records that a rulebook names under `completes`, and opens them again when the record is gone.
 
 use chrono::{Days, NaiveDate};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::FactName;
 use permanence_core::code::camel;
 use permanence_core::contract::code::MINUTES;

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_cases::child::{Child, children_load};
+use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::{Unsealed, unsealed};
 use permanence_core::CouncilCode;

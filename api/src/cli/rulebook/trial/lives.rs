@@ -3,7 +3,7 @@
 use chrono::{NaiveDate, TimeDelta};
 use fastrand::Rng;
 use permanence_cases::care_events::history::drafts;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::Facts;
 use permanence_core::care::{CareHistory, CodedValue as _, Placement, Provider};
 use permanence_core::contract::fact;

@@ -2,7 +2,7 @@
 
 use chrono::{NaiveDate, TimeDelta};
 use itertools::{Itertools as _, iproduct};
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::care::{LegalStatus, Placement};
 use permanence_core::mechanism::Mechanism;
 use permanence_core::{ClauseId, Code, FactName, PermanenceOption, Question};

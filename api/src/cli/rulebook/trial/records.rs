@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate};
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::stated::{Named, Stated};
 use permanence_core::contract::fact;

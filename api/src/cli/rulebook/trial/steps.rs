@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::iproduct;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_core::contract::code::is_unfavourable;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::{fact, origin};
