@@ -233,15 +233,18 @@ async fn list_cases(
     if wanted != RetentionFilter::default() {
         let (cases, next) = retention::list(who.services(), &caller, question, wanted).await?;
         return listing.complete(who.sees_all()).page(
-            cases.iter().map(|(case, it)| CaseView::new(case, it).checked(case, &offers)),
+            cases.iter().map(|(case, it)| {
+                CaseView::new(case, Some(it), &caller.access.seal).checked(case, &offers)
+            }),
             next,
         );
     }
     let (cases, next) =
         service::list(who.services(), &caller, (question, Vec::new()), Details::Shown).await?;
-    listing
-        .complete(who.sees_all())
-        .page(cases.iter().map(|it| CaseView::from(it).checked(it, &offers)), next)
+    listing.complete(who.sees_all()).page(
+        cases.iter().map(|it| CaseView::new(it, None, &caller.access.seal).checked(it, &offers)),
+        next,
+    )
 }
 
 /// Create a case
@@ -262,13 +265,13 @@ async fn create_case(
     body: Json<CaseCreate>,
 ) -> Reply<Created<CaseView>> {
     let caller = who.caller();
-    let council = caller.council.clone();
+    let (council, seal) = (caller.council.clone(), caller.access.seal.clone());
     let kept = retention::of_new_case(who.services(), &caller, body.date_of_birth).await?;
     let offers = CaseOffers::of_one(who.services(), &caller, None).await;
     let answer = move |case: &Case| {
         let location = format!("/v1/councils/{council}/cases/{}", case.id);
         Ok(Created::with_tag(
-            CaseView::new(case, &kept).checked(case, &offers),
+            CaseView::new(case, Some(&kept), &seal).checked(case, &offers),
             location,
             &tag(case, &kept),
         ))

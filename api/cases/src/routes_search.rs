@@ -87,7 +87,7 @@ async fn search_cases(
         service::list(who.services(), &caller, (question, aliases), Details::Shown).await?;
     let offers = CaseOffers::of_list(who.services(), &caller);
     listing.complete(who.sees_all()).page(
-        cases.iter().map(|it| CaseView::from(it).checked(it, &offers)),
+        cases.iter().map(|it| CaseView::new(it, None, &caller.access.seal).checked(it, &offers)),
         next.map(|next| (search, next)),
     )
 }

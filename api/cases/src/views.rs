@@ -114,7 +114,7 @@ pub struct CaseView {
     pub retention: Option<CaseRetention>,
     /// The child's people, the social worker first.
     #[rule(items(0, 100))]
-    #[value(unsealed_people(case))]
+    #[value(Vec::new())]
     pub people: Vec<CasePersonEntry>,
     /// Version, to send as `If-Match` when changing the case.
     #[rule(len(1, 100))]
@@ -134,8 +134,8 @@ pub struct CaseView {
     pub not_offered: Option<NotOffered>,
 }
 
-fn unsealed_people(case: &Case) -> Vec<CasePersonEntry> {
-    let order_on = Seal::of_request().up_to(case.id);
+fn unsealed_people(case: &Case, seal: &Seal) -> Vec<CasePersonEntry> {
+    let order_on = seal.up_to(case.id);
     case_people::of(case)
         .into_iter()
         .filter(|it| !it.was_carer_by(order_on))
@@ -144,8 +144,10 @@ fn unsealed_people(case: &Case) -> Vec<CasePersonEntry> {
 }
 
 impl CaseView {
-    pub fn new(case: &Case, retention: &Retention) -> Self {
-        Self { retention: Some(retention.into()), ..Self::from(case) }
+    /// A list has no `retention`, unless it was asked for.
+    pub fn new(case: &Case, retention: Option<&Retention>, seal: &Seal) -> Self {
+        let (retention, people) = (retention.map(Into::into), unsealed_people(case, seal));
+        Self { retention, people, ..Self::from(case) }
     }
 
     /// Takes back the offers that the caller's posts or the policy do not allow.
@@ -176,7 +178,7 @@ impl CaseView {
         let retention = retention::service::get(services, caller, case).await?;
         let offers = CaseOffers::of_one(services, caller, Some(case)).await;
         Ok(Tagged::with_tag(
-            Self::new(case, &retention).checked(case, &offers),
+            Self::new(case, Some(&retention), &caller.access.seal).checked(case, &offers),
             tag(case, &retention),
         ))
     }

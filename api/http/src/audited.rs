@@ -9,6 +9,7 @@ use futures_util::future::LocalBoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_service::Caller;
+use permanence_service::access::CallerAccess;
 use permanence_service::audit::access::{Named, record_disclosure, record_refusal};
 use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in};
 use permanence_service::rights::{Principal, Rights};
@@ -92,6 +93,7 @@ fn without_permission(request: &HttpRequest, state: &State) -> Option<Caller> {
             role: principal.roles.first().map(|role| role.as_str().to_owned()),
         },
         scope: CaseScope::default(),
+        access: CallerAccess::unread(),
         rights: Rights::of(principal),
         request_id: extensions.get::<RequestId>().map(|id| id.as_str().to_owned()),
         operation: route.operation?,

@@ -11,7 +11,6 @@ use actix_web::web::{Data, Payload};
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use itertools::Itertools as _;
 use matchit::InsertError;
-use permanence_service::access::sealed::withholding;
 use permanence_service::audit::changed::noting_changes;
 
 use crate::Endpoint;
@@ -98,7 +97,7 @@ pub(super) async fn dispatch(
     payload: Payload,
 ) -> Result<HttpResponse, Error> {
     let operation = (router.find(&request)?.call)(request.clone(), payload.into_inner());
-    withholding(noting_changes(audited(&request, operation))).await
+    noting_changes(audited(&request, operation)).await
 }
 
 /// The response to a path that the server does not have.

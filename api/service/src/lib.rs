@@ -45,7 +45,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
-use access::sealed::Seal;
+use access::CallerAccess;
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::CouncilCode;
 use permanence_host::plugins::{Council, Councils};
@@ -110,13 +110,14 @@ pub struct Services {
 pub type BookingVersion = (BookingId, i64, DateTime<Utc>);
 
 /// The caller, the council and the caller's scope.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub struct Caller {
     pub council: CouncilCode,
     /// The caller, for the audit trail.
     pub actor: Actor,
     /// The cases that the caller can see. Every query is limited to them.
     pub scope: CaseScope,
+    pub access: CallerAccess,
     pub rights: Rights,
     pub request_id: Option<String>,
     /// Operation id of the API, such as `createCase`; for a job, its own name.
@@ -132,9 +133,7 @@ impl Services {
 
     #[must_use]
     pub fn work(&self, caller: &Caller) -> Work {
-        let is_server = caller.actor.id == JOBS_ACTOR && caller.actor.role.is_none();
-        let seal = if is_server { Seal::without_caller() } else { Seal::of_request() };
-        Work { store: self.store.clone(), caller: caller.clone(), seal, now: self.now() }
+        Work { store: self.store.clone(), caller: caller.clone(), now: self.now() }
     }
 
     pub fn context(&self, caller: Caller) -> Result<CouncilContext, ServiceError> {
@@ -178,10 +177,18 @@ impl Caller {
             council: council.clone(),
             actor: Actor { id: JOBS_ACTOR.to_owned(), role: None },
             scope: CaseScope::all(),
+            access: CallerAccess::of_server(),
             rights: Rights::default(),
             request_id: None,
             operation: "runJobs",
         }
+    }
+
+    /// The server, when it works for a user or a folder outside a request.
+    #[must_use]
+    pub fn of_background(council: &CouncilCode, actor_id: &str, operation: &'static str) -> Self {
+        let actor = Actor { id: actor_id.to_owned(), role: None };
+        Self { actor, operation, access: CallerAccess::unread(), ..Self::of_jobs(council) }
     }
 
     /// Records a changed record in the audit trail, as part of the transaction of the change.

@@ -9,8 +9,6 @@ use permanence_store::keyed::{Create, Update};
 use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
-use crate::access::chairs::Chairing;
-use crate::access::cover::Covering;
 use crate::access::readers::{Ways, withheld};
 use crate::access::sealed::Seal;
 use crate::audit::changed::note_changed;
@@ -31,7 +29,6 @@ pub fn current<T: Audited>(found: Option<T>, admits: &Admits) -> Result<T, Servi
 pub struct Work {
     pub(crate) store: Store,
     pub(crate) caller: Caller,
-    pub(crate) seal: Seal,
     pub now: DateTime<Utc>,
 }
 
@@ -41,16 +38,9 @@ impl Work {
         self,
         work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
     ) -> Result<T, ServiceError> {
-        let Self { store, caller, seal, now } = self;
-        let chairing = Chairing::of_request();
-        let covering = Covering::of_request();
+        let Self { store, caller, now } = self;
         let noting = async move |tx: &mut Tx| {
-            let done = seal
-                .over(Chairing::over(
-                    chairing,
-                    covering.over(Box::pin(work(&mut Unit::new(tx, &caller, now)))),
-                ))
-                .await?;
+            let done = Box::pin(work(&mut Unit::new(tx, &caller, now))).await?;
             let changed = audit_cases_changed_in_txn(tx, &caller.actor, caller.operation);
             Ok::<_, ServiceError>((done, caller, changed))
         };
@@ -119,12 +109,12 @@ impl Work {
         Ok(seal.page(found.await?, limit, key))
     }
 
-    /// What is sealed for the caller. On a thread other than that of their request, it is read from the database.
+    /// What is sealed for the caller. If that is not known yet, it is read from the database.
     pub async fn seal(&self) -> Result<Seal, ServiceError> {
-        if self.seal.is_known() {
-            return Ok(self.seal.clone());
+        let Caller { council, actor, access, .. } = &self.caller;
+        if access.seal.is_known() {
+            return Ok(access.seal.clone());
         }
-        let Caller { council, actor, .. } = &self.caller;
         let read =
             async |conn: &mut Conn| withheld(conn, council, &actor.id, self.now, Ways::ALL).await;
         Ok(Box::pin(self.store.read(read)).await?.sealed.into())

@@ -20,7 +20,6 @@ use permanence_http::{
     ETag, IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply,
     Routes, Tagged,
 };
-use permanence_service::access::sealed::Seal;
 use permanence_service::{Caller, ServiceError, Services};
 use serde_json::Value;
 use uuid::Uuid;
@@ -220,7 +219,7 @@ async fn put_case_fact(
         Ok(known) if known.known_on.is_none() => CaseFactView::from(&known),
         Ok(_) | Err(ServiceError::NotFound) => CaseFactView {
             applies: false,
-            ..CaseFactView::from(&known::of_person(&fact, &[], &Seal::of_request()))
+            ..CaseFactView::from(&known::of_person(&fact, &[], &caller.access.seal))
         },
         Err(other) => return Err(other.into()),
     };

@@ -15,7 +15,7 @@ pub(super) async fn case_view(
     case: &Case,
     retention: &Retention,
 ) -> CaseView {
-    let mut view = CaseView::new(case, retention);
+    let mut view = CaseView::new(case, Some(retention), &caller.access.seal);
     if let Some(into) = merged_into(case).filter(|_| caller.rights.has(Right::CasesWrite)) {
         let check = undo::check(services, caller, [into, case.id]).await;
         view.operations.require([("undoCaseMerge", check)]);

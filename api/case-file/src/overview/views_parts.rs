@@ -42,7 +42,6 @@ use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::service as tasks;
 use permanence_panel::tasks::titles::Titles;
-use permanence_service::access::sealed::Seal;
 use permanence_service::{CouncilContext, ServiceError};
 use tokio::try_join;
 
@@ -108,7 +107,7 @@ pub(super) async fn overview(
         id: case.id,
         etag: case.etag.clone(),
         case,
-        facts: of_sheet(sheet, &Seal::of_request())
+        facts: of_sheet(sheet, &caller.access.seal)
             .iter()
             .take(MAX_ENTRIES.into())
             .map(CaseFactView::from)
@@ -193,7 +192,7 @@ async fn panel_part(
 
 async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, ServiceError> {
     let Some(context) = &readers.drift else { return Ok(DriftPart::default()) };
-    let sight = Sight::of_request(readers.panel.as_ref().map(|it| &it.caller));
+    let sight = Sight::of(&context.caller, readers.panel.as_ref().map(|it| &it.caller));
     let (case, today) = (&sheet.child.case, sheet.as_of);
     let filter = ExceptionFilter { case_id: Some(case.id), ..ExceptionFilter::default() };
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);

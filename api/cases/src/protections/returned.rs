@@ -28,9 +28,7 @@ const CASES_AT_ONCE: usize = 1_000;
 /// The author of what the destruction log changes.
 #[must_use]
 pub fn log_caller(council: &CouncilCode, operation: &'static str) -> Caller {
-    let mut caller = Caller { operation, ..Caller::of_jobs(council) };
-    LOG_ACTOR.clone_into(&mut caller.actor.id);
-    caller
+    Caller::of_background(council, LOG_ACTOR, operation)
 }
 
 /// Keeps the line of a lost case. The child may have been entered again already.

@@ -41,7 +41,8 @@ pub async fn exceptions(
 ) -> Result<(Vec<DriftException>, Option<ExceptionCursor>), ServiceError> {
     let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
     let context = CouncilContext { services, caller, council };
-    let (page, next) = page_with_steps(&context, &question, &Sight::of_request(None)).await?;
+    let (page, next) =
+        page_with_steps(&context, &question, &Sight::of(&context.caller, None)).await?;
     Ok((page.into_iter().map(|it| it.exception).collect(), next))
 }
 

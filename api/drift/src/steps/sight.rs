@@ -24,14 +24,14 @@ impl Sight {
     /// For a command, whose user has all records.
     #[must_use]
     pub fn whole() -> Self {
-        Self { panels: CaseScope::all(), seal: Seal::without_caller() }
+        Self { panels: CaseScope::all(), seal: Seal::nothing() }
     }
 
-    /// For the running request. `of_panels` is its caller with the permission `panel.read`, if they have it.
+    /// `of_panels` is the same reader with the permission `panel.read`, if they have it.
     #[must_use]
-    pub fn of_request(of_panels: Option<&Caller>) -> Self {
+    pub fn of(reader: &Caller, of_panels: Option<&Caller>) -> Self {
         let panels = of_panels.map(|it| it.scope.clone()).unwrap_or_default();
-        Self { panels, seal: Seal::of_request() }
+        Self { panels, seal: reader.access.seal.clone() }
     }
 
     /// The step on this case as the reader may see it.

@@ -163,7 +163,7 @@ pub struct StepForm {
 /// Any error of the store.
 pub(crate) async fn sight_of(who: &Authz<scope::ExceptionsRead>) -> Reply<Sight> {
     let of_panels = who.if_permitted::<scope::PanelRead>().await?;
-    Ok(Sight::of_request(of_panels.map(|it| it.caller()).as_ref()))
+    Ok(Sight::of(&who.caller(), of_panels.map(|it| it.caller()).as_ref()))
 }
 
 impl NextStep {

@@ -93,6 +93,7 @@ impl Weekly {
         window: Window,
         since: Option<NaiveDate>,
         parts: Vec<Arc<Lists>>,
+        sight: Sight,
         dictionary: &Dictionary,
         is_untracked_step: impl Fn(&ClauseId) -> bool,
     ) -> Self {
@@ -103,7 +104,7 @@ impl Weekly {
             since,
             is_complete: true,
             refused_rows: 0,
-            sight: Sight::of_request(None),
+            sight,
             families: Families::default(),
             names: Names::default(),
             merged: HashSet::new(),

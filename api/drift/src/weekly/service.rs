@@ -162,7 +162,8 @@ async fn lists(
         !context.council.has_tracking_day()
             && policy.rules_of(clause).any(|rule| rule.step.is_some())
     };
-    Ok(Weekly::new(window, since, parts, policy.dictionary(), is_untracked_step))
+    let sight = Sight::of(&context.caller, None);
+    Ok(Weekly::new(window, since, parts, sight, policy.dictionary(), is_untracked_step))
 }
 
 /// Whether one of these cases is open.

@@ -2,7 +2,6 @@
 
 use actix_web::HttpRequest;
 use permanence_core::CouncilCode;
-use permanence_service::access::sealed::withhold;
 use permanence_store::ids::AnyId;
 
 use permanence_service::Services;
@@ -49,9 +48,7 @@ impl Address {
     ) -> Result<Limits, Problem> {
         let mut limits =
             Limits::of(services, council, principal, right, self.of_sitting, list).await?;
-        limits.apply();
-        let is_withheld = withhold(&limits.sealed);
-        limits.hide_sealed(|sealed| !is_withheld || self.all.iter().any(|id| sealed.covers(*id)));
+        limits.hide_sealed(|sealed| self.all.iter().any(|id| sealed.covers(*id)));
         Ok(limits)
     }
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use permanence_core::CouncilCode;
 use permanence_service::access::chairs::{Chairing, not_in_the_chair};
 
-use permanence_service::access::Limits;
+use permanence_service::access::{CallerAccess, Limits};
 use permanence_service::rights::{Scope, reach, scope};
 use permanence_service::{Caller, CouncilContext, Services};
 use permanence_store::CaseScope;
@@ -28,6 +28,8 @@ pub struct Authz<S> {
     pub(super) request_id: Option<String>,
     pub(super) operation: &'static str,
     pub(super) limits: Limits,
+    /// That of this permission, and of those from which [`also`](Self::also) has led to it.
+    pub(super) access: CallerAccess,
     pub(super) address: Address,
     pub(super) state: State,
     pub(super) scope: PhantomData<S>,
@@ -50,6 +52,7 @@ impl<S: Scope> Authz<S> {
                     .map(|role| role.as_str().to_owned()),
             },
             scope: self.scope_of(S::RIGHT),
+            access: self.access.clone(),
             rights: Rights::of(principal),
             request_id: self.request_id.clone(),
             operation: self.operation,
@@ -169,6 +172,7 @@ impl<S> Authz<S> {
             .await?;
         Ok(Authz {
             reach: limits.reach(&self.principal, T::RIGHT),
+            access: self.access.and(&limits),
             limits,
             address: self.address.clone(),
             council: self.council.clone(),

@@ -17,8 +17,8 @@ use utoipa::openapi::schema::Schema;
 
 use permanence_host::plugins::Councils;
 use permanence_service::Services;
-use permanence_service::access::Limits;
 use permanence_service::access::readers::AccessList;
+use permanence_service::access::{CallerAccess, Limits};
 use permanence_service::rights::{Right, Scope};
 
 use super::address::Address;
@@ -80,7 +80,7 @@ impl<S: Scope> PendingAuthz<S> {
             let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
             return Err(Problem::new(ProblemCode::Forbidden, detail));
         }
-        let who = Authz { limits, ..self.who }.into_chair()?;
+        let who = Authz { access: CallerAccess::from(&limits), limits, ..self.who }.into_chair()?;
         let caller = who.caller();
         let mut permissions = Permissions {
             held: caller.rights,
@@ -152,6 +152,7 @@ impl<S: Scope> FromRequest for PendingAuthz<S> {
                 request_id,
                 operation,
                 limits,
+                access: CallerAccess::unread(),
                 address,
                 state,
                 scope,

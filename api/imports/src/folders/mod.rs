@@ -21,7 +21,6 @@ use permanence_returns::Declared;
 use permanence_service::config::ImportFolder;
 use permanence_service::{Caller, Creation, Fault, Idempotent, ServiceError, Services};
 use permanence_store::StoreError;
-use permanence_store::audit::record::Actor;
 use permanence_store::ids::ImportId;
 use tokio::sync::oneshot;
 
@@ -112,8 +111,7 @@ impl Folder {
     }
 
     async fn scan(&mut self, services: &Services) {
-        let actor = Actor { id: ACTOR.to_owned(), role: None };
-        let caller = Caller { actor, operation: "createImport", ..Caller::of_jobs(&self.council) };
+        let caller = Caller::of_background(&self.council, ACTOR, "createImport");
         let outcome = self.take_files(services, &caller).await;
         services.failures.note_scan(&self.path, outcome.is_err());
         if let Err(cause) = outcome {

@@ -12,7 +12,7 @@ use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::CouncilCode;
 use permanence_service::{Audited as _, Caller, ServiceError, Services};
 use permanence_store::audit::imports::{audit_cases_of_import, audit_changes_of_cases};
-use permanence_store::audit::record::{Actor, CaseChanges, ChangedRecord};
+use permanence_store::audit::record::{CaseChanges, ChangedRecord};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError, Tx};
 
@@ -169,8 +169,7 @@ impl Work<'_> {
     }
 
     fn caller(&self) -> Caller {
-        let actor = Actor { id: self.request.created_by.clone(), role: None };
-        Caller { actor, operation: "finishUndo", ..Caller::of_jobs(&self.council) }
+        Caller::of_background(&self.council, &self.request.created_by, "finishUndo")
     }
 
     /// Writes one transaction and returns whether this worker still holds the request.

@@ -8,7 +8,6 @@ use permanence_core::CouncilCode;
 use permanence_returns::{PlanText, reference_key};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Tx;
-use permanence_store::audit::record::Actor;
 
 use super::changes::Changes;
 use super::children::{Compared, Step};
@@ -68,8 +67,7 @@ impl<'a> Writer<'a> {
     }
 
     pub(crate) fn caller(&self) -> Caller {
-        let actor = Actor { id: self.import.created_by.clone(), role: None };
-        Caller { actor, operation: "finishImport", ..Caller::of_jobs(&self.council) }
+        Caller::of_background(&self.council, &self.import.created_by, "finishImport")
     }
 
     /// Writes a step. If records were changed in the meantime, the step keeps the children, so that they can be compared again.

@@ -2,7 +2,7 @@
 
 use permanence_core::Capability;
 use permanence_core::contract::Quorum;
-use permanence_service::access::chairs::{ChairPosts, Chairing};
+use permanence_service::access::chairs::ChairPosts;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, Fault, ServiceError, Subject};
@@ -109,7 +109,7 @@ pub(crate) async fn late_seat(
     // The role alone lets a chair run a panel that has no appointed one, but does not open its cases.
     if sitting.held_on < context.services.today()
         && caller.rights.manages_only_as_chair()
-        && Chairing::of_request().is_some_and(|it| !it.is_appointed_to(&sitting.panel))
+        && caller.access.chairing.as_ref().is_some_and(|it| !it.is_appointed_to(&sitting.panel))
     {
         let posts = ChairPosts::of(context.policy(context.services.today())?);
         let chairs = |it: &Attendance| posts.seats(sitting.panel.as_str(), it);

@@ -3,11 +3,10 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::rights::{Right, Rights};
+use permanence_service::rights::Right;
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError, Services, audited, current,
 };
-use permanence_store::audit::record::Actor;
 use permanence_store::ids::CalendarFeedId;
 use permanence_store::{CaseScope, Conn, StoreError};
 use sha2::{Digest as _, Sha256};
@@ -151,14 +150,8 @@ pub async fn read(
     if known.iter().any(|person| person.has_left(services.today())) {
         return Err(ServiceError::NotFound);
     }
-    let caller = Caller {
-        council: council.clone(),
-        actor: Actor { id: feed.created_by, role: None },
-        scope: CaseScope::default(),
-        rights: Rights::default(),
-        request_id: None,
-        operation: "getCalendar",
-    };
+    let owner = Caller::of_background(council, &feed.created_by, "getCalendar");
+    let caller = Caller { scope: CaseScope::default(), ..owner };
     content::write(&services.context(caller)?, &feed.of).await
 }
 

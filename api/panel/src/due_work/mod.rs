@@ -20,7 +20,6 @@ mod syncs;
 use chrono::NaiveDate;
 use futures_util::future::LocalBoxFuture;
 use permanence_core::Code;
-use permanence_service::access::chairs::Chairing;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
@@ -107,7 +106,7 @@ pub fn catch_up<'a>(
                 && sitting_id.is_none()
                 && filter.booking_id.is_none()
                 && filter.decision_id.is_none();
-            if of_council && (context.caller.scope.all || Chairing::request_has(None)) {
+            if of_council && (context.caller.scope.all || context.caller.access.chairs(None)) {
                 crate::duties::actions::settle(context, as_of).await?;
                 Box::pin(syncs::settle(context)).await?;
                 Box::pin(chairs::settle(context)).await?;
@@ -124,7 +123,7 @@ pub(crate) async fn catch_up_within(
     filter: &FollowUpFilter,
     scopes: Vec<CaseScope>,
 ) -> Result<(), ServiceError> {
-    if filter.case_id.is_some() || scopes.iter().any(|it| it.all) || Chairing::request_has(None) {
+    if filter.case_id.is_some() || scopes.iter().any(|it| it.all) || context.caller.access.chairs(None) {
         return catch_up(context, About::FollowUps(filter), Extent::All).await.map(drop);
     }
     // The removal of another child can give one of these a place.

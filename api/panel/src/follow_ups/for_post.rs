@@ -6,7 +6,6 @@ use permanence_cases::service::get as case;
 use permanence_core::Code;
 use permanence_core::contract::code::is_signed;
 use permanence_core::contract::code::task::SEAL_CASE;
-use permanence_service::access::chairs::Chairing;
 use permanence_service::access::claims::is_only_named;
 use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
@@ -112,7 +111,8 @@ pub(crate) fn may_change(
     if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
         return Err(lacks(Right::AccessManage));
     }
-    let chairs = |case: &Case| Chairing::of_request().is_some_and(|it| it.has_case(case.id));
+    let chairs =
+        |case: &Case| caller.access.chairing.as_ref().is_some_and(|it| it.has_case(case.id));
     if !is_own && case.is_some_and(|it| is_only_named(caller, it, services.today()) && !chairs(it))
     {
         let message =

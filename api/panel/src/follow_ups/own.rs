@@ -6,7 +6,6 @@ use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_WORKER};
-use permanence_service::access::chairs::Chairing;
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{
     ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
@@ -115,7 +114,7 @@ pub async fn create(
     if let Some(role) = &new.responsible_role {
         known_code(context.policy(context.services.today())?, "roles", "/responsibleRole", role)?;
     }
-    if case_id.is_none() && !context.caller.scope.all && !Chairing::request_has(None) {
+    if case_id.is_none() && !context.caller.scope.all && !context.caller.access.chairs(None) {
         let message = "A task without a case needs access to all cases. Name the case.";
         return Err(ServiceError::invalid("/caseId", "required", message));
     }

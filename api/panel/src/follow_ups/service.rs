@@ -6,7 +6,6 @@ use permanence_cases::store::case_get;
 use permanence_core::panel::Notice;
 use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
-use permanence_service::access::chairs::Chairing;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
@@ -139,7 +138,9 @@ pub(crate) async fn get(
 ) -> Result<FollowUp, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let read = async |conn: &mut Conn| match follow_up_get_within(conn, council, scope, id).await? {
-        None if Chairing::of_request().is_some() => visible(conn, &context.caller, id).await,
+        None if context.caller.access.chairing.is_some() => {
+            visible(conn, &context.caller, id).await
+        }
         found => found.ok_or(ServiceError::NotFound),
     };
     let load = async || or_by_post(context, id, context.services.store.read(read).await).await;
@@ -174,7 +175,7 @@ pub(super) async fn visible(
     let found = follow_up_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
     let seen = match found.case_id {
         Some(case_id) => case_get(conn, &caller.council, &caller.scope, case_id).await?.is_some(),
-        None => caller.scope.all || Chairing::request_has(found.sitting_id),
+        None => caller.scope.all || caller.access.chairs(found.sitting_id),
     };
     if seen { Ok(found) } else { Err(ServiceError::NotFound) }
 }

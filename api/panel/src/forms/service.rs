@@ -10,7 +10,6 @@ use permanence_core::calendar::london;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{About, Form, Policy};
 use permanence_host::plugins::What;
-use permanence_service::access::chairs::Chairing;
 use permanence_service::merge_patch::merged;
 use permanence_service::schema_check::fits;
 use permanence_service::{
@@ -143,7 +142,7 @@ pub async fn list(
     let about = match case_id {
         Some(case_id) => FormsAbout::Case(case_id),
         None => FormsAbout::Council(
-            (!asking.scope.all && !Chairing::request_is_appointed())
+            (!asking.scope.all && !context.caller.access.is_appointed_chair())
                 .then(|| asking.actor.id.clone()),
         ),
     };
@@ -211,7 +210,11 @@ async fn find(
         let found = form_submission_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
         let seen = match found.case_id {
             Some(case_id) => case_get(conn, council, scope, case_id).await?.is_some(),
-            None => scope.all || Chairing::request_is_appointed() || found.submitted_by == actor.id,
+            None => {
+                scope.all
+                    || context.caller.access.is_appointed_chair()
+                    || found.submitted_by == actor.id
+            }
         };
         if seen { Ok(found) } else { Err(ServiceError::NotFound) }
     };

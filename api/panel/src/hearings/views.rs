@@ -5,7 +5,7 @@ use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_http::{About, ETag, Reply, Tagged};
-use permanence_service::access::chairs::{ChairPosts, Chairing, means_the_chair};
+use permanence_service::access::chairs::{ChairPosts, means_the_chair};
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
@@ -131,7 +131,12 @@ impl HearingView {
         let is_open = booking.holds_place() && takes_attendance(&attended.sitting).is_ok();
         if is_open
             && rights.has(Right::PanelManage)
-            && Chairing::of_request().is_none_or(|it| it.has(Some(item.sitting.id)))
+            && context
+                .caller
+                .access
+                .chairing
+                .as_ref()
+                .is_none_or(|it| it.has(Some(item.sitting.id)))
         {
             forms.push(form("recordAttendanceAtItem", views_room::schema(context, &room).await?));
         }

@@ -6,7 +6,6 @@ use permanence_core::Finding;
 use permanence_http::auth::{Right, Role};
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::CouncilContext;
-use permanence_service::access::chairs::Chairing;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
@@ -94,7 +93,7 @@ pub(super) fn manages_people(context: &CouncilContext) -> bool {
     let rights = context.caller.rights;
     rights.has(Right::PanelManage)
         && (rights.has_role(Role::PanelAdministrator)
-            || Chairing::of_request().is_none_or(|it| it.is_in_office()))
+            || context.caller.access.chairing.as_ref().is_none_or(|it| it.is_in_office()))
 }
 
 pub(super) fn view(context: &CouncilContext, person: &Person) -> PersonView {

@@ -4,8 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::posts::records_for_others;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
-use permanence_service::access::chairs::Chairing;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 
 use super::chair::Chair;
@@ -54,7 +53,10 @@ impl Approving {
         context: &CouncilContext,
         file: &PanelFile,
     ) -> Result<Approver, ServiceError> {
-        if self.is_whole && self.lacks_closed_case() && !records_for_others(context.caller.rights) {
+        if self.is_whole
+            && self.lacks_closed_case(&context.caller)
+            && !records_for_others(context.caller.rights)
+        {
             let message = "These minutes have a closed case that you can no longer read. Ask the panel administrator to record the approval.";
             return Err(ServiceError::invalid("", NOT_HELD, message));
         }
@@ -74,8 +76,8 @@ impl Approving {
         Ok(Approver { note, is_successor: false })
     }
 
-    fn lacks_closed_case(self) -> bool {
-        let chairing = Chairing::of_request().zip(self.sitting);
+    fn lacks_closed_case(self, caller: &Caller) -> bool {
+        let chairing = caller.access.chairing.as_ref().zip(self.sitting);
         chairing.is_some_and(|(own, id)| own.incomplete.contains(&id))
     }
 }

@@ -1,7 +1,6 @@
 //! Text that is typed about a whole sitting can name any child on it. It is only for callers whose scope is
 //! the council, for its chair, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
 
-use permanence_service::access::chairs::Chairing;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 use serde_json::Value;
@@ -29,7 +28,8 @@ impl SittingTexts {
         let me = &caller.actor.id;
         let own =
             context.read(async |conn, council| attendance_whole_sittings(conn, council, me).await);
-        let chaired = Chairing::of_request().map(|it| it.sittings.clone()).unwrap_or_default();
+        let chaired =
+            caller.access.chairing.as_ref().map(|it| it.sittings.clone()).unwrap_or_default();
         Ok(Self(Some(own.await?.into_iter().chain(chaired).collect())))
     }
 

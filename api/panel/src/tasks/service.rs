@@ -6,7 +6,6 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
-use permanence_service::access::chairs::Chairing;
 use permanence_service::pages::{one_more, whole_page};
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
@@ -207,8 +206,10 @@ async fn next_batch(
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
     let policy = context.policy(context.services.today())?;
     let letters = if merges { LetterActions::of(policy) } else { LetterActions::default() };
-    let (work, chairing) =
-        (context.work(), Chairing::of_request().filter(|_| !context.caller.scope.all));
+    let (work, chairing) = (
+        context.work(),
+        context.caller.access.chairing.clone().filter(|_| !context.caller.scope.all),
+    );
     work.shown(async move |conn, caller, seal| {
         let (council, scope) = (&caller.council, &caller.scope);
         let rows = (after.as_ref(), one_more(limit));

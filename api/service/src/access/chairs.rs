@@ -1,9 +1,7 @@
 //! The business of the role `panel_chair`: the panels that a person is appointed to chair, and the sittings that
 //! they chaired. The sittings of a panel that has never had an appointed chair are those of everyone with the role.
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use chrono::{Days, NaiveDate};
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -16,11 +14,6 @@ use super::store_stood_down::StoodDown;
 use crate::records::Attendance;
 use crate::rights::{Reach, Right, Role, reach};
 use crate::{CouncilContext, Fault, ServiceError, Services};
-
-tokio::task_local! {
-    /// That of the caller of the running request. The released type of a scope has no sittings.
-    static OF_REQUEST: RefCell<Option<Arc<Chairing>>>;
-}
 
 /// How long after a sitting its chair keeps it, whether or not its minutes are approved.
 pub const CHAIRING_LASTS: Days = Days::new(84);
@@ -187,38 +180,6 @@ impl Chairs {
 }
 
 impl Chairing {
-    /// `None` unless the caller of the running request is a chair whose role does not cover every case.
-    #[must_use]
-    pub fn of_request() -> Option<Arc<Self>> {
-        OF_REQUEST.try_with(|it| it.borrow().clone()).ok().flatten()
-    }
-
-    /// Makes it that of the running request.
-    pub(super) fn apply(self: &Arc<Self>) {
-        // Outside a request it is not known, and gives nothing.
-        _ = OF_REQUEST.try_with(|it| it.replace(Some(Arc::clone(self))));
-    }
-
-    /// Runs work with this as the business of its caller.
-    pub(crate) fn over<F: Future>(
-        own: Option<Arc<Self>>,
-        work: F,
-    ) -> impl Future<Output = F::Output> {
-        OF_REQUEST.scope(RefCell::new(own), work)
-    }
-
-    /// Whether the caller of the running request has a record without a case: that of a sitting, or of the council.
-    #[must_use]
-    pub fn request_has(sitting: Option<SittingId>) -> bool {
-        Self::of_request().is_some_and(|it| it.has(sitting))
-    }
-
-    /// Whether the caller of the running request is an appointed chair.
-    #[must_use]
-    pub fn request_is_appointed() -> bool {
-        Self::of_request().is_some_and(|it| it.is_appointed)
-    }
-
     #[must_use]
     pub fn has(&self, sitting: Option<SittingId>) -> bool {
         sitting.map_or(self.is_in_office(), |id| self.sittings.contains(&id))

@@ -8,7 +8,6 @@ use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_store::ids::{CaseId, SittingId};
 use serde_json::Value;
 
-use super::cover::Covering;
 use crate::case_people::{self, CasePerson};
 use crate::records::Case;
 use crate::signs::moves::Moves;
@@ -76,12 +75,12 @@ pub(super) fn of_named(
 /// Whether a caller has a case in their scope only through a seat, a loan, or a post other than its worker's or manager's.
 #[must_use]
 pub fn is_only_named(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
-    !allocates(caller, case, today) && !Covering::request_has(case.id, SOCIAL_WORKER)
+    !allocates(caller, case, today) && !caller.access.covering.has(case.id, SOCIAL_WORKER)
 }
 
 /// Whether a caller's role covers a case, or they manage it, also as cover.
 fn allocates(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
-    allocates_in_own_right(caller, case, today) || Covering::request_has(case.id, TEAM_MANAGER)
+    allocates_in_own_right(caller, case, today) || caller.access.covering.has(case.id, TEAM_MANAGER)
 }
 
 fn allocates_in_own_right(caller: &Caller, case: &Case, today: NaiveDate) -> bool {

@@ -1,6 +1,6 @@
 //! Cover for leave: which posts a colleague takes over on which case. The holders of a post and a caller's scope both ask here.
 
-use std::cell::RefCell;
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
@@ -8,11 +8,6 @@ use permanence_store::ids::CaseId;
 
 use super::claims::Claim;
 use crate::records::Case;
-
-tokio::task_local! {
-    /// That of the caller of the running request. The released type of a scope does not say why it has a case.
-    static OF_REQUEST: RefCell<Covering>;
-}
 
 /// One person covers for another until a day.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,7 +29,7 @@ pub struct Allocation<'a> {
 
 /// The cases in which a caller covers for the social worker or the manager, each with that post.
 #[derive(Debug, Clone, Default)]
-pub struct Covering(Vec<(CaseId, &'static str)>);
+pub(super) struct Covering(Arc<[(CaseId, &'static str)]>);
 
 impl Cover {
     /// Whether the colleague has a post on a case, which names these people in it. Cover gives no post on a restricted case, and
@@ -61,29 +56,16 @@ impl<'a> From<&'a Case> for Allocation<'a> {
 }
 
 impl Covering {
-    /// That of the running request. Outside a request it is not known, and gives nothing.
-    pub(crate) fn of_request() -> Self {
-        OF_REQUEST.try_with(|it| it.borrow().clone()).unwrap_or_default()
+    pub(super) fn has(&self, case_id: CaseId, post: &str) -> bool {
+        self.0.iter().any(|it| it.0 == case_id && it.1 == post)
     }
 
-    /// Whether the caller of the running request covers this post on a case.
-    pub(super) fn request_has(case_id: CaseId, post: &str) -> bool {
-        let has =
-            |own: &RefCell<Self>| own.borrow().0.iter().any(|it| it.0 == case_id && it.1 == post);
-        OF_REQUEST.try_with(has).unwrap_or_default()
-    }
-
-    /// Adds the caller's claims to that of the running request.
-    pub(super) fn apply(claims: &[Claim]) {
+    /// The same with the cover among these claims.
+    pub(super) fn and(&self, claims: &[Claim]) -> Self {
         let own = claims.iter().filter(|it| it.is_cover).filter_map(|claim| {
             let post = [SOCIAL_WORKER, TEAM_MANAGER].into_iter().find(|it| *it == claim.post)?;
             Some((claim.case_id, post))
         });
-        _ = OF_REQUEST.try_with(|it| it.borrow_mut().0.extend(own));
-    }
-
-    /// Runs work with this as the cover of its caller.
-    pub(crate) fn over<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
-        OF_REQUEST.scope(RefCell::new(self), work)
+        Self(self.0.iter().copied().chain(own).collect())
     }
 }

@@ -4,6 +4,7 @@
 pub mod chairs;
 pub mod claims;
 pub mod cover;
+mod of_caller;
 pub mod readers;
 pub mod record;
 pub mod sealed;
@@ -26,7 +27,6 @@ use permanence_store::{CaseScope, Conn, StoreError};
 
 use self::chairs::Chairing;
 use self::claims::Claim;
-use self::cover::Covering;
 use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
 use self::record::Loan;
 use self::sealed::Sealed;
@@ -37,6 +37,8 @@ use self::store_readers::access_list_of;
 use crate::records::Case;
 use crate::rights::{Principal, Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
+
+pub use of_caller::CallerAccess;
 
 /// The limits of one caller in one operation.
 #[derive(Debug, Clone, Default)]
@@ -149,12 +151,6 @@ impl Limits {
             };
             services.store.read(read).await
         })
-    }
-
-    /// Notes for the running request what a scope cannot say: the caller's business as a chair, and whom they cover for.
-    pub fn apply(&self) {
-        self.chairing.iter().for_each(Chairing::apply);
-        Covering::apply(&self.claims);
     }
 
     /// What the caller's roles cover for a permission.

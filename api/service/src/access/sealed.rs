@@ -4,7 +4,6 @@
 //! The seal is derived from the audit log. If it used the current records, anyone who can correct the adoption could lift
 //! it.
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -16,18 +15,11 @@ use permanence_store::audit::record::{AuditEvent, CaseEvent};
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
-use super::chairs::Chairing;
-use super::cover::Covering;
 use super::readers::Access;
 use crate::Audited;
 use crate::audit::kinds::{CARE_EVENT, CASE, CASE_FACT};
 use crate::pages::whole_page;
 use crate::signs::{EPISODE, Sign, day_in};
-
-tokio::task_local! {
-    /// The records that are sealed for the caller of the running request. The released type of a scope covers only whole cases.
-    static OF_REQUEST: RefCell<Seal>;
-}
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sealed {
@@ -49,20 +41,27 @@ impl Sealed {
 }
 
 /// The records that are sealed for a caller. If that is not known, everything is.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone)]
 pub struct Seal(Option<Arc<[Sealed]>>);
 
 impl Seal {
     /// For work whose records no caller sees, or sees whole: the engine of tasks, holds and disposals.
     #[must_use]
-    pub fn without_caller() -> Self {
+    pub fn nothing() -> Self {
         Self::from(Vec::new())
     }
 
-    /// The seal of the running request, also inside its transactions. Anywhere else it is not known: use [`Work::seal`](crate::Work::seal).
     #[must_use]
-    pub fn of_request() -> Self {
-        OF_REQUEST.try_with(|it| it.borrow().clone()).unwrap_or_default()
+    pub const fn unknown() -> Self {
+        Self(None)
+    }
+
+    /// The same with these records too.
+    pub(super) fn and(&self, more: &[Sealed]) -> Self {
+        match &self.0 {
+            Some(all) if !more.is_empty() => [all, more].concat().into(),
+            _ => self.clone(),
+        }
     }
 
     #[must_use]
@@ -99,11 +98,6 @@ impl Seal {
         self.0.is_some()
     }
 
-    /// Runs work with this as the seal of its request.
-    pub(crate) fn over<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
-        OF_REQUEST.scope(RefCell::new(self), work)
-    }
-
     fn any(&self, is_it: impl Fn(&Sealed) -> bool) -> bool {
         self.0.as_ref().is_none_or(|all| all.iter().any(is_it))
     }
@@ -113,22 +107,6 @@ impl From<Vec<Sealed>> for Seal {
     fn from(all: Vec<Sealed>) -> Self {
         Self(Some(all.into()))
     }
-}
-
-/// Runs a request, for which [`withhold`] can then name sealed records.
-pub async fn withholding<T>(request: impl Future<Output = T>) -> T {
-    Seal::without_caller().over(Chairing::over(None, Covering::default().over(request))).await
-}
-
-/// Keeps these records from the rest of the running request. Returns false outside a request.
-#[must_use]
-pub fn withhold(sealed: &[Sealed]) -> bool {
-    let add = |seal: &RefCell<Seal>| {
-        if let (Some(all), [_, ..]) = (&mut seal.borrow_mut().0, sealed) {
-            *all = [&**all, sealed].concat().into();
-        }
-    };
-    OF_REQUEST.try_with(add).is_ok()
 }
 
 /// What a post gives on a restricted case with these changes, which are oldest first.
@@ -207,22 +185,4 @@ fn listed_start(record: &Value) -> Option<NaiveDate> {
         facts.find(|it| it.get("name").is_some_and(|name| name == BECAME_LOOKED_AFTER_ON))?,
         "value",
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn everything_is_sealed_on_a_thread_that_does_not_know_the_caller() {
-        let (case_id, id) = (CaseId::generate(), CaseId::generate().untyped());
-        let ask = move || {
-            let seal = Seal::of_request();
-            (seal.hides(id), seal.hides_note(case_id, "A note."), seal.up_to(case_id).is_some())
-        };
-        let (here, elsewhere) =
-            withholding(async { (ask(), std::thread::spawn(ask).join().unwrap()) }).await;
-        assert_eq!(here, (false, false, false));
-        assert_eq!(elsewhere, (true, true, true));
-    }
 }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_host::plugins::{Council, Councils, Digest, PluginIdentity, from_archive};
-use permanence_store::audit::record::Actor;
 use permanence_store::{Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
@@ -76,11 +75,8 @@ pub(super) async fn record(services: &Services, councils: &Councils) -> Result<(
             }
             let position = position.unwrap_or_default() + 1;
             if let Some((id, version)) = rulebook_activate_in_txn(tx, council, position).await? {
-                let caller = Caller {
-                    actor: Actor { id: "system:rules".to_owned(), role: None },
-                    operation: "activateRulebook",
-                    ..Caller::of_jobs(council.code())
-                };
+                let caller =
+                    Caller::of_background(council.code(), "system:rules", "activateRulebook");
                 let subject = Subject { kind: RULEBOOK.name, id, version, case_id: None };
                 let event = Activation { plugin, plugin_version, sha256: *digest, previous_sha256 };
                 caller.record_as(tx, now, subject, &event, None)?;

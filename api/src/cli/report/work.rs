@@ -25,10 +25,8 @@ use permanence_returns::format::Table;
 use permanence_returns::report::{Rule, Section};
 use permanence_returns::{Declared, PlanText};
 use permanence_service::config::{Config, Database};
-use permanence_service::rights::Rights;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError};
-use permanence_store::audit::record::Actor;
-use permanence_store::{CaseScope, Store};
+use permanence_store::Store;
 use serde_json::Value;
 
 use super::earlier::Earlier;
@@ -99,14 +97,7 @@ fn open(
         Database { url, reads: String::new(), scratch: String::new(), ..config.database };
     let (clock, auth) = (config.clock()?, Authenticator::new(&config.auth, &config.limits, None));
     let services = AppState::new(config, clock, auth, store, councils)?.services;
-    let caller = Caller {
-        council: council.code().clone(),
-        actor: Actor { id: "report".to_owned(), role: None },
-        scope: CaseScope::all(),
-        rights: Rights::default(),
-        request_id: None,
-        operation: "createImport",
-    };
+    let caller = Caller::of_background(council.code(), "report", "createImport");
     Ok(CouncilContext { services, caller, council })
 }
 
