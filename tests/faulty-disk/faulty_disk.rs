@@ -112,6 +112,7 @@ pub unsafe extern "C" fn open64(path: *const c_char, flags: c_int, mode: c_uint)
 ///
 /// As for the function of the C library.
 #[unsafe(no_mangle)]
+#[expect(invalid_runtime_symbol_definitions, reason = "Linux passes `mode` like a fixed argument")]
 pub unsafe extern "C" fn open(path: *const c_char, flags: c_int, mode: c_uint) -> c_int {
     // SAFETY: the same arguments.
     unsafe { open64(path, flags, mode) }

@@ -56,7 +56,7 @@ pub(crate) struct Answered {
 
 impl Answered {
     pub(crate) async fn keep_in_txn(&self, tx: &mut Tx) -> Result<(), StoreError> {
-        let is_new = idempotency_keep_in_txn(tx, &self.claim, Some(&self.answer), self.at).await?;
+        let is_new = idempotency_keep_in_txn(tx, &self.claim, &self.answer, self.at).await?;
         is_new
             .then_some(())
             .ok_or_else(|| StoreError::busy("another request has the idempotency key"))
@@ -76,7 +76,7 @@ pub fn idempotency_keep_at_end(tx: &mut Tx, claim: Claim, answer: FirstAnswer, a
 pub async fn idempotency_keep_in_txn(
     tx: &mut Tx,
     claim: &Claim,
-    answer: Option<&FirstAnswer>,
+    answer: &FirstAnswer,
     now: DateTime<Utc>,
 ) -> Result<bool, StoreError> {
     use idempotency_keys::dsl;
@@ -88,10 +88,10 @@ pub async fn idempotency_keep_in_txn(
         dsl::request_hash.eq(&claim.request_hash),
         dsl::created_at.eq(Moment::new(now)),
         dsl::expires_at.eq(Moment::new(now + KEPT_FOR)),
-        dsl::status.eq(answer.map(|it| i32::from(it.status))),
-        dsl::body.eq(answer.map(|it| &it.body)),
-        dsl::location.eq(answer.and_then(|it| it.location.as_ref())),
-        dsl::etag.eq(answer.and_then(|it| it.etag.as_ref())),
+        dsl::status.eq(i32::from(answer.status)),
+        dsl::body.eq(&answer.body),
+        dsl::location.eq(answer.location.as_ref()),
+        dsl::etag.eq(answer.etag.as_ref()),
     );
     let insert = diesel::insert_into(dsl::idempotency_keys).values(row).on_conflict_do_nothing();
     if on!(tx, execute(written!(insert)))? == 1 {

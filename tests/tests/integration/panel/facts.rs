@@ -1,7 +1,7 @@
 //! A booking and the list of drift are evaluated with the same facts about a child.
 
 use permanence_api::auth::Role;
-use permanence_api::cases::child::child_load;
+use permanence_api::cases::facts::child::child_load;
 use permanence_api::cases::record::CaseScope;
 use permanence_api::panel::bookings::item::item_load;
 use permanence_api::store::ids::BookingId;

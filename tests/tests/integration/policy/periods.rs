@@ -29,7 +29,7 @@ async fn ask(app: &TestApp, council: &str, question: &str, facts: Value) -> Answ
 fn too_long(answer: &Answered, pointer: &str) {
     let problem = answer.problem(422, "invalid");
     assert_eq!(answer.faults(), [(pointer.to_owned(), "too_long".to_owned())]);
-    let limit = Period::LONGEST_DAYS.to_string();
+    let limit = Period::MAX_DAYS.to_string();
     assert!(
         problem["errors"][0]["message"].as_str().is_some_and(|text| text.contains(&limit)),
         "{problem}"
@@ -41,9 +41,9 @@ on_both_servers!(
         for council in codes() {
             for question in ["sittings", "reports"] {
                 let facts = |to: String| json!({ "from": FROM, "to": to });
-                ask(app, &council, question, facts(after(Period::LONGEST_DAYS))).await.expect(200);
+                ask(app, &council, question, facts(after(Period::MAX_DAYS))).await.expect(200);
                 too_long(
-                    &ask(app, &council, question, facts(after(Period::LONGEST_DAYS + 1))).await,
+                    &ask(app, &council, question, facts(after(Period::MAX_DAYS + 1))).await,
                     "/facts/to",
                 );
                 too_long(
@@ -63,8 +63,8 @@ on_both_servers!(
             });
             client.post("/comparisons", &body).await
         };
-        compare(after(Period::LONGEST_DAYS)).await.expect(200);
-        too_long(&compare(after(Period::LONGEST_DAYS + 1)).await, "/facts/to");
+        compare(after(Period::MAX_DAYS)).await.expect(200);
+        too_long(&compare(after(Period::MAX_DAYS + 1)).await, "/facts/to");
     }
 
     async fn dates_long_ago_do_not_cause_errors(app: &TestApp) {
@@ -88,8 +88,8 @@ on_both_servers!(
             let body = json!({ "from": from, "to": to });
             client.post("/sittings", &body).await
         };
-        too_long(&make(FROM, &after(Period::LONGEST_DAYS + 1)).await, "/to");
-        let many = make(FROM, &after(Period::LONGEST_DAYS)).await;
+        too_long(&make(FROM, &after(Period::MAX_DAYS + 1)).await, "/to");
+        let many = make(FROM, &after(Period::MAX_DAYS)).await;
         let problem = many.problem(422, "invalid");
         assert_eq!(many.faults(), [("/to".to_owned(), "too_long".to_owned())]);
         assert!(problem["detail"].as_str().is_some_and(|text| text.contains("120")), "{problem}");
@@ -124,7 +124,7 @@ fn the_specification_states_the_limits() {
         let text = schemas[schema]["properties"][member]["description"].as_str();
         text.expect("a description").to_owned()
     };
-    let days = Period::LONGEST_DAYS;
+    let days = Period::MAX_DAYS;
     let limit = format!("{},{:03} days", days / 1000, days % 1000);
     for (schema, member) in [("EvaluationRequest", "facts"), ("SittingCreate", "to")] {
         assert!(said(schema, member).contains(&limit), "{schema}.{member}");

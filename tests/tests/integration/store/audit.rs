@@ -1,8 +1,8 @@
 //! Every change is in the audit, and a change to the audit itself is detected.
 
 use chrono::TimeDelta;
-use permanence_api::audit::record::{Actor, AuditFilter, AuditHead, Event};
-use permanence_api::audit::store::{
+use permanence_api::store::audit::record::{Actor, AuditFilter, AuditHead, Event};
+use permanence_api::store::audit::{
     audit_check, audit_head, audit_list, audit_record_in_txn, audit_state_as_of,
 };
 use permanence_api::store::ids::AnyId;

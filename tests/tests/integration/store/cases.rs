@@ -90,10 +90,6 @@ on_both_databases!(
         assert_eq!(read(worker("sw-1", "south")).await, Some(case.clone()));
         assert_eq!(read(worker("sw-2", "north")).await, Some(case));
         assert_eq!(read(worker("sw-2", "south")).await, None);
-        assert_eq!(
-            read(CaseScope { person: Some("p-1".to_owned()), ..CaseScope::default() }).await,
-            None
-        );
     }
 
     async fn a_reference_is_unique(database: &TestDatabase) {
@@ -252,13 +248,6 @@ on_both_databases!(
         let nobody = CaseScope { worker: Some("sw-9".to_owned()), ..CaseScope::default() };
         assert_eq!(
             page(&store, nobody, CaseFilter::default(), CaseSort::Created, false, None).await.len(),
-            0
-        );
-        let sittings = CaseScope { person: Some("p-1".to_owned()), ..CaseScope::default() };
-        assert_eq!(
-            page(&store, sittings, CaseFilter::default(), CaseSort::Created, false, None)
-                .await
-                .len(),
             0
         );
     }

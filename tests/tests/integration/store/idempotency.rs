@@ -1,8 +1,8 @@
 //! A repeated request has one effect and one response, even if both run at the same time.
 
 use permanence_api::store::idempotency::{
-    Claim, Claimed, FirstAnswer, KEPT_FOR, idempotency_answer_in_txn, idempotency_claim_in_txn,
-    idempotency_forget_in_txn,
+    Claim, Claimed, FirstAnswer, KEPT_FOR, idempotency_forget_in_txn, idempotency_get,
+    idempotency_keep_in_txn,
 };
 use permanence_api::store::{Store, StoreError, Tx};
 
@@ -36,11 +36,10 @@ async fn ask(
     let claim = claim(body);
     store
         .write(async move |tx: &mut Tx| {
-            let claimed = idempotency_claim_in_txn(tx, &claim, at).await?;
-            if claimed == Claimed::New {
-                idempotency_answer_in_txn(tx, &claim, &answer()).await?;
+            match idempotency_keep_in_txn(tx, &claim, &answer(), at).await? {
+                true => Ok(Claimed::New),
+                false => idempotency_get(tx, &claim, at).await,
             }
-            Ok(claimed)
         })
         .await
 }
@@ -67,7 +66,7 @@ on_both_databases!(
         let store = database.store().await;
         let failed = store
             .write(async move |tx: &mut Tx| {
-                idempotency_claim_in_txn(tx, &claim("one"), moment()).await?;
+                idempotency_keep_in_txn(tx, &claim("one"), &answer(), moment()).await?;
                 Err::<(), _>(StoreError::Abandoned)
             })
             .await;

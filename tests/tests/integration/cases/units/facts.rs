@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use chrono::{DateTime, Utc};
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::child::Child;
+use permanence_cases::facts::child::Child;
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::facts::Dictionary;

@@ -86,9 +86,12 @@ async fn a_key_is_valid_only_for_its_own_algorithm_and_issuer() {
     let secret = serde_json::to_vec(&ours.public()).expect("a key");
     let mut header = Header::new(Algorithm::HS256);
     header.kid = Some("a".to_owned());
-    let confused =
-        jsonwebtoken::encode(&header, &provider.claims(), &EncodingKey::from_secret(&secret))
-            .expect("a token");
+    let confused = jsonwebtoken::encode(
+        &header,
+        &provider.claims(),
+        &EncodingKey::from_secret(&secret).unwrap(),
+    )
+    .expect("a token");
     assert_eq!(status(&app, &confused).await, 401);
     // A token that is signed with the development key is accepted for its own issuer.
     let development =

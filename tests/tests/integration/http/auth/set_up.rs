@@ -42,7 +42,6 @@ async fn checked(issuer: &str, edit: (&str, &str), claims: &Value) -> Result<Arc
     let example = example.replace(issuer, provider.address()).replace(edit.0, edit.1);
     let config = load(&example, "development");
     let auth = Authenticator::new(&config.auth, &config.limits, None);
-    let auth = auth.with_teams(config.access.teams);
     let mut claims = claims.clone();
     claims["iss"] = json!(provider.address());
     for (name, moment) in [("iat", now()), ("nbf", now()), ("exp", now() + 300)] {

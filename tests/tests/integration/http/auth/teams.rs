@@ -75,7 +75,7 @@ fn a_wrong_table_is_refused_with_its_key() {
     let too_long = format!("teams_claim = 'groups', teams = {{ a = '{}' }}", "x".repeat(201));
     for (more, key, cause) in [
         ("teams = { a = 'north' }", "teams", "set `teams_claim` too"),
-        ("teams_claim = 'groups', teams = ['north']", "teams", "must be a table"),
+        ("teams_claim = 'groups', teams = ['north']", "teams", "expected a map"),
         ("teams_claim = 'groups', teams = { a = 1 }", "teams.a", "one team"),
         ("teams_claim = 'groups', teams = { a = ['north'] }", "teams.a", "one team"),
         ("teams_claim = 'groups', teams = { a = ' ' }", "teams.a", "1 to 200"),

@@ -1,8 +1,8 @@
 //! A save keeps what its caller cannot read, and old events are filtered.
 
-use permanence_api::audit::record::{Actor, Event};
-use permanence_api::audit::store::audit_record_in_txn;
 use permanence_api::auth::{Right, Role, reach};
+use permanence_api::store::audit::audit_record_in_txn;
+use permanence_api::store::audit::record::{Actor, Event};
 use permanence_api::store::{Store, StoreError, Tx};
 use serde_json::{Value, json};
 

@@ -8,12 +8,12 @@ use std::sync::{Arc, Mutex};
 use diesel::connection::InstrumentationEvent;
 use diesel::sql_types::{BigInt, Text};
 use diesel::{Connection as _, RunQueryDsl as _};
-use permanence_api::audit::read_journal::{CaseRead, ReadKind};
-use permanence_api::audit::record::{Actor, AuditFilter, Event};
-use permanence_api::audit::store::{audit_list, audit_record_in_txn, audit_state_as_of};
-use permanence_api::audit::store_imports::{audit_cases_corrected, audit_changes_of_cases};
 use permanence_api::auth::Role;
 use permanence_api::service::store::changes_since;
+use permanence_api::store::audit::imports::{audit_cases_corrected, audit_changes_of_cases};
+use permanence_api::store::audit::read_journal::{CaseRead, ReadKind};
+use permanence_api::store::audit::record::{Actor, AuditFilter, Event};
+use permanence_api::store::audit::{audit_list, audit_record_in_txn, audit_state_as_of};
 use permanence_api::store::ids::CaseId;
 use permanence_api::store::{Conn, Store, StoreError, Tx};
 use serde_json::json;
@@ -85,11 +85,14 @@ async fn ask(conn: &mut Conn, question: Question) -> Result<(), StoreError> {
             audit_list(conn, council, &filter, Some(5), false, 20).await?;
             audit_list(conn, council, &filter, None, true, 20).await.map(drop)
         }
-        Question::ChangesSince => {
-            changes_since(conn, council, Some(5), permanence_api::audit::kinds::Cache::Findings)
-                .await
-                .map(drop)
-        }
+        Question::ChangesSince => changes_since(
+            conn,
+            council,
+            Some(5),
+            permanence_api::service::audit::kinds::Cache::Findings,
+        )
+        .await
+        .map(drop),
         Question::State(id) => {
             audit_state_as_of(conn, council, "case", id.untyped(), at(9_000)).await.map(drop)
         }
