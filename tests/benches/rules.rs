@@ -134,8 +134,7 @@ fn loaded(source: Source) -> Vec<Arc<Council>> {
 
 /// A file in the build folder. Benchmarks run from a folder inside it.
 fn beside(name: &str) -> PathBuf {
-    let program = std::env::current_exe().unwrap();
-    let file = program.ancestors().nth(2).map(|folder| folder.join(Path::new(name))).unwrap();
+    let file = permanence_tests::support::build_folder().join(Path::new(name));
     assert!(
         file.exists(),
         "{} is not there: cargo build --release --workspace --features measure --lib --example one_coded_rule builds it",

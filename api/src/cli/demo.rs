@@ -85,7 +85,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
                 )
             })?;
         let address = format!("http://{}", listener.local_addr()?);
-        let mut state = AppState::open_with(config, Some(compile)).await?;
+        let mut state = AppState::open(config, Some(compile)).await?;
         // Mail completes notices, so the demo starts it only when its records are there.
         let mail_url = std::mem::take(&mut state.config.mail.url);
         let services = state.services.clone();

@@ -161,6 +161,5 @@ pub fn option(plan: Plan) -> &'static str {
         Plan::Fostering => "permanent_fostering",
         Plan::Guardianship => "special_guardianship",
         Plan::Adoption => "adoption",
-        _ => panic!("no option for {plan:?}"),
     }
 }

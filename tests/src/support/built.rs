@@ -7,8 +7,8 @@ use std::sync::LazyLock;
 /// The folder that cargo builds into.
 pub fn build_folder() -> PathBuf {
     let test = std::env::current_exe().expect("this test has a path");
-    let folder = test.ancestors().nth(2).expect("it lies in target/<profile>/deps");
-    folder.to_owned()
+    let folder = test.ancestors().find(|it| it.join(".cargo-lock").exists());
+    folder.expect("it lies below target/<profile>").to_owned()
 }
 
 /// A file that the workspace's build makes, such as the program or a council's library.

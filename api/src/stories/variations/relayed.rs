@@ -57,7 +57,7 @@ pub(super) async fn name_holder(
     let (members, member) = match id {
         SIGN => (Some(members), "name"),
         RATIFY => (members.get_mut("decision").and_then(Value::as_object_mut), "onBehalfOf"),
-        _ => (Some(members).filter(|_| call.operation.takes("/onBehalfOf")), "onBehalfOf"),
+        _ => (call.operation.takes("/onBehalfOf").then_some(members), "onBehalfOf"),
     };
     if let Some(members) = members {
         members.entry(member).or_insert(name);

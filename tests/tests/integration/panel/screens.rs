@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{book, booking, case};
 use crate::on_both_databases;
-use crate::support::{Callers, Day, id};
+use crate::support::{Callers, Day};
 
 on_both_databases!(
     async fn one_call_returns_everything_about_a_child(database: &TestDatabase) {
