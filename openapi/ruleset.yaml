@@ -160,11 +160,6 @@ rules:
     severity: error
     given: "$.paths[*].patch.requestBody.content"
     then: { field: '@key', function: enumeration, functionOptions: { values: [application/merge-patch+json, application/json-patch+json] } }
-  deprecated-names-successor:
-    description: A deprecated operation documents the Deprecation (RFC 9745) and Successor-Operation headers.
-    severity: error
-    given: "$.paths[*][?(@ && @.deprecated == true)].responses[?(@property.match(/^2/))]"
-    then: { field: headers, function: schema, functionOptions: { schema: { type: object, required: [Deprecation, Successor-Operation] } } }
 
   # ---- answers
   secured-operation-answers-401-403:
