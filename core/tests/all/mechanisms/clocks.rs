@@ -9,7 +9,7 @@ use super::trial::{ask, codes, day, monthly_policy, policy};
 fn a_dated_entry_of_a_list_meets_a_due_date_on_its_day() {
     let policy = policy(
         "minutes",
-        json!({ "rule": { "due_date": {
+        json!({ "creates": { "kind": "record", "code": "minutes" }, "rule": { "due_date": {
             "from": [{ "fact": "panel_date", "offset": "5 working_days" }],
             "met_in": [{ "list": "sent_to", "any_of": ["panel_chair"] }],
             "flag": "minutes_overdue", "returns": { "status": "status" } } } }),
@@ -32,7 +32,7 @@ fn a_dated_entry_of_a_list_meets_a_due_date_on_its_day() {
 fn a_notice_before_a_late_booking_is_due_on_the_booking_day() {
     let policy = monthly_policy(
         "booking",
-        json!({ "rule": { "due_date": {
+        json!({ "creates": { "kind": "notice", "code": "reminder", "due": "reminder_on" }, "rule": { "due_date": {
             "from": [{ "fact": "panel_date", "offset": "-14 calendar_days" }],
             "not_before": "booked_on", "returns": { "due": "reminder_on" } } } }),
     );

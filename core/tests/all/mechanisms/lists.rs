@@ -197,7 +197,8 @@ fn an_action_after_what_has_not_happened_yet_has_no_due_date() {
 fn everybody_receives_one_copy_and_only_after_approval() {
     let policy = policy(
         "distribution",
-        json!({ "rule": { "recipients": {
+        json!({ "creates": { "kind": "distribution", "code": "minutes" },
+            "rule": { "recipients": {
             "to": ["panel_chair", "social_worker", "team_manager"], "plus": "attended", "sent": "sent_to",
             "after": "approved_by_chair_on", "error": "distribution_before_approval",
             "returns": { "recipients": "recipients", "missing": "missing_recipients" } } } }),
@@ -286,7 +287,8 @@ proptest! {
 fn one_person_in_two_parts_receives_one_copy() {
     let policy = policy(
         "distribution",
-        json!({ "rule": { "recipients": { "to": ["panel_chair", "social_worker"], "plus": "attended",
+        json!({ "creates": { "kind": "distribution", "code": "minutes" },
+            "rule": { "recipients": { "to": ["panel_chair", "social_worker"], "plus": "attended",
             "posts": { "panel_chair": "chair" }, "after": "approved_by_chair_on", "on": "given_on",
             "error": "distribution_before_approval", "returns": { "recipients": "recipients" } } } }),
     );
