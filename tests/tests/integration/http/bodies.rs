@@ -86,7 +86,7 @@ on_both_databases!(
         let path = format!("/cases/{case}");
         let body = json!({ "reference": null });
         let refused = caller.patch(&path, body).if_match("*").await.problem(422, "invalid");
-        assert_eq!((fault(&refused).0, fault(&refused).1), ("/reference", "wrong_type"));
+        assert_eq!((fault(&refused).0, fault(&refused).1), ("/reference", "invalid_value"));
     }
 
     async fn invalid_facts_give_the_same_error_everywhere(database: &TestDatabase) {

@@ -4,7 +4,7 @@ mod audit;
 mod cases;
 mod idempotency;
 mod migrations;
-mod query_plans;
+pub(crate) mod query_plans;
 mod reads;
 mod released;
 mod released_facts;

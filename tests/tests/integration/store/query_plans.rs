@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use diesel::connection::{Instrumentation, InstrumentationEvent, set_default_instrumentation};
-use diesel::{Connection as _, RunQueryDsl as _};
+use diesel::sql_types::{Nullable, Text};
+use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 use permanence_api::auth::Role;
 use serde_json::json;
 
@@ -65,8 +66,9 @@ async fn one_childs_records_are_found_by_an_index() {
         .filter(|query| query.starts_with("SELECT") && query.contains("`case_id` ="))
         .collect();
     assert!(of_the_child.len() >= 8, "{of_the_child:#?}\n{:?}", queries.iter().next_back());
+    let mut conn = SqliteConnection::establish(app.database().url()).expect("the file opens");
     for query in of_the_child {
-        let plan = plan(app.database().url(), query);
+        let plan = plan(&mut conn, query);
         // Of the imports only the latest is read, in the order of the key.
         let reads_the_council =
             |step: &&String| step.ends_with("(council=?)") && !step.starts_with("SEARCH imports ");
@@ -85,14 +87,18 @@ async fn every_index_has_statistics() {
     assert_eq!(TestDatabase::sqlite().lines(without).await, Vec::<String>::new());
 }
 
-fn plan(database: &str, query: &str) -> Vec<String> {
+/// The steps of SQLite's plan for a statement, with null for each parameter.
+pub(crate) fn plan(conn: &mut SqliteConnection, query: &str) -> Vec<String> {
     #[derive(diesel::QueryableByName)]
     struct Step {
-        #[diesel(sql_type = diesel::sql_types::Text)]
+        #[diesel(sql_type = Text)]
         detail: String,
     }
-    let mut conn = diesel::SqliteConnection::establish(database).expect("the file opens");
-    let explained = diesel::sql_query(format!("EXPLAIN QUERY PLAN {query}"));
-    let steps: Vec<Step> = explained.load(&mut conn).expect("a plan");
+    let mut explained = diesel::sql_query(format!("EXPLAIN QUERY PLAN {query}")).into_boxed();
+    let numbered = (1..).take_while(|number| query.contains(&format!("${number}"))).count();
+    for _ in 0..query.matches('?').count() + numbered {
+        explained = explained.bind::<Nullable<Text>, _>(None::<String>);
+    }
+    let steps: Vec<Step> = explained.load(conn).expect("a plan");
     steps.into_iter().map(|step| step.detail).collect()
 }

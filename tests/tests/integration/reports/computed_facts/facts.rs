@@ -84,7 +84,7 @@ impl Anytown {
         let sitting = self.create(Role::PanelAdministrator, "/sittings", sitting).await;
         let booking = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match" });
         let booking = self.create(Role::PanelAdministrator, "/bookings", booking).await;
-        let outcome = json!({ "outcome": "agreed", "rationale": "The child is settled." });
+        let outcome = json!({ "outcome": "approved", "rationale": "The child is settled." });
         self.create(Role::PanelChair, &format!("/bookings/{booking}/{record}"), outcome).await;
     }
 

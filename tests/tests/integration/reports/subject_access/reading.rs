@@ -22,7 +22,8 @@ impl Council {
     pub async fn after_the_story(database: &TestDatabase) -> Self {
         let start = async |now: &str| TestApp::with(database.clone(), councils(), now, &[]).await;
         let mut council = Self { app: start(NOW).await, kept: BTreeMap::new() };
-        for line in include_str!("../../../../data/subject_access.jsonl").lines() {
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/data/subject_access.jsonl");
+        for line in std::fs::read_to_string(file).expect("the story").lines() {
             let step: Value = serde_json::from_str(line).expect(line);
             if let Some(now) = step["now"].as_str() {
                 council.app = start(now).await;

@@ -67,12 +67,7 @@ pub fn right_of(operation: &Operation) -> Option<Right> {
     Right::ALL.iter().copied().find(|right| Some(right.as_str()) == operation.scope.as_deref())
 }
 
-async fn start(
-    database: &TestDatabase,
-    council: &str,
-    now: &str,
-    mail: &[(String, String)],
-) -> TestApp {
+async fn start(database: &TestDatabase, now: &str, mail: &[(String, String)]) -> TestApp {
     let mut settings = vec![("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true")];
     settings.extend(mail.iter().map(|(name, value)| (name.as_str(), value.as_str())));
     TestApp::with(database.clone(), councils(), now, &settings).await
@@ -91,7 +86,7 @@ impl World {
         let owned = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
         let mail: Vec<(String, String)> = settings.iter().map(owned).collect();
         Self {
-            app: start(database, council, NOW, &mail).await,
+            app: start(database, NOW, &mail).await,
             mail,
             council,
             values: BTreeMap::from([("council".to_owned(), council.to_owned())]),
@@ -116,7 +111,7 @@ impl World {
     }
 
     pub async fn start_on(&mut self, database: &TestDatabase, now: &str) {
-        self.app = start(database, self.council, now, &self.mail).await;
+        self.app = start(database, now, &self.mail).await;
         self.tokens.clear();
         self.values.insert("at".to_owned(), now.to_owned());
         self.values.insert("server".to_owned(), self.app.address().to_owned());

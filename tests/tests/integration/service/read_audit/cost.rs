@@ -6,8 +6,8 @@
 use std::sync::{Arc, Mutex};
 
 use diesel::connection::InstrumentationEvent;
-use diesel::sql_types::{BigInt, Text};
-use diesel::{Connection as _, RunQueryDsl as _};
+use diesel::sql_types::BigInt;
+use diesel::Connection as _;
 use permanence_api::auth::Role;
 use permanence_api::service::store::changes_since;
 use permanence_api::store::audit::imports::{audit_cases_corrected, audit_changes_of_cases};
@@ -21,6 +21,7 @@ use serde_json::json;
 use super::{at, caseload, council, read, record};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
+use crate::store::query_plans::plan;
 use crate::support::TestApp;
 
 /// Requests of 30 users, each for `size` cases from all over the caseload.
@@ -119,11 +120,6 @@ async fn rows_read(store: &Store, question: Question) -> i64 {
 
 /// The steps in which SQLite reads the audit log for the answer.
 async fn steps(store: &Store, question: Question) -> Vec<String> {
-    #[derive(diesel::QueryableByName)]
-    struct Step {
-        #[diesel(sql_type = Text)]
-        detail: String,
-    }
     let explain = async move |conn: &mut Conn| {
         let queries = Arc::new(Mutex::new(Vec::new()));
         let noted = Arc::clone(&queries);
@@ -137,9 +133,7 @@ async fn steps(store: &Store, question: Question) -> Vec<String> {
         let Conn::Sqlite(sqlite) = conn else { panic!("not SQLite") };
         let (queries, mut steps) = (queries.lock().unwrap().clone(), Vec::new());
         for query in queries {
-            let text = format!("EXPLAIN QUERY PLAN {}", query.split(" -- binds").next().unwrap());
-            let plan: Vec<Step> = diesel::sql_query(text).load(&mut **sqlite)?;
-            steps.extend(plan.into_iter().map(|step| step.detail));
+            steps.extend(plan(sqlite, query.split(" -- binds").next().unwrap()));
         }
         steps.retain(|step| step.contains(" audit_events") || step.contains(" audit_read"));
         Ok::<_, StoreError>(steps)
