@@ -126,9 +126,13 @@ impl Tree {
         let mut links: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for node in list(&metadata["resolve"]["nodes"]) {
             let to = links.entry(names[&text(&node["id"])].clone()).or_default();
+            let package = list(&metadata["packages"]).find(|it| it["id"] == node["id"]).unwrap();
             for dep in list(&node["deps"]) {
-                if list(&dep["dep_kinds"]).any(|kind| kind["kind"] != "dev") {
-                    to.insert(names[&text(&dep["pkg"])].clone());
+                let name = &names[&text(&dep["pkg"])];
+                if list(&dep["dep_kinds"]).any(|kind| kind["kind"] != "dev")
+                    && is_turned_on(package, &node["features"], name)
+                {
+                    to.insert(name.clone());
                 }
             }
         }
@@ -180,6 +184,21 @@ impl Tree {
             .map(|name| format!("{member} links {name}"))
             .collect()
     }
+}
+
+/// Whether a package with these features uses a dependency. Cargo also lists an optional one that is only named as `NAME?/FEATURE`.
+fn is_turned_on(package: &Value, features: &Value, name: &str) -> bool {
+    let wanted = list(features).flat_map(|it| list(&package["features"][it.as_str().unwrap()]));
+    let wanted: Vec<&str> = wanted.filter_map(Value::as_str).collect();
+    list(&package["dependencies"]).filter(|it| it["name"] == name && it["kind"] != "dev").any(
+        |it| {
+            let name = it["rename"].as_str().unwrap_or(name);
+            let turns_on = |value: &&str| {
+                value.strip_prefix("dep:").or_else(|| Some(value.split_once('/')?.0)) == Some(name)
+            };
+            it["optional"] != true || wanted.iter().any(turns_on)
+        },
+    )
 }
 
 fn list(value: &Value) -> impl Iterator<Item = &Value> {
@@ -255,17 +274,20 @@ fn io_behind_a_harmless_crate_is_found() {
     assert_finds(&tree.wrong_in_core(), "permanence-core links tokio-postgres");
 }
 
-/// A dev-dependency is not linked, so what the tests of a crate use says nothing about the crate.
+/// A dev-dependency is not linked, and neither is an optional dependency that no feature turns on.
 #[test]
 fn the_reader_tells_kinds_of_dependencies_apart() {
     let metadata = serde_json::json!({
         "workspace_members": ["core 1"],
         "packages": [
-            {"id": "core 1", "name": "permanence-core", "dependencies": [{"name": "tokio"}, {"name": "mio"}]},
+            {"id": "core 1", "name": "permanence-core", "features": {"std": ["dep:mio", "diesel?/std"]},
+                "dependencies": [{"name": "tokio"}, {"name": "mio", "optional": true}, {"name": "diesel", "optional": true}]},
+            {"id": "diesel 1", "name": "diesel", "dependencies": []},
             {"id": "tokio 1", "name": "tokio", "dependencies": []},
             {"id": "mio 1", "name": "mio", "dependencies": []}
         ],
-        "resolve": {"nodes": [{"id": "core 1", "deps": [
+        "resolve": {"nodes": [{"id": "core 1", "features": ["std"], "deps": [
+            {"pkg": "diesel 1", "dep_kinds": [{"kind": null}]},
             {"pkg": "tokio 1", "dep_kinds": [{"kind": "dev"}]},
             {"pkg": "mio 1", "dep_kinds": [{"kind": "dev"}, {"kind": null}]}
         ]}]}
