@@ -78,5 +78,5 @@ fn a_file_whose_tasks_were_inferred_can_be_read_but_not_put_into_service() {
     let built = read_to_string(of_release("rulebooks/inferred.rulebook.json")).unwrap();
     assert_readable("inferred", &built);
     let problems = format!("{:?}", from_document(&built).err());
-    assert!(problems.contains("Add creates: { kind: action"), "{problems}");
+    assert!(problems.contains("Add creates: { kind: record"), "{problems}");
 }

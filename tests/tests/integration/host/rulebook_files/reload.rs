@@ -247,16 +247,18 @@ async fn a_new_rule_gives_a_task_for_a_child_whose_records_are_unchanged() {
     home.deploy(&rulebook(10));
     let server = home.serve(&database, &[]);
     server.child("CH-1", "visitAgreedOn", json!("2026-02-02")).await;
-    assert_eq!(server.read("/actions").await["items"], json!([]));
+    let actions = async || {
+        let mut tasks = server.by(Role::HeadOfService).tasks("kind=action").await;
+        tasks.iter_mut().map(|it| it["code"].take()).collect::<Vec<_>>()
+    };
+    assert_eq!(actions().await, [""; 0]);
     let mut document = rulebook(10);
     let rule = &mut document["editions"][0]["rules"][2];
     rule["when"]["fact"] = json!("visit_agreed_on");
     rule["creates"]["occasion"] = json!("visit_agreed_on");
     home.deploy(&document);
     server.reloads().await;
-    let actions = server.read("/actions").await;
-    let mut actions = actions["items"].as_array().unwrap().iter();
-    assert!(actions.any(|action| action["code"] == "update_care_plan"));
+    assert!(actions().await.contains(&json!("update_care_plan")));
 }
 
 #[tokio::test]
