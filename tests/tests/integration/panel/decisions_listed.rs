@@ -13,10 +13,10 @@ fn ids(page: &Value) -> Vec<String> {
     page["items"].as_array().expect("items").iter().map(id).collect()
 }
 
-/// The ids that the chair gets from a list.
+/// The ids that the administrator gets from a list.
 async fn listed(day: &Day, query: &str) -> Vec<String> {
     let path = format!("/decisions?{query}");
-    ids(&day.get(Role::PanelChair, &path).ok().await)
+    ids(&day.get(Role::PanelAdministrator, &path).ok().await)
 }
 
 /// Records decisions outside panel on these days, in this order, each on a separate case.
@@ -65,7 +65,7 @@ on_both_databases!(
         let (later, earlier, outside, of_panel) =
             (later.as_str(), earlier.as_str(), outside.as_str(), of_panel.as_str());
 
-        let page = day.get(Role::PanelChair, "/decisions").ok().await;
+        let page = day.get(Role::PanelAdministrator, "/decisions").ok().await;
         assert_eq!(ids(&page), [earlier, later, outside, of_panel], "{page}");
         assert_eq!(ids(&page), listed(&day, "sort=decidedOn").await);
         assert_eq!(listed(&day, "sort=-decidedOn").await, [of_panel, outside, later, earlier]);
@@ -109,7 +109,7 @@ on_both_databases!(
         body["rationale"] = json!("=1+1");
         day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
 
-        let table = day.get(Role::PanelChair, "/decisions").header("accept", "text/csv");
+        let table = day.get(Role::PanelAdministrator, "/decisions").header("accept", "text/csv");
         let table = table.await.expect(200).text;
         let lines: Vec<&str> = table.lines().collect();
         assert_eq!(lines.len(), 4, "{table}");
@@ -133,8 +133,13 @@ on_both_databases!(
             let (mut found, mut next) =
                 (Vec::new(), day.path(&format!("/decisions?limit=1&sort={sort}")));
             loop {
-                let page =
-                    day.app.get(&next).token(&day.token(Role::PanelChair)).send().await.expect(200);
+                let page = day
+                    .app
+                    .get(&next)
+                    .token(&day.token(Role::PanelAdministrator))
+                    .send()
+                    .await
+                    .expect(200);
                 found.extend(ids(&page.json()));
                 match page.header("link").strip_prefix('<').and_then(|link| link.split_once('>')) {
                     Some((link, _)) => next = link.to_owned(),
@@ -191,7 +196,7 @@ on_both_databases!(
         let day = anytown(database, TODAY).await;
         let made = decided_on(&day, &["2026-02-27", "2026-02-20"]).await;
         let unread = case(&day, "CH-1").await;
-        day.get(Role::PanelChair, "/decisions").await.expect(200);
+        day.get(Role::PanelAdministrator, "/decisions").await.expect(200);
         let mut cases: Vec<String> = made.into_iter().map(|(case, _)| case).collect();
         let mut read = reads(&day, "listDecisions", 2).await;
         cases.sort();

@@ -58,7 +58,8 @@ on_both_databases!(
             send(&day, reminder, Role::PanelAdministrator, &json!({ "sentTo": ["caretaker"] }))
                 .await;
         assert_eq!(unknown.faults(), [("/sentTo/0".to_owned(), "unknown_code".to_owned())]);
-        send(&day, reminder, Role::PanelMember, &json!({})).await.problem(403, "forbidden");
+        send(&day, reminder, Role::PanelMember, &json!({})).await.problem(404, "not_found");
+        send(&day, reminder, Role::LegalAdviser, &json!({})).await.problem(403, "forbidden");
         // A system that delivers notices reports its success.
         let sent = send(&day, reminder, Role::IntegrationClient, &json!({ "note": "Delivered." }))
             .await

@@ -102,6 +102,13 @@ async fn client(day: &Day, seed: u64, known: &Known, until: Instant) {
             _ => {
                 let body = json!({ "outcome": "approved", "rationale": "It is right for the child.", "consensus": "reached" });
                 let made = send(Role::PanelChair, "decision", &body).await;
+                // The chair no longer sees a child whose bookings are all withdrawn.
+                if made.status == 404 {
+                    let view =
+                        day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).ok().await;
+                    assert_eq!(view["booking"]["status"], "withdrawn", "{view}");
+                    continue;
+                }
                 known.count("decide", &made);
                 if made.status == 201 {
                     let before =

@@ -34,7 +34,6 @@ on_both_databases!(
             day.get(role, &format!("/bookings/{item}")).await.problem(404, "not_found");
             for list in [
                 "/bookings?limit=200",
-                "/tasks?limit=200&kind=action&status=open&status=completed&status=cancelled",
                 "/tasks?limit=200&role=social_worker&role=panel_administrator",
                 "/tasks?limit=200&kind=notice&status=open&status=completed&status=cancelled",
                 "/decisions",
@@ -43,6 +42,15 @@ on_both_databases!(
                 let text = day.get(role, list).await.expect(200).text;
                 assert!(!text.contains(&child) && !text.contains("CH-1"), "{list}: {text}");
             }
+            // Those who manage access are asked to give it, and get only the reference.
+            let mut actions = day.by(role).tasks("kind=action").await;
+            actions.retain(|it| {
+                !(role == Role::HeadOfService
+                    && it["code"] == "give_case_access"
+                    && it["child"].is_null())
+            });
+            let text = json!(actions).to_string();
+            assert!(!text.contains(&child) && !text.contains("CH-1"), "{text}");
         }
         day.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
         let page =
@@ -50,22 +58,24 @@ on_both_databases!(
         assert!(!page.contains("CH-1"), "{page}");
         assert!(day.get(Role::SocialWorker, &path).ok().await["restricted"] == true);
 
-        let grant =
-            json!({ "person": "test-panel_administrator", "reason": "Prepares the sitting." });
+        let deputy = day.app.user("derby", "deputy", Role::PanelAdministrator, &[]);
+        let grant = json!({ "person": "deputy", "reason": "Prepares the sitting." });
         day.post(Role::PanelAdministrator, &format!("{path}/access"), &grant)
             .await
             .problem(403, "forbidden");
         let access =
             day.post(Role::HeadOfService, &format!("{path}/access"), &grant).created().await;
-        day.get(Role::PanelAdministrator, &path).await.expect(200);
-        assert!(day.get(Role::PanelAdministrator, &agenda).await.expect(200).text.contains("CH-1"));
+        deputy.get(&path).await.expect(200);
+        assert!(deputy.get(&agenda).await.expect(200).text.contains("CH-1"));
         let place = format!("/case-access/{}/revocation", id(&access));
         let change = json!({ "reason": "It is over." });
         let request = day.post(Role::HeadOfService, &place, change);
         request.if_match(access["etag"].as_str().unwrap()).await.expect(200);
-        day.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
+        deputy.get(&path).await.problem(404, "not_found");
 
         let need = json!({ "reference": "CH-1", "reason": "The child is missing tonight." });
+        // An emergency does not undo a revocation.
+        deputy.post("/emergency-access", &need).await.problem(409, "conflict");
         let taken = day.post(Role::PanelAdministrator, "/emergency-access", &need).created().await;
         assert_eq!(
             (&taken["emergency"], &taken["untilAt"]),

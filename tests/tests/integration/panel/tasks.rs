@@ -33,8 +33,11 @@ on_both_databases!(
             all.iter().map(|it| it["followUp"]["dueOn"].as_str()).collect();
         let key = |day: &Option<&str>| (day.is_none(), day.unwrap_or_default().to_owned());
         assert!(due.is_sorted_by_key(key), "{due:?}");
-        let is_duty = |it: &Value| it["followUp"]["details"]["periodFrom"].is_string();
-        assert!(all.iter().all(|it| (it["reference"] == "T-1") != is_duty(it)), "{all:?}");
+        let is_of_council = |it: &Value| {
+            it["followUp"]["details"]["periodFrom"].is_string()
+                || it["followUp"]["code"] == "appoint_chair"
+        };
+        assert!(all.iter().all(|it| (it["reference"] == "T-1") != is_of_council(it)), "{all:?}");
 
         let own = list(Role::PanelChair, "&mine=true").await;
         let role = |it: &Value| it["followUp"]["responsibleRole"].clone();

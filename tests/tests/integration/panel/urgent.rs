@@ -52,7 +52,7 @@ async fn sittings(day: &Day) -> Vec<String> {
 
 async fn read(day: &Day, decision: &str) -> (Value, String) {
     let path = format!("/decisions/{decision}");
-    let answer = day.get(Role::PanelChair, &path).await.expect(200);
+    let answer = day.get(Role::HeadOfService, &path).await.expect(200);
     (answer.json(), answer.etag().to_owned())
 }
 
@@ -63,13 +63,14 @@ pub(super) async fn ratify(
     booking: &str,
     outcome: &str,
 ) -> crate::support::Answered {
-    let (urgent, etag) = read(day, decision).await;
+    let seen = day.get(Role::PanelChair, &format!("/decisions/{decision}")).await.expect(200);
+    let urgent = seen.json();
     let body = json!({
         "bookingId": booking,
         "decision": { "outcome": outcome, "rationale": "The panel heard it." }
     });
     let path = day.path(&format!("/decisions/{decision}/ratification"));
-    let answer = day.post(Role::PanelChair, &path, &body).if_match(&etag).await;
+    let answer = day.post(Role::PanelChair, &path, &body).if_match(seen.etag()).await;
     assert!(
         answer.status != 201 || urgent["operations"].to_string().contains("ratifyUrgentDecision"),
         "{urgent}"
@@ -168,7 +169,7 @@ on_both_databases!(
         let (_, etag) = read(&day, &id(&made)).await;
         let path = day.path(&format!("/decisions/{}/ratification", id(&made)));
         let ratification = json!({ "bookingId": case, "decision": { "outcome": "approved", "rationale": "Heard." } });
-        day.post(Role::PanelChair, &path, &ratification)
+        day.post(Role::HeadOfService, &path, &ratification)
             .if_match(&etag)
             .await
             .problem(409, "conflict");
@@ -252,11 +253,11 @@ on_both_databases!(
         let body = urgent(&case(&day, "CH-1").await, "special_guardianship_support", "approved");
         let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
         let path = format!("/decisions/{}", id(&made.json()));
-        day.get(Role::PanelChair, &path).await.expect(200);
+        day.get(Role::HeadOfService, &path).await.expect(200);
 
         database.run(r#"UPDATE decisions SET details = '{"withdrawal": "Invented text"}'"#).await;
 
-        let answer = day.get(Role::PanelChair, &path).await.expect(500);
+        let answer = day.get(Role::HeadOfService, &path).await.expect(500);
         assert!(!answer.text.contains("Invented"), "{}", answer.text);
     }
 );

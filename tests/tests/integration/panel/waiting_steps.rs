@@ -191,10 +191,10 @@ async fn a_child_is_matched_until_the_decision_on_the_match_is_withdrawn() {
         chair.post(&format!("{path}/recommendation"), advice).created().await;
     }
     let body = crate::support::filled_on("2026-03-24", &outcome["schema"], false);
-    let made = id(&chair.post(&format!("{path}/decision"), body).created().await);
+    let head = day.by(Role::HeadOfService).any_version();
+    let made = id(&head.post(&format!("{path}/decision"), body).created().await);
     assert_eq!(stage(&day).await, "matched");
-    chair
-        .post(&format!("/decisions/{made}/withdrawal"), json!({ "reason": "The wrong child." }))
+    head.post(&format!("/decisions/{made}/withdrawal"), json!({ "reason": "The wrong child." }))
         .ok()
         .await;
     assert_eq!(stage(&day).await, "looking_for_family");

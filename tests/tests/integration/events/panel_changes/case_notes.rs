@@ -131,7 +131,10 @@ on_both_databases!(
             made.push((urgent, council.book(&case, &sitting, "adoption_review").await));
         }
         let council = Council::at(database, "somerset", "2026-03-26T15:00:00Z").await;
-        let attendance = json!({ "present": [{ "role": "head_of_service", "capacity": "member" }, { "role": "team_manager", "capacity": "member" }] });
+        let attendance = json!({ "chair": "head_of_service", "present": [
+            { "role": "head_of_service", "capacity": "member", "personRef": "test-head_of_service" },
+            { "role": "team_manager", "capacity": "member" }
+        ] });
         council
             .put(ADMINISTRATOR, &format!("/sittings/{}/attendance", id(&sitting)), attendance)
             .success()

@@ -7,7 +7,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, Callers, Day, filled_on, text};
+use crate::support::{Answered, Callers, Client, Day, filled_on, text};
 
 /// The day of the decisions, after all sittings.
 pub(super) const TODAY: &str = "2026-04-30";
@@ -112,24 +112,42 @@ impl Desk {
         self.keep("attendance", &put.json(&list).send().await);
     }
 
+    /// Each outcome as the chair has it, or as the head of service does if the chair cannot fill in its form.
     pub(super) async fn outcomes(&self, booking: &str) -> Vec<Value> {
-        items(&self.get(Role::PanelChair, booking).await["outcomes"]).cloned().collect()
+        let mut all: Vec<Value> =
+            items(&self.get(Role::PanelChair, booking).await["outcomes"]).cloned().collect();
+        for outcome in all.iter_mut().filter(|it| it["schema"]["readOnly"] == true) {
+            let of_head = self.get(Role::HeadOfService, booking).await;
+            let same = items(&of_head["outcomes"]).find(|it| it["code"] == outcome["code"]);
+            *outcome = same.expect("the same outcome").clone();
+        }
+        all
     }
 
-    /// Records the decision, after the recommendation if the outcome asks for one.
+    /// Records the decision, after the chair's recommendation if the outcome asks for one. The holder of its post decides.
     pub(super) async fn decide(&self, booking: &str, outcome: &Value, body: &Value) -> Value {
-        let send = async |step: &str, body: &Value| {
-            let post = self
-                .day
-                .by(Role::PanelChair)
-                .request(Method::POST, &format!("{booking}/{step}"))
-                .if_match("*");
-            self.keep(&format!("{step} {body}"), &post.json(body).send().await)
+        let send = async |user: Client, step: &str, body: &Value| {
+            let post = user.any_version().post(&format!("{booking}/{step}"), body);
+            self.keep(&format!("{step} {body}"), &post.await)
         };
+        let chair = self.day.by(Role::PanelChair);
         if outcome["recommendationFirst"] == true {
             let advice = json!({ "outcome": outcome["code"], "rationale": "It suits the child." });
-            send("recommendation", &advice).await;
+            send(chair.clone(), "recommendation", &advice).await;
         }
-        send("decision", body).await
+        let decider = match body["decidedBy"].as_str() {
+            None | Some("panel" | "panel_chair" | "chair") => chair,
+            Some(post) => self.holder(post).await,
+        };
+        send(decider, "decision", body).await
+    }
+
+    /// A senior manager who holds this post.
+    async fn holder(&self, post: &str) -> Client {
+        let (clerk, user) = (self.day.by(Role::PanelAdministrator), format!("holder-{post}"));
+        if clerk.all("/people").await.iter().all(|it| it["reference"] != user) {
+            clerk.person(&user, "Hollis Invented").set("roles", [post]).create().await;
+        }
+        self.day.app.user(self.day.council, &user, Role::HeadOfService, &[])
     }
 }

@@ -168,6 +168,11 @@ async fn every_form_of(council: &'static str) {
         granted += decide_urgently(&day, &mut count, PanelAdministrator, kind).await;
     }
     assert!(granted > 0, "{council} cannot record an urgent yes");
+    if council == "somerset" {
+        day.by(PanelAdministrator)
+            .give_post(HeadOfService, "deputy_director_children_and_families")
+            .await;
+    }
     decide_urgently(&day, &mut count, HeadOfService, &booked[0].3).await;
 }
 
