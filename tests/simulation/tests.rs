@@ -143,10 +143,8 @@ fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
 #[test]
 #[ignore = "needs PostgreSQL: run ./test --release"]
 fn a_run_goes_on_after_a_move_to_postgres() {
-    let rare = RARE_STEPS.replace(
-        "BackUp; Hold(A);",
-        "Hold(A); Resimulation(C); MoveDatabase; Unresimulation(C); BackUp;",
-    );
+    let rare = RARE_STEPS
+        .replace("BackUp; Hold(A);", "Hold(A); Restrict(C); MoveDatabase; Unrestrict(C); BackUp;");
     assert_passes(&simulation("law"), "It", &fitting(&rare).unwrap(), Checks::AtTheEnd);
     let mut steps = generate::steps(8, LENGTH);
     steps.insert(LENGTH / 2, Step::MoveDatabase);
@@ -237,16 +235,16 @@ const CORRECTED: &[(&str, &str)] = &[
     ),
     // Access follows the child's people, and those who manage access learn of a task that no one sees.
     ("law", "Life(A, Enters); EnterTwice(A); Reallocate(A)"),
-    ("law", "Life(A, Enters); Resimulation(A); Reallocate(A)"),
-    ("bradford", "Life(A, Enters); Book(A); Resimulation(A); Wait(100)"),
-    ("bradford", "Life(A, Enters); Book(A); Resimulation(A); Wait(100); GiveAccess(A)"),
+    ("law", "Life(A, Enters); Restrict(A); Reallocate(A)"),
+    ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100)"),
+    ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100); GiveAccess(A)"),
     (
         "law",
-        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Resimulation(A); Life(A, Enters); Reallocate(A)",
+        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Restrict(A); Life(A, Enters); Reallocate(A)",
     ),
     (
         "somerset",
-        "Life(A, Enters); Resimulation(A); Book(A); MoveSitting(-7); WorkerLeaves(A); Wait(19)",
+        "Life(A, Enters); Restrict(A); Book(A); MoveSitting(-7); WorkerLeaves(A); Wait(19)",
     ),
     // Access ends with its reason, and siblings in two homes get two letters.
     ("derby", "SiblingsEnter; Book(A); Book(B); Life(B, Breakdown); Hear; Wait(43)"),
@@ -313,10 +311,7 @@ const ACCESS: &[(&str, &str)] = &[
     // The minutes of 12 May stay a draft.
     ("east-riding", "Life(A, Enters); Book(A); Hear; DeputyChaired; DoTasks; Wait(85)"),
     ("east-riding", "Life(A, Enters); Book(A); Hear; DoTasks; Life(A, GoesHome); Wait(85)"),
-    (
-        "bradford",
-        "Life(A, Enters); ChairPromotes; Cover(A); Resimulation(A); Emergency(A); DoTasks",
-    ),
+    ("bradford", "Life(A, Enters); ChairPromotes; Cover(A); Restrict(A); Emergency(A); DoTasks"),
     ("dudley", "Life(A, Enters); OtherPanelSits; SyncAdopted; Wait(200)"),
     ("bradford", "Life(A, Enters); Book(A); Hear; Wait(43); LateFile(A)"),
 ];

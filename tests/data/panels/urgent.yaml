@@ -23,12 +23,12 @@ steps:
   has: { ratification: { panel: legal_gateway_panel, dueOn: null } }
 - panel_administrator createSitting: { panel: challenge_panel, heldOn: 2026-03-04 }
   name: challenge
-- panel_chair getDecision: { decisionId: $admission }
+- head_of_service getDecision: { decisionId: $admission }
   has: { ratification: { dueOn: 2026-03-04 } }
-- panel_chair getDecision: { decisionId: $advice }
+- head_of_service getDecision: { decisionId: $advice }
   has: { ratification: { dueOn: null } }
 - panel_administrator createSitting: { panel: legal_gateway_panel, heldOn: 2026-03-09 }
-- panel_chair getDecision: { decisionId: $advice }
+- head_of_service getDecision: { decisionId: $advice }
   has: { ratification: { dueOn: 2026-03-09 } }
 - panel_administrator updateSitting: { status: cancelled, reason: The lawyer is away. }
 - panel_administrator createSitting: { panel: legal_gateway_panel, heldOn: 2026-03-11 }
@@ -47,5 +47,5 @@ steps:
 - social_worker submitPaperwork: { document: care_plan }
 - day: 2026-03-11
 - panel_chair ratifyUrgentDecision: *ratify
-- panel_chair getDecision: { decisionId: $advice }
+- head_of_service getDecision: { decisionId: $advice }
   has: { ratification: { status: ratified } }

@@ -53,9 +53,8 @@ const DATES: [(&str, i64); 13] = [
 ];
 
 /// Lists whose first entry gives the examples of parameters: the path, the member, and the names of the parameters.
-const LISTS: [(&str, &str, &[&str]); 15] = [
+const LISTS: [(&str, &str, &[&str]); 14] = [
     ("people", "id", &["personId"]),
-    ("tasks?kind=action", "id", &["followUpId"]),
     ("tasks?kind=letter", "id", &["letterId"]),
     ("tasks?kind=record", "id", &["recordId"]),
     ("tracker-entries", "id", &["entryId"]),

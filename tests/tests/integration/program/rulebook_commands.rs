@@ -219,14 +219,14 @@ fn a_hearing_counts_for_what_it_is_about() {
 }
 
 #[test]
-fn an_example_with_the_four_weeks_of_earlier_versions_passes_with_a_warning() {
+fn an_example_that_counts_a_hearing_from_before_its_span_fails() {
     let folder = tempdir().unwrap();
     let text = fs::read_to_string(docs().join("../tests/data/policies/hearings/anytown.yaml"));
     let text = text.unwrap().replace("stories: stories\n", "");
     let text = text.replace("status: overdue, due_on", "status: completed_on_time, due_on");
     fs::write(folder.path().join("anytown.yaml"), text).unwrap();
-    let checked = run(folder.path(), "check anytown.yaml --quiet").unwrap();
-    assert!(checked.contains("this example counts a hearing from before the span"), "{checked}");
+    let said = run(folder.path(), "check anytown.yaml --quiet").unwrap_err();
+    assert!(said.contains("status is overdue, expected completed_on_time"), "{said}");
 }
 
 #[test]

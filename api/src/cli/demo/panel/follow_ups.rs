@@ -36,6 +36,7 @@ impl Panel<'_> {
         let mut decided = decided.iter();
         if let Some(decision) = decided.next() {
             self.value("decisionId", &decision["id"]);
+            self.value("followUpId", at(decision, "/followUps/0/id"));
         }
         for operation in ["withdrawDecision", "correctDecision"] {
             if let Some(decision) = decided.next() {

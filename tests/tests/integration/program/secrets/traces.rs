@@ -168,7 +168,8 @@ fn migrate_removes_the_traces_of_a_release_once() {
     stored_by_an_old_version(home.path());
     assert!(succeeds(home.path(), &["migrate"], &[]).contains("Rebuilt the database file"));
     assert_eq!(containing(home.path(), DISTRICT), [] as [&Path; 0]);
-    assert_eq!(succeeds(home.path(), &["migrate"], &[]), "The database is up to date.\n");
+    let again = succeeds(home.path(), &["migrate"], &[]);
+    assert!(again.starts_with("The database is up to date.\nNo appointed chair: "), "{again}");
     assert!(succeeds(home.path(), &["verify"], &[]).contains("intact"));
 }
 
