@@ -7,6 +7,7 @@ use permanence_core::contract::fact;
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::access::is_in_scope;
+use permanence_service::codes::{in_sentence, label};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
@@ -62,7 +63,10 @@ impl Authority {
         }
         let message = match post_of(decision).as_str() {
             post if means_the_chair(post) => "Only the chair for this booking or the head of service can change what the panel decided or recommended.".to_owned(),
-            post => format!("This is a decision of the post `{post}`. Ask its holder or the head of service to change it."),
+            post => {
+                let post = in_sentence(&label(context.policy(context.services.today())?, post));
+                format!("This is a decision of the {post}. Ask the holder of that post or the head of service to change it.")
+            }
         };
         Err(ServiceError::invalid("", NOT_HELD, message))
     }

@@ -3,9 +3,10 @@
 use permanence_core::contract::code::PANEL;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::ServiceError;
-use permanence_service::codes::label;
+use permanence_service::codes::{in_sentence, label};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
@@ -92,8 +93,9 @@ impl OnBehalf {
                 Err(ServiceError::invalid(pointer, NOT_HELD, message))
             }
             Some(Self { post, .. }) => {
+                let post = in_sentence(&Vocabulary::shared().label(post));
                 let message = format!(
-                    "You do not hold the post `{post}` here. Ask its holder to record this, or the panel administrator to give you the post."
+                    "You do not hold the post of {post} here. Ask its holder to record this, or the panel administrator to give you the post."
                 );
                 Err(ServiceError::invalid(pointer, NOT_HELD, message))
             }
