@@ -52,3 +52,8 @@ steps:
   finds: { DER-PAPERWORK-15: paperwork_incomplete }
 - head_of_service submitPaperwork: { document: sgo_financial_form_hos_approved, approvals: [head_of_service] }
   clears: [DER-PAPERWORK-15]
+# A new version of the form needs the approval again.
+- social_worker submitPaperwork: { document: sgo_financial_form_hos_approved, reference: DOC-2 }
+  finds: { DER-PAPERWORK-15: paperwork_incomplete }
+- head_of_service submitPaperwork: { document: sgo_financial_form_hos_approved, approvals: [head_of_service] }
+  clears: [DER-PAPERWORK-15]

@@ -123,8 +123,8 @@ pub(super) const LABELS: &[(&str, &str)] = &[
 pub(super) const NAMED: &[&str] = &[
     "absent", "acceptedUntil", "action", "actions", "adjournments", "approvals", "approvedByChairOn", "assessment", "assignedTo", "attendance",
     "attended", "byFormerFosterCarer", "cancelledBecause", "chair", "conditions", "confirmedOn", "consensus", "contents", "dateOfBirth",
-    "datedOn", "day", "decidedBy", "decidedOn", "decision", "document", "dueOn", "end", "escalations", "familyName", "formerReferences",
-    "fromLead", "fromSection", "givenName", "kind", "lead", "leftOn", "legalStatus", "matchedOn", "meetingOn", "memberViews", "mode",
+    "datedOn", "day", "decidedBy", "decidedOn", "decision", "document", "dueOn", "end", "escalations", "familyName", "formerApprovals",
+    "formerReferences", "fromLead", "fromSection", "givenName", "kind", "lead", "leftOn", "legalStatus", "matchedOn", "meetingOn", "memberViews", "mode",
     "month", "movedOn", "moves", "note", "on", "option", "ordered", "orders", "otherReference", "outcome", "participation",
     "placement", "ratifiedBy", "ratifiedOn", "reason", "receivedAt", "recommendation", "reference", "references", "referral", "releasedAt",
     "reopened", "reopenedOn", "reportedTo", "requestType", "requestedBy", "responsibleRole", "reversalReason", "reviewOn", "revokedAt",

@@ -101,7 +101,7 @@ impl Item {
             BookingStatus::RemovedFromList => code::REMOVED_FROM_LIST,
             _ => code::LISTED,
         };
-        let papers = self.papers.iter().map(|paper| document(paper, policy));
+        let papers = self.papers.iter().map(|paper| document(paper, &self.papers, policy));
         sheet
             .code(fact::REQUEST_TYPE, Some(&booking.request_type))
             .code(fact::SESSION, booking.session.as_ref())
@@ -181,7 +181,7 @@ pub(crate) fn for_file(entry: &Attendance, booking: &Booking) -> Attendance {
     Attendance { person_ref, ..entry.clone() }
 }
 
-fn document(paper: &Paper, policy: &Policy) -> FactValue {
+fn document(paper: &Paper, all: &[Paper], policy: &Policy) -> FactValue {
     let written_on = paper.written_on().filter(|_| Papers::have_dates(policy));
     let at = local(paper.received_at);
     record([
@@ -189,7 +189,7 @@ fn document(paper: &Paper, policy: &Policy) -> FactValue {
         (fact::RECEIVED_ON, at.as_date().map(FactValue::Date)),
         (fact::RECEIVED_AT, Some(at)),
         (fact::WRITTEN_ON, written_on.map(FactValue::Date)),
-        (fact::APPROVED_BY, Some(code_list(&paper.approvals))),
+        (fact::APPROVED_BY, Some(code_list(&paper.approvals_in_force(all)))),
         // A paper that does not list its contents may cover anything.
         (fact::CONTENTS, (!paper.contents.is_empty()).then(|| code_list(&paper.contents))),
     ])

@@ -221,7 +221,8 @@ async fn get_form_submission(
 
 /// Update a submitted form
 ///
-/// The body is a merge patch, which also applies within `content`.
+/// The body is a merge patch, which also applies within `content`. A changed answer removes the earlier signatures of posts that
+/// you do not hold.
 /// The changed form is validated against the schema of the edition in force today, and that edition assesses it from then on.
 #[op(patch "/v1/councils/{council}/form-submissions/{submissionId}", tag = "Forms", also(409, 503))]
 async fn update_form_submission(

@@ -21,7 +21,7 @@ use serde_json::{Map, Value};
 
 use super::check::{FormCheck, check, without_form};
 use super::record::{FormFilter, FormSubmission, FormsAbout};
-use super::signatures::check_signatures;
+use super::signatures::{check_signatures, remove_outdated};
 use super::store::{form_submission_get, form_submission_list, form_submission_note_repeat_in_txn};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_get;
@@ -179,8 +179,9 @@ pub async fn update(
     after.content = merged(after.content, change.content);
     after.booking_id = change.booking_id.unwrap_or(after.booking_id);
     let (child, booking) = child_and_booking(context, after.case_id, after.booking_id).await?;
-    fits(context, policy, What::Form, &form.code, &after.content)?;
     let case = child.as_ref().map(|it| &it.case);
+    remove_outdated(context, case, &before.content, &mut after.content).await?;
+    fits(context, policy, What::Form, &form.code, &after.content)?;
     check_signatures(context, case, &before.content, &after.content).await?;
     if after == before {
         return judged(context, before, child.as_ref(), booking.as_ref()).await;

@@ -10,6 +10,36 @@ use serde_json::{Map, Value};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 
+/// Each post with the field for its signature.
+fn fields() -> Vec<(Code, String)> {
+    let posts = Role::ALL.iter().filter_map(|role| Code::new(role.as_str()).ok());
+    posts.map(|post| (post.clone(), camel(&format!("{post}_signature")))).collect()
+}
+
+/// A signature is for the answers as they were. If they change, this removes the earlier signatures, except the caller's own.
+pub(super) async fn remove_outdated(
+    context: &CouncilContext,
+    case: Option<&Case>,
+    before: &Map<String, Value>,
+    after: &mut Map<String, Value>,
+) -> Result<(), ServiceError> {
+    let fields = fields();
+    let is_answer = |name: &&String| fields.iter().all(|(_, field)| field != *name);
+    if before.keys().chain(after.keys()).filter(is_answer).all(|it| before.get(it) == after.get(it))
+    {
+        return Ok(());
+    }
+    for (post, field) in fields {
+        if before.contains_key(&field)
+            && before.get(&field) == after.get(&field)
+            && !Posts::of(context, context.services.today()).await?.holds(post.as_str(), case)
+        {
+            after.shift_remove(&field);
+        }
+    }
+    Ok(())
+}
+
 /// Refuses a new or changed signature for a post that the caller does not hold.
 pub(super) async fn check_signatures(
     context: &CouncilContext,
@@ -17,8 +47,7 @@ pub(super) async fn check_signatures(
     before: &Map<String, Value>,
     after: &Map<String, Value>,
 ) -> Result<(), ServiceError> {
-    for post in Role::ALL.iter().filter_map(|role| Code::new(role.as_str()).ok()) {
-        let field = camel(&format!("{post}_signature"));
+    for (post, field) in fields() {
         if after.get(&field).is_some_and(|it| !it.is_null() && before.get(&field) != Some(it)) {
             let note = Posts::of(context, context.services.today()).await?.on_behalf(&post, case);
             OnBehalf::check(note.as_slice(), &format!("/content/{field}"))?;

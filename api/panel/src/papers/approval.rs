@@ -14,7 +14,7 @@ use crate::posts::record::OnBehalf;
 /// `None` if the request is a new paper.
 ///
 /// A first approval after the deadline is a copy with the time of that approval, because the paper must not seem to have been
-/// complete in time.
+/// complete in time. An approval that a changed text has ended is given again on the paper itself.
 pub(super) async fn approve(
     context: &CouncilContext,
     item: &mut Item,
@@ -31,7 +31,10 @@ pub(super) async fn approve(
         .approvals
         .extend(new.approvals.iter().filter(|it| !before.approvals.contains(it)).cloned());
     note_approvals(context, item, &mut paper, &before.approvals).await?;
-    if is_late(now) != is_late(before.received_at) {
+    let former = before.read_details().map(|it| it.former_approvals).unwrap_or_default();
+    let is_again =
+        new.approvals.iter().all(|it| before.approvals.contains(it) || former.contains(it));
+    if !is_again && is_late(now) != is_late(before.received_at) {
         let (reference, link, written_on) = (paper.reference(), paper.link(), paper.written_on());
         let mut details =
             json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });

@@ -9,6 +9,7 @@ use permanence_service::{Admits, CouncilContext, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
+use super::changed_text::{bookings_with, others_in_txn, withdraw_approvals_in_txn};
 use super::record::{Paper, PaperDetails};
 use super::service::{Changed, DatedPaper, changeable, check, in_order, note_approvals, submit};
 use super::store::paper_get;
@@ -74,7 +75,6 @@ async fn update(
         document: new.document,
         received_at,
         submitted_by: new.submitted_by.map(String::from).or(before.submitted_by.clone()),
-        approvals: new.approvals,
         contents: new.contents,
         ..before.clone()
     };
@@ -92,7 +92,15 @@ async fn update(
     }
     let refs = with_others(refs_in(&paper.details), new.external_refs, key.clone());
     set_refs(&mut paper.details, refs);
-    note_approvals(context, &item, &mut paper, &before.approvals).await?;
+    let mut sharing = Vec::new();
+    if paper.is_changed_from(&before) {
+        sharing = bookings_with(context, &item, &before).await?;
+        let outdated = before.approvals_among(&item.papers);
+        item.papers.retain(|one| !outdated.contains(one));
+        paper.clear_approvals()?;
+    }
+    let kept = std::mem::replace(&mut paper.approvals, new.approvals);
+    note_approvals(context, &item, &mut paper, &kept).await?;
     if paper == before {
         return get(context, before.booking_id, None).await;
     }
@@ -103,6 +111,8 @@ async fn update(
     work.write(async move |unit| {
         let booking = changed.lock_in_txn(unit).await?;
         changeable(&paper, &booking)?;
+        let others = others_in_txn(unit, &before, &sharing).await?;
+        withdraw_approvals_in_txn(unit, &before, &others).await?;
         let paper = unit.update(paper, None).await?;
         let of = (ReferredKind::Paper, paper.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &refs_in(&paper.details)).await?;

@@ -1,10 +1,13 @@
 //! Giving a paper its file, and finding the file for a reader.
 
+use std::slice::from_ref;
+
 use permanence_service::external::record::ABSENT;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{FileId, PaperworkId};
 
+use super::changed_text::{bookings_with, others_in_txn, withdraw_approvals_in_txn};
 use super::content::{Arrived, discard};
 use super::record::{Paper, PaperFile};
 use super::service::changeable;
@@ -47,7 +50,7 @@ pub async fn may_read(
     }
 }
 
-/// Adds a version to the file of a paper, unless the latest one has this content.
+/// Adds a version to the file of a paper, unless the latest one has this content. A replaced file takes its approvals with it.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the paper takes no more files.
@@ -57,10 +60,12 @@ pub(super) async fn upload(
     admits: Option<Admits>,
     mut arrived: Arrived,
 ) -> Result<(Paper, Booking), ServiceError> {
-    let (paper, Item { booking, .. }) = load(context, id).await?;
+    let (paper, item) = load(context, id).await?;
+    let booking = item.booking.clone();
     let Some(version) = next_version(&paper, &booking, admits.as_ref(), &arrived.sha256)? else {
         return Ok((paper, booking));
     };
+    let sharing = bookings_with(context, &item, &paper).await?;
     let file = PaperFile {
         id: FileId::generate(),
         version,
@@ -71,7 +76,7 @@ pub(super) async fn upload(
     };
     let (store, council, file_id) = (&context.services.store, &context.caller.council, file.id);
     let attached = match arrived.store(store, council, file_id, id).await {
-        Ok(()) => attach(context, (id, booking), admits, file).await,
+        Ok(()) => attach(context, (id, booking), sharing, admits, file).await,
         Err(fault) => Err(fault.into()),
     };
     let is_taken = |(paper, _): &(Paper, Booking)| paper.file().is_some_and(|it| it.id == file_id);
@@ -88,6 +93,7 @@ pub(super) async fn upload(
 async fn attach(
     context: &CouncilContext,
     (id, before): (PaperworkId, Booking),
+    sharing: Vec<Booking>,
     admits: Option<Admits>,
     file: PaperFile,
 ) -> Result<(Paper, Booking), ServiceError> {
@@ -102,6 +108,16 @@ async fn attach(
         };
         if !file_upload_end_in_txn(unit.tx, unit.council, file.id).await? {
             return Err(ServiceError::Conflict("The upload took too long. Send it again.".into()));
+        }
+        let others = others_in_txn(unit, &paper, &sharing).await?;
+        // A paper that only approves another stands for that one's file.
+        let approves_other_file = others.iter().any(|other| {
+            paper.is_approval_among(from_ref(other))
+                && other.file().is_some_and(|it| it.sha256 != file.sha256)
+        });
+        if paper.file().is_some() || approves_other_file {
+            withdraw_approvals_in_txn(unit, &paper, &others).await?;
+            paper.clear_approvals()?;
         }
         let file = PaperFile { version, uploaded_at: unit.now, ..file };
         paper.edit_details(|details| details.files.push(file)).map_err(StoreError::from)?;

@@ -4,6 +4,7 @@
 //! clients, or a form, which can be streamed.
 
 mod approval;
+mod changed_text;
 pub mod content;
 pub mod external;
 pub mod file_type;

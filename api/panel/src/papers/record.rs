@@ -61,6 +61,9 @@ pub struct PaperDetails {
     /// The versions of its file, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<PaperFile>,
+    /// The posts that had approved an earlier text of it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former_approvals: Vec<Code>,
     #[serde(flatten)]
     pub other: Map<String, Value>,
 }
@@ -110,6 +113,24 @@ impl Paper {
     #[must_use]
     pub fn reference(&self) -> Option<String> {
         self.read_details().ok()?.reference
+    }
+
+    /// The approvals that count among the papers of its booking. After a later paper of its type with another text, these are
+    /// only the ones that the latest has too.
+    pub(crate) fn approvals_in_force(&self, all: &[Self]) -> Vec<Code> {
+        let digest = |it: &Self| it.file().map(|file| file.sha256);
+        let has_other_text = |it: &Self| {
+            (it.file().is_some() && digest(it) != digest(self))
+                || (it.link().is_some() && it.link() != self.link())
+                || (it.reference().is_some() && it.reference() != self.reference())
+        };
+        let later = || all.iter().filter(|it| it.document == self.document && it.id > self.id);
+        let mut approvals = self.approvals.clone();
+        if !approvals.is_empty() && later().any(has_other_text) {
+            let latest = later().max_by_key(|it| it.id);
+            approvals.retain(|post| latest.is_some_and(|it| it.approvals.contains(post)));
+        }
+        approvals
     }
 
     /// Whether it was added after the decision, so that the panel did not have it.

@@ -78,7 +78,8 @@ async fn get_external_paper(
 ///
 /// Submits the paper as `submitPaperwork` does. If the booking has a paper with this id in `externalRefs`, it is updated: its
 /// time of receipt, reference and link stay unless the request has them. So do its files, and the ids of systems that the request
-/// does not name.
+/// does not name. If the request changes the type, link, reference, date or contents, its `approvals` count as new ones, so
+/// you must hold those posts or record for others.
 /// Returns the booking with its checklist.
 #[op(put "/v1/councils/{council}/external/{system}/papers/{externalId}", tag = "Panel", also(409, 503))]
 async fn put_external_paper(

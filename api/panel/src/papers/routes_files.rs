@@ -81,7 +81,7 @@ pub struct PaperFileQuery {
 /// or withdrawn, returns 409. `If-Match` is optional, and takes the `etag` of the paper. Only those who may read a file of
 /// the type `written_legal_advice` can add a version to it.
 ///
-/// A file can have up to 100 versions. With a new version, the paper keeps its time of receipt and its approvals. You can
+/// A file can have up to 100 versions. A paper whose file is replaced keeps its time of receipt, and loses its approvals. You can
 /// safely repeat an upload that broke off. The server checks that the file's name and media type agree with its content. It
 /// does not scan for viruses, or check that the file can be opened.
 #[op(put "/v1/councils/{council}/papers/{paperId}/file", tag = "Panel", also(409, 503))]

@@ -1,6 +1,8 @@
 //! Papers of an item: submitting them, and restoring an item that was removed from the agenda because of missing
 //! papers.
 
+use std::slice::from_ref;
+
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::contract::code::task::APPROVE_PAPER;
 use permanence_core::contract::fact;
@@ -244,7 +246,12 @@ pub(super) async fn note_approvals(
     let approves =
         paper.approvals.iter().any(|post| posts.holds(post.as_str(), Some(&item.child.case)));
     if approves {
-        added.retain(|note| !is_confirmed(&item.papers, &paper.document, &note.post));
+        let mut same_text = item.papers.clone();
+        same_text.retain(|it| paper.is_approval_among(from_ref(it)));
+        for it in &mut same_text {
+            it.approvals = it.approvals_in_force(&item.papers);
+        }
+        added.retain(|note| !is_confirmed(&same_text, &paper.document, &note.post));
     }
     OnBehalf::check(&added, "/approvals")?;
     notes.extend(added);

@@ -1,5 +1,6 @@
 //! The files and links of papers.
 
+mod approvals;
 mod following;
 mod process;
 mod uploads;

@@ -6,17 +6,17 @@ use permanence_core::Code;
 use permanence_core::contract::Output;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::contract::code::task::{APPROVE_PAPER, GIVE_ADVICE, SUBMIT_PAPERS};
-use permanence_core::tasks::Returns;
+use permanence_core::tasks::{Closer, Returns};
 use serde_json::json;
 
 use super::{ChildFile, Kind};
 use crate::due_work::children::answers::MissingPapers;
-use crate::follow_ups::record::{Task, Wanted};
+use crate::follow_ups::record::{FollowUpState, Task, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind { codes: &[SUBMIT_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
 
-fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
     let mut all = Vec::new();
     for missing in &file.answers.papers {
         let to_submit = (Output::MissingPapers.name(), missing.documents.iter().collect());
@@ -25,10 +25,24 @@ fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
         for post in missing.approvals.iter().map(|(_, post)| post).unique() {
             let own = missing.approvals.iter().filter(|(_, it)| it == post);
             let to_approve = ("documents", own.map(|(paper, _)| paper).collect());
-            all.extend(task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve));
+            let approval = task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve);
+            all.extend(approval.map(|it| asked_again(it, tasks)));
         }
     }
     all
+}
+
+/// A user who completes the task gives the approval. So if one is wanted after that, it is for another text, and the task returns at once.
+fn asked_again(wanted: Wanted, tasks: &[Task]) -> Wanted {
+    let is_same = |it: &&Task| {
+        it.code == wanted.code
+            && it.booking_id == wanted.booking_id
+            && it.responsible_role == wanted.responsible_role
+    };
+    let has_approved =
+        |it: &Task| it.status == FollowUpState::Completed && it.closer() == Some(Closer::User);
+    let mut closed = tasks.iter().filter(is_same).filter(|it| !it.is_open() && !it.is_dropped());
+    if closed.all(has_approved) { wanted.returning(Returns::AtOnce) } else { wanted }
 }
 
 /// Advice can be given at the sitting itself.

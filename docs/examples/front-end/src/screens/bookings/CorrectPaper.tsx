@@ -11,7 +11,7 @@ import { paperName } from "./Papers";
 import { useUpload } from "./useUpload";
 
 const WAYS: Choices<Api["Operation"]> = [
-  ["uploadPaperFile", "Replace its file. The earlier file stays in the record."],
+  ["uploadPaperFile", "Replace its file. The earlier file stays in the record. Any approval must be given again."],
   ["withdrawPaper", "Withdraw it: it was sent by mistake, or is about another child."],
 ];
 const WITHDRAWAL = object<Api["PaperWithdrawal"]>({ reason: longText("Reason", "Do not name another child.") }, [
