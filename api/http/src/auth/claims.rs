@@ -10,13 +10,10 @@ use serde_json::Value;
 use super::refusal::{Check, Refusal};
 use super::{Principal, Right, Role};
 
-const LOG_TARGET: &str = "permanence_api::auth::claims";
-
 /// The claims that an issuer uses, and the meaning of its role names.
 pub(super) struct Claims {
     tenant: Option<String>,
     required_scope: Option<String>,
-    refuses_id_tokens: bool,
     councils: Vec<CouncilCode>,
     councils_claim: Option<String>,
     subject: String,
@@ -31,7 +28,6 @@ impl Claims {
         Self {
             tenant: None,
             required_scope: None,
-            refuses_id_tokens: false,
             councils: Vec::new(),
             councils_claim: Some("councils".to_owned()),
             subject: "sub".to_owned(),
@@ -45,7 +41,6 @@ impl Claims {
         Self {
             tenant: settings.tenant.clone(),
             required_scope: settings.required_scope.clone(),
-            refuses_id_tokens: settings.refuse_id_tokens,
             councils: settings.councils.clone(),
             councils_claim: settings.councils_claim.clone(),
             subject: settings.subject_claim.clone(),
@@ -63,7 +58,7 @@ impl Claims {
                 return Err(Refusal::found(Check::Tenant, found));
             }
         }
-        self.check_purpose(issuer, claims)?;
+        self.check_purpose(claims)?;
         if claims.get("cnf").is_some() {
             return Err(Check::ClientKey.into());
         }
@@ -90,7 +85,7 @@ impl Claims {
     }
 
     /// Checks that the token was issued for calls to this API, and not for a sign-in or for something else.
-    fn check_purpose(&self, issuer: &str, claims: &Value) -> Result<(), Refusal> {
+    fn check_purpose(&self, claims: &Value) -> Result<(), Refusal> {
         let says = |name, value: &str| {
             claims
                 .get(name)
@@ -98,10 +93,7 @@ impl Claims {
                 .is_some_and(|it| it.eq_ignore_ascii_case(value))
         };
         if says("typ", "id") || says("token_use", "id") {
-            if self.refuses_id_tokens {
-                return Err(Refusal::found(Check::Type, "ID"));
-            }
-            tracing::warn!(target: LOG_TARGET, issuer, "an ID token was sent as an access token");
+            return Err(Refusal::found(Check::Type, "ID"));
         }
         let Some(required) = &self.required_scope else { return Ok(()) };
         let listed = [texts(claims, "scp"), texts(claims, "scope")].concat();

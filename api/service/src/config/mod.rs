@@ -255,9 +255,6 @@ pub struct Issuer {
     pub tenant: Option<String>,
     /// Scope that the tokens of users must have in `scp` or `scope`.
     pub required_scope: Option<String>,
-    /// Whether tokens that call themselves ID tokens are refused; otherwise the log has a warning.
-    #[serde(default)]
-    pub refuse_id_tokens: bool,
     /// Councils that its callers have access to, if tokens do not name them.
     #[serde(default)]
     pub councils: Vec<CouncilCode>,

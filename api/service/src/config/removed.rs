@@ -5,12 +5,13 @@ use toml::{Table, Value};
 use super::{ConfigError, bad};
 
 struct RemovedKey {
+    /// Its path. A name with `[]` stands for each table of that array.
     key: &'static str,
     /// The only value that is accepted, and what to say about any other; `None` if the value does not matter.
     only: Option<(Value, &'static str)>,
 }
 
-const REMOVED: [RemovedKey; 2] = [
+const REMOVED: [RemovedKey; 3] = [
     RemovedKey {
         key: "strict",
         only: Some((
@@ -22,27 +23,52 @@ const REMOVED: [RemovedKey; 2] = [
         )),
     },
     RemovedKey { key: "access.strict", only: None },
+    RemovedKey {
+        key: "auth.issuers[].refuse_id_tokens",
+        only: Some((
+            Value::Boolean(true),
+            "only `true` is accepted, because the server always refuses ID tokens since version 2.0. An ID token proves a sign-in \
+             to a client, and gives no right to call this API. Make each client send its access token, and delete this key",
+        )),
+    },
 ];
 
 /// Takes these keys out of a configuration.
 pub(super) fn discard(whole: &mut Table) -> Result<(), ConfigError> {
     for RemovedKey { key, only } in REMOVED {
-        if let Some((value, (accepted, advice))) = take(whole, key).zip(only)
-            && value != accepted
-        {
-            return Err(bad(key, advice));
+        for (path, value) in take(whole, key) {
+            if let Some((accepted, advice)) = &only
+                && value != *accepted
+            {
+                return Err(bad(&path, advice));
+            }
         }
     }
     Ok(())
 }
 
-/// Removes a key, and its section if nothing else is in it.
-fn take(table: &mut Table, key: &str) -> Option<Value> {
-    let Some((name, rest)) = key.split_once('.') else { return table.remove(key) };
-    let section = table.get_mut(name)?.as_table_mut()?;
-    let value = take(section, rest);
-    if section.is_empty() {
-        table.remove(name);
+/// Removes a key, and its section if nothing else is in it. Returns each value with its path, such as `auth.issuers[0].name`.
+fn take(table: &mut Table, key: &str) -> Vec<(String, Value)> {
+    let Some((name, rest)) = key.split_once('.') else {
+        return Vec::from_iter(table.remove(key).map(|value| (key.to_owned(), value)));
+    };
+    let below = |outer: &str, section: &mut Table| -> Vec<(String, Value)> {
+        let found = take(section, rest).into_iter();
+        found.map(|(inner, value)| (format!("{outer}.{inner}"), value)).collect()
+    };
+    let mut found = Vec::new();
+    if let Some(name) = name.strip_suffix("[]") {
+        let items = table.get_mut(name).and_then(Value::as_array_mut).into_iter().flatten();
+        for (at, item) in items.enumerate() {
+            if let Value::Table(section) = item {
+                found.extend(below(&format!("{name}[{at}]"), section));
+            }
+        }
+    } else if let Some(Value::Table(section)) = table.get_mut(name) {
+        found = below(name, section);
+        if section.is_empty() {
+            table.remove(name);
+        }
     }
-    value
+    found
 }

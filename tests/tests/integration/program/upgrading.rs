@@ -58,6 +58,26 @@ fn strict_false_stops_the_program_with_the_reason_and_the_remedy() {
 }
 
 #[test]
+fn refuse_id_tokens_is_accepted_only_as_true() {
+    let home = tempdir().unwrap();
+    let (home, migrate) = (home.path(), ["--config", "own.toml", "migrate"]);
+    let configure = |second: bool| {
+        let issuers = [(1, true), (2, second)].map(|(port, value)| {
+            format!(
+                "[[auth.issuers]]\nissuer = 'http://127.0.0.1:{port}'\nalgorithms = ['RS256']\ncouncils = ['derby']\n\
+                roles = {{}}\nrefuse_id_tokens = {value}\n"
+            )
+        });
+        fs::write(home.join("own.toml"), issuers.concat()).unwrap();
+    };
+    configure(false);
+    let said = fails(home, &migrate, &[], "`auth.issuers[1].refuse_id_tokens`");
+    assert!(said.contains("send its access token"), "{said}");
+    configure(true);
+    succeeds(home, &migrate, &[]);
+}
+
+#[test]
 fn rulebook_check_accepts_the_option_strict_and_refuses_if_strict() {
     let home = tempdir().unwrap();
     let home = home.path();

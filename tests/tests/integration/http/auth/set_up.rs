@@ -145,8 +145,12 @@ async fn the_token_of_a_user_needs_the_scope_if_one_is_configured() {
 }
 
 #[tokio::test]
-async fn an_id_token_is_refused_if_that_is_configured() {
-    let claims = json!({ "aud": "permanence", "typ": "ID", "sub": "f3a0f7c2" });
-    assert_eq!(checked(KEYCLOAK, ("", ""), &claims).await.err(), Some(401));
-    caller(KEYCLOAK, ("refuse_id_tokens", "# refuse_id_tokens"), &claims).await;
+async fn an_id_token_is_refused_without_any_setting() {
+    for (claim, id, access) in [("typ", "ID", "Bearer"), ("token_use", "id", "access")] {
+        let mut claims = json!({ "aud": "permanence", "sub": "f3a0f7c2" });
+        claims[claim] = json!(id);
+        assert_eq!(checked(KEYCLOAK, ("", ""), &claims).await.err(), Some(401), "{claim}");
+        claims[claim] = json!(access);
+        caller(KEYCLOAK, ("", ""), &claims).await;
+    }
 }
