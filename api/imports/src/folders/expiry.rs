@@ -1,4 +1,4 @@
-//! Deletes the files that the service has moved to `imported/`, some days after their import.
+//! Deletes the reports in `imported/` some days after their import, with any files that a version before 2.0 kept beside them.
 
 use std::io::ErrorKind;
 use std::path::Path;

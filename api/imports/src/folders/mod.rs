@@ -1,12 +1,13 @@
 //! Imports files from watched folders, for case management systems that can only write files on a schedule.
 //!
 //! The files in a folder are imported together once nothing has changed between two scans.
-//! They are then moved to `imported/<import id>` or deleted, and `report.txt` is added there when the import has ended.
-//! With `keep_days` all that is deleted later.
-//! No state is lost on a restart: the same files give the same import.
+//! They are then deleted, and `imported/<import id>` gets `report.txt` when the import has ended. During a hold the files wait there too.
+//! With `keep_days` the report is deleted later.
+//! Nothing is lost on a restart: files that were not yet removed are imported again.
 
 mod expiry;
 mod files;
+mod held;
 mod report;
 
 use std::collections::HashMap;
@@ -16,6 +17,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io, thread};
 
+use permanence_cases::retention::has_any_hold;
 use permanence_core::CouncilCode;
 use permanence_returns::Declared;
 use permanence_service::config::ImportFolder;
@@ -62,8 +64,7 @@ impl Watcher {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         thread::Builder::new().name("import folders".to_owned()).spawn(move || {
             runtime.block_on(async {
-                let mut folders: Vec<Folder> =
-                    folders.into_iter().map(Folder::new).collect();
+                let mut folders: Vec<Folder> = folders.into_iter().map(Folder::new).collect();
                 loop {
                     for folder in &mut folders {
                         folder.scan(&services.latest()).await;
@@ -84,7 +85,8 @@ struct Folder {
     council: CouncilCode,
     path: PathBuf,
     declared: Declared,
-    keep_files: bool,
+    /// Whether a hold keeps the files.
+    follows_holds: bool,
     keep_days: Option<u16>,
     seen: Vec<ScannedFile>,
     /// Files that the server has read and not yet moved or deleted, and the folder of their import.
@@ -102,7 +104,7 @@ impl Folder {
             council,
             path,
             declared,
-            keep_files,
+            follows_holds: keep_files != Some(false),
             keep_days,
             seen: Vec::new(),
             taken: None,
@@ -119,6 +121,12 @@ impl Folder {
         }
         if let Err(cause) = self.report(services, &caller).await {
             self.warn("report of an import folder not written; the next scan will retry", &cause);
+        }
+        if let Err(cause) = held::release(services, &self.council, &self.path.join(DONE)).await {
+            self.warn(
+                "files that a hold kept not deleted; the next scan will retry",
+                &cause.into(),
+            );
         }
         if let Some(days) = self.keep_days
             && let Err(cause) = expire(services, &self.council, &self.path.join(DONE), days).await
@@ -140,14 +148,14 @@ impl Folder {
         caller: &Caller,
     ) -> Result<(), ServiceError> {
         // Files that cannot be removed must not be imported again at each scan.
-        self.clear_away()?;
+        self.clear_away(services).await?;
         let found = files::list(&self.path).map_err(StoreError::from)?;
         if found != self.seen || found.iter().all(|it| it.marker().is_some()) {
             self.seen = found;
             return Ok(());
         }
         self.import(services, caller).await?;
-        Ok(self.clear_away()?)
+        Ok(self.clear_away(services).await?)
     }
 
     /// Imports the files found by the last scan.
@@ -157,7 +165,7 @@ impl Folder {
         let mut arriving = Arriving::begin(services, caller)?;
         let new_id = arriving.id;
         // The files of the earlier import are gone, so their sender cannot see that these are the same.
-        (arriving.declared, arriving.again) = (self.declared, !self.keep_files);
+        (arriving.declared, arriving.again) = (self.declared, true);
         let is_dry = self.seen.iter().any(|it| it.marker() == Some(Marker::DryRun));
         let sent = send(&self.path, &self.seen, &mut arriving).await;
         let made = async {
@@ -181,11 +189,17 @@ impl Folder {
         Ok(())
     }
 
-    /// Moves the files that were read to the folder of their import, or deletes them. One that has changed since is a new file.
-    fn clear_away(&mut self) -> Result<(), StoreError> {
+    /// Deletes the files that were read, or moves them to the folder of their import. One that has changed since is a new file.
+    async fn clear_away(&mut self, services: &Services) -> Result<(), StoreError> {
         let Some((taken, done)) = &self.taken else { return Ok(()) };
+        // A file can have rows about any child.
+        let is_held = self.follows_holds && has_any_hold(services, &self.council).await?;
+        if is_held {
+            fs::create_dir_all(done)?;
+            held::note(done, taken)?;
+        }
         for file in files::list(&self.path)?.iter().filter(|it| taken.contains(it)) {
-            if self.keep_files {
+            if is_held {
                 let to = done.join(&file.name);
                 fs::create_dir_all(to.parent().unwrap_or(done))?;
                 fs::rename(self.path.join(&file.name), &to)?;
@@ -202,7 +216,7 @@ impl Folder {
         for (id, folder) in self.open.clone() {
             let import = &service::get(services, caller, id).await?.import;
             if matches!(import.status, ImportStatus::Succeeded | ImportStatus::Failed) {
-                Report { services, caller, import, has_files: self.keep_files }
+                Report { services, caller, import, has_files: held::has_files(&folder) }
                     .write(&folder)
                     .await?;
                 self.open.remove(&id);

@@ -24,6 +24,10 @@ impl Config {
         for (at, folder) in self.imports.folders.iter().enumerate() {
             let key = format!("imports.folders[{at}].path");
             require(folder.path.is_dir(), &key, "this folder does not exist")?;
+            let key = format!("imports.folders[{at}].keep_files");
+            let cause = "only `false` is accepted, because a watched folder deletes imported files since version 2.0. They can name \
+                people who were never in care. Delete this key; a hold still keeps the files";
+            require(folder.keep_files != Some(true), &key, cause)?;
         }
         let seconds = self.imports.look_every_seconds;
         require(seconds > 0, "imports.look_every_seconds", "must be at least 1")?;

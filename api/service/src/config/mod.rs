@@ -186,7 +186,7 @@ pub struct Imports {
 #[serde(deny_unknown_fields)]
 pub struct ImportFolder {
     pub council: CouncilCode,
-    /// Path of the folder. The service moves the files and writes reports there.
+    /// Path of the folder. The service deletes the files and writes reports there.
     pub path: PathBuf,
     /// Whether each SSD extract has all that the case system holds on the children in it, for the last six years.
     #[serde(default)]
@@ -194,10 +194,9 @@ pub struct ImportFolder {
     /// Whether the children's names in an SSD extract are stored.
     #[serde(default)]
     pub store_names: bool,
-    /// Whether the files stay after their import; its report always does.
-    #[serde(default = "yes")]
-    pub keep_files: bool,
-    /// Days for which imported files stay in the folder; for ever if absent.
+    /// `false` deletes the files even during a hold; `true` is refused.
+    pub keep_files: Option<bool>,
+    /// Days for which the reports stay in the folder; for ever if absent.
     pub keep_days: Option<u16>,
 }
 
@@ -278,10 +277,6 @@ pub enum SigningAlgorithm {
     /// ECDSA on P-256.
     ES256,
     EdDSA,
-}
-
-const fn yes() -> bool {
-    true
 }
 
 fn subject_claim() -> String {

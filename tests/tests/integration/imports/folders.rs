@@ -46,7 +46,7 @@ async fn a_folder_is_imported_with_a_report() {
     let reviews = "2025-26/reviews.csv: reviews of 2025-26 (from its dates), 2 rows read, 1 used";
     assert!(text.contains(reviews), "{text}");
     assert!(text.contains("2025-26/reviews.csv row 3"), "{text}");
-    assert!(import.join("2025-26/episodes.csv").exists());
+    assert_eq!(std::fs::read_dir(&import).unwrap().count(), 1, "only the report is kept");
     assert!(path.join("header.csv.part").exists());
     assert!(!path.join("2025-26/episodes.csv").exists());
 
@@ -59,6 +59,7 @@ async fn a_folder_is_imported_with_a_report() {
     let mut done = import;
     for (confirms, withdrawn) in [(false, "0 withdrawn"), (true, "1 withdrawn")] {
         std::fs::remove_dir_all(&done).unwrap();
+        std::fs::create_dir(path.join("2025-26")).unwrap();
         if confirms {
             std::fs::write(path.join("confirm.txt"), "").unwrap();
         }
@@ -66,17 +67,16 @@ async fn a_folder_is_imported_with_a_report() {
         std::fs::write(path.join("2025-26/reviews.csv"), "CHILD,REVIEW,REVIEW_CODE\n").unwrap();
         let (import, text) = report(path).await;
         assert!(text.contains(withdrawn), "{text}");
-        assert_eq!(import.join("confirm.txt").exists(), confirms);
+        assert!(!path.join("confirm.txt").exists());
         done = import;
     }
 }
 
 #[tokio::test]
-async fn a_hold_keeps_the_imported_files() {
+async fn a_hold_keeps_the_imported_files_until_it_ends() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path();
-    let folders =
-        format!(r#"[{{ council = "derby", path = "{}", keep_days = 0 }}]"#, path.display());
+    let folders = format!(r#"[{{ council = "derby", path = "{}" }}]"#, path.display());
     let settings = [
         ("PERMANENCE__IMPORTS__FOLDERS", folders.as_str()),
         ("PERMANENCE__IMPORTS__LOOK_EVERY_SECONDS", "1"),
@@ -88,8 +88,11 @@ async fn a_hold_keeps_the_imported_files() {
     std::fs::write(path.join("episodes.csv"), EPISODES).unwrap();
     let file = report(path).await.0.join("episodes.csv");
     assert!(file.exists());
+    let note = file.with_file_name("note.txt");
+    std::fs::write(&note, "Added by the operator.").unwrap();
 
     officer.post(&format!("/holds/{hold}/release"), &reason).ok().await;
     wait_until(60, async || (!file.exists()).then_some(()).ok_or("it is still there".to_owned()))
         .await;
+    assert!(note.exists() && file.with_file_name("report.txt").exists());
 }

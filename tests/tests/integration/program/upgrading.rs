@@ -78,6 +78,18 @@ fn refuse_id_tokens_is_accepted_only_as_true() {
 }
 
 #[test]
+fn keep_files_is_accepted_only_as_false() {
+    let home = tempdir().unwrap();
+    let (home, key) = (home.path(), "PERMANENCE__IMPORTS__FOLDERS");
+    let folders =
+        |value: bool| format!("[{{ council = 'derby', path = '.', keep_files = {value} }}]");
+    let said =
+        fails(home, &["migrate"], &[(key, &folders(true))], "`imports.folders[0].keep_files`");
+    assert!(said.contains("Delete this key"), "{said}");
+    succeeds(home, &["migrate"], &[(key, &folders(false))]);
+}
+
+#[test]
 fn rulebook_check_accepts_the_option_strict_and_refuses_if_strict() {
     let home = tempdir().unwrap();
     let home = home.path();

@@ -200,15 +200,18 @@ fn without_room_for_that_migrate_warns_and_tries_again() {
 }
 
 #[tokio::test]
-async fn files_of_a_watched_folder_expire_by_the_day_of_their_import() {
+async fn a_watched_folder_deletes_new_files_at_once_and_earlier_ones_only_by_keep_days() {
     let home = tempfile::tempdir().expect("a folder");
     let watched = home.path().join("returns");
-    std::fs::create_dir_all(watched.join("2024-25")).expect("a folder");
-    for (name, text) in a_return(1_000) {
-        std::fs::write(watched.join("2024-25").join(name), text).expect("a file");
-    }
-    std::fs::write(watched.join("confirm.txt"), "").expect("a file");
-    // Starts a server on this day, and returns when it has finished a scan of the folder.
+    let write_return = |folder: &Path| {
+        std::fs::create_dir_all(folder.join("2024-25")).expect("a folder");
+        for (name, text) in a_return(1_000) {
+            std::fs::write(folder.join("2024-25").join(name), text).expect("a file");
+        }
+        std::fs::write(folder.join("confirm.txt"), "").expect("a file");
+    };
+    write_return(&watched);
+    // Starts a server on this day, and returns the report of a new import.
     let scan = async |now: &str, keep: &str| {
         let folders = format!("[{{ council = 'derby', path = '{}'{keep} }}]", watched.display());
         let settings = [
@@ -216,22 +219,22 @@ async fn files_of_a_watched_folder_expire_by_the_day_of_their_import() {
             ("PERMANENCE__IMPORTS__LOOK_EVERY_SECONDS", "1"),
             ("PERMANENCE__CLOCK__FIXED", now),
         ];
-        let reports = || below(&watched).iter().filter(|file| file.ends_with("report.txt")).count();
-        let server = Process::start(home.path(), &settings);
+        let reports = || below(&watched).into_iter().filter(|file| file.ends_with("report.txt"));
+        let before: Vec<_> = reports().collect();
         let text = format!(
             "CHILD,SEX,DOB,ETHNIC,UPN,MOTHER,MC_DOB\n{},1,25/10/2013,WBRI,UN4,,\n",
-            reports()
+            before.len()
         );
-        let name = format!("{}{}.csv", &now[..10], keep.len());
-        std::fs::write(watched.join(&name), text).expect("a file");
-        wait_until(120, async || {
-            let moved =
-                below(&watched.join("imported")).into_iter().find(|file| file.ends_with(&name));
-            moved.filter(|file| file.with_file_name("report.txt").exists()).ok_or(server.log())
-        })
-        .await
+        std::fs::write(watched.join(format!("{}.csv", &now[..10])), text).expect("a file");
+        let server = Process::start(home.path(), &settings);
+        wait_until(120, async || reports().find(|it| !before.contains(it)).ok_or(server.log()))
+            .await
     };
-    let first = scan("2026-03-02T09:00:00Z", ", keep_days = 30").await;
+    let first = scan("2026-03-02T09:00:00Z", "").await;
+    assert!(containing(&watched, DISTRICT).is_empty());
+
+    // Versions before 2.0 kept the files beside the report.
+    write_return(first.parent().unwrap());
     let note = first.with_file_name("note.txt");
     std::fs::write(&note, "Added by the operator.").expect("a file");
     scan("2026-03-31T09:00:00Z", ", keep_days = 30").await;
