@@ -87,7 +87,7 @@ def change(file: "os.PathLike[str]", statement: str) -> None:
 
 def sqlcmd(file: str, *options: str) -> None:
     """Prints the result of a query as `sqlcmd` does with the export's options."""
-    if options[:-1] != ("-b", "-r0", "-W", "-s", "|", "-Q"):
+    if options[:-1] != ("-Nm", "-b", "-r1", "-k1", "-W", "-s", "|", "-Q"):
         sys.exit(f"the test cannot imitate sqlcmd with {options}")
     if any(os.environ.get(variable) != PLACEHOLDERS[placeholder] for variable, placeholder in LOGIN.items()):
         sys.exit("Login failed.")

@@ -87,7 +87,7 @@ impl Address {
             (None, Some(Roots::System)) => TlsMode::VerifyFull,
             // Encryption protects nothing here and costs time, so it is used only if the server insists.
             (None, _) if !is_remote => TlsMode::Allow,
-            (None, _) => TlsMode::Prefer,
+            (None, _) => TlsMode::VerifyFull,
         };
         let mode = match (mode, &roots) {
             (TlsMode::VerifyFull, _) => mode,

@@ -142,8 +142,8 @@ impl Connector {
         let (client, driver) = config.connect(tls.clone()).await?;
         if self.is_remote && !tls.encrypted() && !self.warned.swap(true, Ordering::Relaxed) {
             tracing::warn!(
-                target: LOG_TARGET, "the connection to the database on another machine is not encrypted; turn on TLS there, and use `sslmode=require` \
-                or `verify-full` in `database.url`"
+                target: LOG_TARGET, "the connection to the database on another machine is not encrypted; turn on TLS there, and remove `sslmode` \
+                from `database.url`"
             );
         }
         Ok(drive(client, driver))

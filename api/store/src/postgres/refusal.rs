@@ -70,7 +70,7 @@ fn answered(answer: &DbError) -> String {
     } else if *code == SqlState::INVALID_AUTHORIZATION_SPECIFICATION {
         // The server has one code for these reasons, so only its text tells them apart.
         if message.contains("no encryption") {
-            "TLS: the server refuses this role, database and address without encryption. Use `sslmode=require`, or add a line \
+            "TLS: the server refuses this role, database and address without encryption. Remove `sslmode` from `database.url`, or add a line \
             to its `pg_hba.conf`"
         } else if message.contains("pg_hba.conf") {
             "the server refuses this role, database and address: its `pg_hba.conf` has no line for them"

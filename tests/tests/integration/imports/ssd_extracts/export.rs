@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use permanence_api::auth::Role;
+use rcgen::{CertificateParams, KeyPair};
 use serde_json::json;
 use tempfile::TempDir;
 
 use super::sqlcmd::{self, TABLES, fill_tables};
-use crate::databases::TestDatabase;
+use crate::program::faults::postgres_cluster::Cluster;
 use crate::support::{Process, text, wait_until};
 
 const LOGIN: &str = "SSD_SERVER=sql\nSSD_DATABASE=reports\nSSD_USER=panels\nSSD_PASSWORD=s3cret\nSSD_SCHEMA=SSD_SCHEMA\n";
@@ -300,8 +301,8 @@ async fn files_are_imported_with_a_mapping_and_a_wrong_one_is_reported() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn the_tables_can_be_in_postgres() {
-    let (pilot, database) = (Pilot::new(), TestDatabase::empty_postgres());
+async fn the_tables_can_be_in_postgres_and_travel_encrypted() {
+    let pilot = Pilot::new();
     let mut script = "CREATE SCHEMA ssd; CREATE TABLE ssd.ssd_department AS SELECT 'north' dept_team_id, 'North' dept_team_name;\n".to_owned();
     for (name, heading, _) in TABLES {
         let kind = |column: &str| if column.ends_with("_date") { "timestamp" } else { "text" };
@@ -314,19 +315,36 @@ async fn the_tables_can_be_in_postgres() {
         );
     }
     fs::write(pilot.path("tables.sql"), script).unwrap();
-    let arguments = ["--set=ON_ERROR_STOP=1", "--file=tables.sql", database.url()];
-    let loaded = Command::new("psql").args(arguments).current_dir(&pilot.home).output().unwrap();
-    assert!(loaded.status.success(), "{loaded:?}");
 
-    let url = reqwest::Url::parse(database.url()).unwrap();
-    pilot.configure(&format!(
-        "SSD_ENGINE=postgresql\nTRUST_ANY_CERTIFICATE=yes\nSSD_SERVER={}\nSSD_DATABASE={}\nSSD_USER={}\nSSD_PASSWORD={}\nSSD_SCHEMA=ssd\n\
-        RESTRICTED_QUERY=SELECT pers_person_id AS restricted_person_id FROM ssd.ssd_person WHERE pers_person_id = '7004'\n",
-        database.address(),
-        &url.path()[1..],
-        url.username(),
-        url.password().unwrap_or("unused")
-    ));
-    assert!(pilot.export(&[], 0).contains("Cases: 4 created"));
-    assert_eq!(pilot.visible().await, ["7001", "7002", "7003"]);
+    let key = KeyPair::generate().unwrap();
+    let certificate = CertificateParams::new(vec!["db.example.org".to_owned()]).unwrap();
+    let (certificate, key) = (certificate.self_signed(&key).unwrap().pem(), key.serialize_pem());
+    let encrypted = Cluster::start(
+        "ssl = on\nssl_cert_file = 'server.pem'\nssl_key_file = 'server.key'",
+        "hostssl all all 127.0.0.1/32 trust\n",
+        &[("server.pem", certificate.as_str()), ("server.key", key.as_str())],
+    );
+    let plain = Cluster::start("", Cluster::TRUSTING, &[]);
+    let trusting = "TRUST_ANY_CERTIFICATE=yes\n";
+    for (cluster, mistake, why, remedy, cases) in [
+        (&encrypted, "", "certificate verify failed", trusting, "Cases: 4 created"),
+        (&plain, trusting, "does not support SSL", "ENCRYPT=no\n", "Cases: 0 created"),
+    ] {
+        let url = cluster.url();
+        let arguments = ["--set=ON_ERROR_STOP=1", "--file=tables.sql", url.as_str()];
+        let loaded =
+            Command::new("psql").args(arguments).current_dir(&pilot.home).output().unwrap();
+        assert!(loaded.status.success(), "{loaded:?}");
+        let login = format!(
+            "SSD_ENGINE=postgresql\nSSD_SERVER=127.0.0.1:{}\nSSD_DATABASE=postgres\nSSD_USER=permanence\nSSD_PASSWORD=s3cret\nSSD_SCHEMA=ssd\n\
+            RESTRICTED_QUERY=SELECT pers_person_id AS restricted_person_id FROM ssd.ssd_person WHERE pers_person_id = '7004'\n",
+            cluster.port()
+        );
+        pilot.configure(&format!("{login}{mistake}"));
+        let printed = pilot.export(&[], 1);
+        assert!(printed.contains(why), "{why}: {printed}");
+        pilot.configure(&format!("{login}{remedy}"));
+        assert!(pilot.export(&[], 0).contains(cases));
+        assert_eq!(pilot.visible().await, ["7001", "7002", "7003"]);
+    }
 }

@@ -7,7 +7,7 @@ use chrono::{Days, Utc};
 
 /// A fake `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
 const SQLCMD: &str = r#"#!/bin/bash
-[[ "$*" =~ ^-b\ -r0\ -W\ -s\ \|\ -Q\ .*FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
+[[ "$*" =~ ^-Nm\ -b\ -r1\ -k1\ -W\ -s\ \|\ -Q\ .*FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
 "#;
 
 /// The headings, and each child's rows. `#` is the child's id, and `@N` the day N days ago.

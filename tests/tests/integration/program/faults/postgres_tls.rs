@@ -4,6 +4,7 @@ use permanence_api::store::{Store, StoreError, migrations};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair};
 
 use super::postgres_cluster::Cluster;
+use crate::support::Process;
 
 /// A server that accepts only encrypted connections with a password, as managed servers do.
 const INSISTING: &str = "local all all trust\nhostssl all all 127.0.0.1/32 scram-sha-256\n";
@@ -98,6 +99,33 @@ async fn a_server_that_insists_on_tls_is_used_with_every_mode_that_encrypts() {
     }
     let store = Store::connect(&format!("{local}?sslmode=verify-ca&{authority}")).await;
     assert!(store.is_ok(), "this mode does not compare the name");
+}
+
+#[test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+fn a_server_on_another_machine_is_verified_unless_the_url_has_another_mode() {
+    let home = tempfile::tempdir().expect("a temporary folder");
+    let migrate = |cluster: &Cluster, options: &str| {
+        // This address is not a loopback address, but Linux connects it to the test's own server.
+        let place = format!("db.example.org:{}/postgres?hostaddr=0.0.0.0", cluster.port());
+        let url = format!("postgres://permanence:a-secret@{place}{options}");
+        let settings = [("PERMANENCE__DATABASE__URL", url.as_str())];
+        let output = Process::command(home.path(), &["migrate"], &settings).output();
+        let output = output.expect("it starts");
+        let said = String::from_utf8_lossy(&output.stderr).into_owned();
+        if output.status.success() { Ok(()) } else { Err(said) }
+    };
+    let plain = Cluster::start("", Cluster::TRUSTING, &[]);
+    let (encrypted, folder) = insisting("db.example.org");
+    let authority = format!("&sslrootcert={}", folder.path().join("ca.pem").display());
+    for (cluster, why, remedy) in [
+        (&plain, "does not support encryption", "&sslmode=disable"),
+        (&encrypted, "no trusted authority", authority.as_str()),
+    ] {
+        let said = migrate(cluster, "").expect_err("the connection is refused");
+        assert!(said.contains(why), "{why}: {said}");
+        assert_eq!(migrate(cluster, remedy), Ok(()));
+    }
 }
 
 #[tokio::test]

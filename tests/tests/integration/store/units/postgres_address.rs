@@ -18,7 +18,8 @@ fn every_mode_of_libpq_is_accepted_with_its_meaning() {
     let host = "postgres://u:secret@db.example.org/p";
     let file = Some(Roots::File(PathBuf::from("/etc/a+b c.pem")));
     let at = "sslrootcert=/etc/a+b%20c.pem";
-    assert_eq!(mode(host), (TlsMode::Prefer, None));
+    assert_eq!(mode(host), (TlsMode::VerifyFull, None));
+    assert_eq!(mode(&format!("{host}?sslmode=prefer")), (TlsMode::Prefer, None));
     assert_eq!(mode(&format!("{host}?sslmode=disable")), (TlsMode::Disable, None));
     assert_eq!(mode(&format!("{host}?sslmode=require")), (TlsMode::Require, None));
     assert_eq!(mode(&format!("{host}?{at}&sslmode=require")), (TlsMode::VerifyCa, file.clone()));
