@@ -63,8 +63,6 @@ fn backup(config: &Config) -> Option<Alert> {
     let state = match last {
         Some(at) if Clock::System.now() - at <= MAX_BACKUP_AGE => return None,
         Some(at) => format!("The newest backup is from {}", local(at)),
-        // An installation without an operator may be backed up by other means.
-        None if config.mail.operator.is_empty() => return None,
         None => "There is no backup yet".to_owned(),
     };
     let text = format!(

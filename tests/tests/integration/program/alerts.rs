@@ -73,7 +73,8 @@ impl Installation {
 async fn a_backup_and_a_disk_are_on_the_list_and_the_statuses_stay() {
     let port = free_port();
     let own = Installation::new(&[("PERMANENCE__SERVER__METRICS_PORT", &port)]);
-    own.expect(&[], &[]);
+    own.expect(&[], &["There is no backup yet"]);
+    assert_eq!(metric(&port, r#"permanence_alert{code="backup_old",council=""}"#).await, 1);
     own.run("backup backups --keep 2", &[]).unwrap();
     own.expect(&[], &[]);
     fs::write(own.home.path().join("taken"), "").unwrap();
@@ -140,7 +141,12 @@ on_both_databases!(
     async fn a_feed_that_stops_and_a_worker_or_team_that_no_one_has_are_listed(
         database: &TestDatabase,
     ) {
-        let own = Installation::new(&[("PERMANENCE__DATABASE__URL", database.url())]);
+        let own = Installation::new(&[
+            ("PERMANENCE__DATABASE__URL", database.url()),
+            ("PERMANENCE__DATABASE__READS", "reads"),
+        ]);
+        // As an operator does who backs up by other means.
+        fs::write(own.home.path().join("reads/last-backup"), "").unwrap();
         let system = own.server.client("derby", Role::IntegrationClient);
         let import = async |name: &str, content: &str| {
             system.import_files([json!({ "name": name, "content": content })]).await;
