@@ -6,6 +6,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::readers::{Access, Ways};
+use permanence_service::access::terms::{Term, has_lapsed};
 use permanence_service::case_people::{self, CasePerson, needs_naming};
 use permanence_store::ids::{AnyId, CaseId, PersonId};
 
@@ -157,12 +158,18 @@ impl State<'_> {
 
     fn holders(&self, role: &str, place: Place<'_>) -> Holders<'_> {
         let day = place.day.filter(|_| means_the_chair(role));
-        let chair = match (day, place.booking) {
+        let mut chair = match (day, place.booking) {
             (None, _) => Chair::general(),
             (Some(day), None) if day.minutes.is_some() => self.approving(day),
             (Some(day), None) => Chair::of_sitting(self.policy, &day.sitting, &day.attendance),
             (Some(day), Some(it)) => Chair::of_item(self.policy, &day.sitting, it, &day.at(it)),
         };
+        if let Some(day) = day {
+            let there = self.attending(day, |_| true);
+            chair.named.retain(|it| {
+                chair.successors.contains(it) || there.iter().any(|person| person.key == *it)
+            });
+        }
         let on = day.map_or(self.today, |day| day.sitting.held_on);
         let at = Setting { on, ..self.setting(place, &chair) };
         holders(role, at, self.people.iter().map(|it| &it.candidate))
@@ -247,7 +254,11 @@ impl State<'_> {
         day: &Day,
         is_wanted: impl Fn(&Attendance) -> bool,
     ) -> Vec<&Recipient> {
-        let entries = day.attendance.iter().filter(|entry| !entry.is_absent() && is_wanted(entry));
+        let terms: Vec<Term> = self.file.terms.iter().map(Term::from).collect();
+        let sitting = (day.sitting.panel.as_str(), day.sitting.held_on);
+        let entries = day.attendance.iter().filter(|entry| {
+            !entry.is_absent() && is_wanted(entry) && !has_lapsed(entry, sitting, &terms)
+        });
         entries.filter_map(|entry| self.person(entry.person_ref.as_ref())).collect()
     }
 }

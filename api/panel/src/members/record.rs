@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_service::access::terms::Term;
 use permanence_store::ids::PanelMemberId;
 use serde::{Deserialize, Serialize};
 
@@ -39,6 +40,20 @@ impl PanelMember {
     #[must_use]
     pub fn includes(&self, day: NaiveDate) -> bool {
         self.from_on <= day && self.to_on.is_none_or(|last| day <= last)
+    }
+}
+
+impl From<&PanelMember> for Term {
+    fn from(member: &PanelMember) -> Self {
+        Self {
+            id: member.id,
+            person: member.person_ref.clone(),
+            panel: member.panel.to_string(),
+            post: member.role.to_string(),
+            is_substitute: member.substitute_for.is_some(),
+            from: member.from_on,
+            to: member.to_on,
+        }
     }
 }
 

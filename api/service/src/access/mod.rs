@@ -16,6 +16,7 @@ pub mod store_cover;
 pub mod store_readers;
 pub mod store_stood_down;
 pub mod teams;
+pub mod terms;
 
 use std::sync::Arc;
 
@@ -86,8 +87,7 @@ impl Limits {
             if !right.is_about_children() && right != Right::AccessManage {
                 return Ok(own);
             }
-            let (now, person, today) =
-                (services.now(), &principal.subject, services.today());
+            let (now, person, today) = (services.now(), &principal.subject, services.today());
             // A claim adds nothing to a permission that another role gives for the whole council.
             let narrow = own.reaches(principal).into_iter().filter(|(_, it)| !it.council);
             let Reach { own: posts, sittings: seats, .. } =

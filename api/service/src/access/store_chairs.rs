@@ -20,11 +20,10 @@ use super::claims::SEAT_LASTS;
 use super::store::AttendanceRow;
 use super::store_adjourned::{MovedRow, adjourned_and_moved, adjourned_at};
 use super::store_stood_down::stood_down;
+use super::terms::{Term, TermRow, has_lapsed};
 use crate::fact_sheet::local_day;
 use crate::records::Attendance;
 
-/// An appointment: the person, the panel, the post and the term.
-type TermRow = (String, String, String, NaiveDate, Option<NaiveDate>);
 type SittingRow = (SittingId, String, NaiveDate);
 /// A booking with its item, its sitting, its case and the status of that.
 type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
@@ -64,15 +63,12 @@ pub fn chairs<'a>(
         let today = local_day(now);
         let code = council.as_str();
         let recent = now - TimeDelta::days(44);
-        // An appointment without a user id could give no one access, so it does not count.
         load_together! { conn;
             terms: TermRow = panel_members::table
                 .filter(panel_members::council.eq(code))
-                .filter(panel_members::person_ref.is_not_null())
-                .filter(panel_members::from_on.le(today))
                 .select((
-                    panel_members::person_ref.assume_not_null(), panel_members::panel, panel_members::role,
-                    panel_members::from_on, panel_members::to_on,
+                    panel_members::id, panel_members::person_ref, panel_members::panel, panel_members::role,
+                    panel_members::substitute_for, panel_members::from_on, panel_members::to_on,
                 ));
             held: SittingRow = sittings::table
                 .filter(sittings::council.eq(code))
@@ -85,7 +81,8 @@ pub fn chairs<'a>(
         }
         let end_of = |(.., on): &SittingRow| on.checked_add_days(CHAIRING_LASTS);
         let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
-        let terms: Vec<TermRow> = terms.into_iter().filter(|it| posts.has(&it.1, &it.2)).collect();
+        let terms: Vec<Term> =
+            terms.into_iter().map(Term::from).filter(|it| posts.has(&it.panel, &it.post)).collect();
         let sitting = held.iter().filter(|it| is_live(it)).map(|it| &it.1);
         let mut all = Chairs { panels: panels(posts, &terms, sitting, today), ..Chairs::default() };
         let is_wanted = |person: &Option<String>| match wanted {
@@ -117,7 +114,7 @@ pub fn chairs<'a>(
             chairs.extend(in_office.map(|it| (it.person.clone(), last_day(it))));
             let appointed = chairs.len();
             if is_live(row) {
-                let chaired = in_the_chair(posts, (panel, *on), list, &terms).into_iter();
+                let chaired = in_the_chair(posts, (panel, *on), list, &terms, today).into_iter();
                 chairs.extend(chaired.map(|it| (Some(it), end_of(row))));
             }
             for (place, (person, to)) in
@@ -171,36 +168,41 @@ pub fn chairs<'a>(
 /// setting up, so there each panel counts as sitting.
 fn panels<'a>(
     posts: &'a ChairPosts,
-    terms: &[TermRow],
+    terms: &[Term],
     sitting: impl Iterator<Item = &'a String>,
     today: NaiveDate,
 ) -> Vec<Business<String>> {
-    let in_office = terms.iter().filter(|it| it.4.is_none_or(|to| today <= to));
+    // An appointment without a user id could give no one access, so it does not count.
+    let terms: Vec<&Term> =
+        terms.iter().filter(|it| it.person.is_some() && it.from <= today).collect();
+    let in_office = terms.iter().filter(|it| it.includes(today));
     let in_office =
-        in_office.map(|it| Business { person: Some(it.0.clone()), of: it.1.clone(), to: it.4 });
+        in_office.map(|it| Business { person: it.person.clone(), of: it.panel.clone(), to: it.to });
     let sitting = sitting.chain(posts.panels().filter(|_| terms.is_empty())).unique();
-    let without = sitting.filter(|panel| terms.iter().all(|it| it.1 != **panel));
+    let without = sitting.filter(|panel| terms.iter().all(|it| it.panel != **panel));
     in_office
         .chain(without.map(|panel| Business { person: None, of: panel.clone(), to: None }))
         .collect()
 }
 
-/// Those whom the list has in a post that chairs. If it names no one there, those who were appointed on that day and not absent.
+/// Those whom the list has in a post that chairs, unless their term had ended. If it names no one there, those who were appointed
+/// on that day and not absent.
 fn in_the_chair(
     posts: &ChairPosts,
     (panel, on): (&str, NaiveDate),
     list: &[Attendance],
-    terms: &[TermRow],
+    terms: &[Term],
+    today: NaiveDate,
 ) -> Vec<String> {
-    let chairs = |it: &&Attendance| posts.seats(panel, it);
+    let chairs = |it: &&Attendance| posts.seats(panel, it) && !has_lapsed(it, (panel, on), terms);
     let named = distinct(list.iter().filter(chairs).filter_map(|it| it.person_ref.clone()));
     let is_absent = |person: &String| {
         list.iter().any(|it| it.is_absent() && it.person().as_ref() == Some(person))
     };
     let appointed =
-        terms.iter().filter(|it| it.1 == panel && it.3 <= on && it.4.is_none_or(|to| on <= to));
+        terms.iter().filter(|it| it.panel == panel && it.from <= today && it.includes(on));
     match named.is_empty() {
-        true => distinct(appointed.map(|it| it.0.clone()).filter(|it| !is_absent(it))),
+        true => distinct(appointed.filter_map(|it| it.person.clone()).filter(|it| !is_absent(it))),
         false => named,
     }
 }

@@ -27,6 +27,7 @@ use super::store::AttendanceRow;
 use super::store_adjourned::{MovedRow, adjourned_and_moved, adjourned_at};
 use super::store_cover::{Covered, cover_claims};
 use super::store_stood_down::stood_down;
+use super::terms::{Term, TermRow, has_lapsed};
 use crate::audit::kinds::CASE;
 use crate::case_people;
 use crate::fact_sheet::local_day;
@@ -42,8 +43,6 @@ pub(super) type Naming = (CaseId, Option<String>, Document);
 /// A booking with its item, status and case, the status of that case, and its sitting with the panel, day and status.
 type BookedRow =
     (BookingId, Option<AnyId>, String, CaseId, String, SittingId, String, NaiveDate, String);
-/// An appointment: the person, the panel, the role and the term.
-type Term = (Option<String>, String, String, NaiveDate, Option<NaiveDate>);
 /// A person with their kind, their last day, and the last day on which someone covers for them.
 type PersonRow = (Option<String>, String, Option<NaiveDate>, Option<NaiveDate>);
 
@@ -69,7 +68,7 @@ struct Rows {
 
 /// One statement, with a condition for each table.
 macro_rules! rows {
-    ($conn:ident, $council:ident $(, among $list:ident)?; $cases:expr, $sittings:expr, $moved:expr, $terms:expr, $people:expr) => {{
+    ($conn:ident, $council:ident $(, among $list:ident)?; $cases:expr, $sittings:expr, $moved:expr, $seats:expr, $people:expr) => {{
         let council = $council.as_str();
         load_together! { $conn $(, among $list)?;
             naming: Naming = cases::table
@@ -90,18 +89,19 @@ macro_rules! rows {
                 .filter(attendance::council.eq(council))
                 .filter(attendance::sitting_id.eq_any($sittings))
                 .select(<AttendanceRow as Selectable<Pg>>::construct_selection());
-            terms: Term = panel_members::table
+            terms: TermRow = panel_members::table
                 .filter(panel_members::council.eq(council))
-                .filter($terms)
+                .filter($seats.into_sql::<Bool>())
                 .select((
-                    panel_members::person_ref, panel_members::panel, panel_members::role,
-                    panel_members::from_on, panel_members::to_on,
+                    panel_members::id, panel_members::person_ref, panel_members::panel, panel_members::role,
+                    panel_members::substitute_for, panel_members::from_on, panel_members::to_on,
                 ));
             people: PersonRow = people::table
                 .filter(people::council.eq(council))
                 .filter($people)
                 .select((people::reference, people::kind, people::left_on, people::covered_until));
         }
+        let terms = terms.into_iter().map(Term::from).collect();
         Rows { naming, booked, moved, attending: AttendanceRow::records(attending), terms, people }
     }};
 }
@@ -128,7 +128,7 @@ pub(super) async fn claims_of_person(
         cases::people_key.is_not_null().and(cases::people_key.like(&key)),
         wanted(),
         seats.into_sql::<Bool>(),
-        panel_members::person_ref.eq(person),
+        seats,
         people::reference.eq(person).or(people::covered_by.eq(person))
     );
     let is_wanted = |id, on| Some(id) == sitting_id || since.is_some_and(|since| on >= since);
@@ -161,7 +161,7 @@ pub fn claims_on_cases<'a>(
                 among!(cases::id, ids),
                 wanted(),
                 among!(bookings::case_id, ids),
-                panel_members::person_ref.is_not_null(),
+                true,
                 people::kind.ne(STAFF).or(people::left_on.is_not_null()).or(people::covered_by.is_not_null())
             );
             Box::pin(rows.add_adjourned(conn, council, |_, _| true)).await?;
@@ -341,8 +341,9 @@ impl Rows {
         Ok(claims)
     }
 
-    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. A seat covers
-    /// only open cases whose booking is not withdrawn, and only the items that the person attends for.
+    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. It does not
+    /// extend a term. A seat covers only open cases whose booking is not withdrawn, and only the items that the person
+    /// attends for.
     fn seats(&self, today: NaiveDate) -> Vec<Claim> {
         let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
         let items =
@@ -371,6 +372,9 @@ impl Rows {
             let item = item.map_or(std::slice::from_ref(id), Vec::as_slice);
             let hears = |entry: &Attendance| entry.booking_id.is_none_or(|it| item.contains(&it));
             for entry in list.iter().filter(|it| it.person_ref.is_some() && hears(it)) {
+                if has_lapsed(entry, (panel.as_str(), *held_on), &self.terms) {
+                    continue;
+                }
                 let is_for_other_child = entry.booking_id.is_some_and(|it| it != *id);
                 claims.extend(
                     entry
@@ -384,16 +388,15 @@ impl Rows {
             if !has_no_final_list {
                 continue;
             }
-            for (person, own_panel, role, from, to) in &self.terms {
-                let is_in_term = |day: NaiveDate| *from <= day && to.is_none_or(|to| day <= to);
-                if own_panel == panel
-                    && is_in_term(today)
-                    && is_in_term(*held_on)
-                    && list.iter().all(|it| it.person_ref != *person)
-                    && let Some(person) = person
+            for term in &self.terms {
+                if term.panel == *panel
+                    && term.includes(today)
+                    && term.includes(*held_on)
+                    && list.iter().all(|it| it.person_ref != term.person)
+                    && let Some(person) = &term.person
                 {
-                    let mut claim = Claim { from: Some(*from), ..seat(person, role) };
-                    claim.end_by(*to);
+                    let mut claim = Claim { from: Some(term.from), ..seat(person, &term.post) };
+                    claim.end_by(term.to);
                     claims.push(claim);
                 }
             }

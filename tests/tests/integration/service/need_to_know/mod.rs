@@ -13,6 +13,7 @@ mod removals;
 mod restricted;
 mod shared_texts;
 mod standing_down;
+mod terms;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
