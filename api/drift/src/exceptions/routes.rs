@@ -162,6 +162,8 @@ pub struct ExceptionSummary {
     /// The clauses under which staff have accepted a delay or dropped a task, the most often set aside first.
     #[rule(items(0, 1000))]
     pub set_aside: Vec<SetAsideClause>,
+    /// False if the numbers leave out a case that is hidden from the caller.
+    pub complete: bool,
 }
 
 /// Number of findings for one clause and code.
@@ -241,37 +243,31 @@ async fn list_exceptions(
 /// Count overdue children
 ///
 /// Returns the number of findings of `listExceptions` by clause and certainty, and the counts of
-/// `listOverdueChildren`, without identifying a child. Callers with `reports.read` get the numbers of the whole council, others
-/// those of the cases within their scope.
+/// `listOverdueChildren`, without identifying a child. Exact numbers count only the children whom the caller may see.
 ///
 /// `setAside` shows which rules may not fit: for each clause, the delays that managers have accepted and the tasks that people
 /// have dropped.
 ///
-/// The counts are rounded up for callers who cannot see the children.
+/// Callers who may only count get the numbers of the whole council, rounded up.
 #[op(get "/v1/councils/{council}/exceptions/summary", tag = "Drift", also(422, 503))]
 async fn get_exception_summary(
     who: Authz<scope::ExceptionsCount>,
     query: Query<OnDay>,
 ) -> Reply<Json<ExceptionSummary>> {
-    // Within a smaller scope a number must not give away a restricted case, so it is counted as the list is read.
-    let reader = match who.reach().council {
-        true => None,
-        false => who.if_permitted::<scope::ExceptionsRead>().await?,
-    };
+    let reader = who.if_permitted::<scope::ExceptionsRead>().await?;
+    let is_rounded = reader.is_none() || (who.reach().council && who.needs_rounding().await?);
+    // An exact number less the caller's own list would give the findings of a hidden child.
+    let reader = reader.filter(|_| !is_rounded);
     let context = reader.as_ref().map_or_else(|| who.context(), Authz::context)?;
     let CouncilContext { services, caller, council } = &context;
     let as_of = query.as_of.unwrap_or_else(|| services.today());
-    let is_rounded = reader.is_none()
-        && (!caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await?);
     let counts = service::count_exceptions(services, council, caller, as_of).await?;
-    // An exact number must not show what staff have done for a child who is hidden from the caller.
-    let reading = who.if_permitted::<scope::ExceptionsRead>().await?.filter(|_| !is_rounded);
-    let seen = reading.map_or_else(|| Ok(context.clone()), |it| it.context())?;
-    let cases = service::select(&seen, as_of, &ExceptionFilter::default()).await?;
-    let set_aside = SetAsideClause::all(&cases, &seen, as_of).await?;
+    let cases = service::select(&context, as_of, &ExceptionFilter::default()).await?;
+    let set_aside = SetAsideClause::all(&cases, &context, as_of).await?;
     drop(cases);
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, set_aside, OverdueSummary::from(&lists), as_of);
+    summary.complete = reader.as_ref().is_none_or(Authz::sees_all);
     if is_rounded {
         summary.round();
     }
@@ -371,6 +367,7 @@ fn summary(
         as_of,
         children,
         rounded: false,
+        complete: true,
         set_aside,
         cases: number(counts.cases),
         cases_with_findings: number(counts.cases_with_findings),

@@ -96,6 +96,46 @@ on_both_databases!(
         assert_eq!(fee_step(&day, &case).await, Value::Null);
     }
 
+    async fn exact_numbers_count_only_the_children_whom_the_reader_may_see(
+        database: &TestDatabase,
+    ) {
+        let day = on(database, "dudley", "2026-03-02").await;
+        let sitting = fostering_panel(&day).await;
+        with_agency(&day, "CH-1", "north", &sitting).await;
+        let hidden = with_agency(&day, "CH-2", "north", &sitting).await;
+        let restrict = async |day: &Day, restricted: bool| {
+            let body = json!({ "restricted": restricted, "reason": "A parent works here." });
+            let path = format!("/cases/{hidden}/restriction");
+            day.by(HeadOfService).any_version().put(&path, body).ok().await;
+        };
+        let check = async |day: &Day, children: usize| {
+            for role in [PanelAdministrator, Role::DataAnalyst, Role::IndependentReviewingOfficer] {
+                let summary = day.get(role, "/exceptions/summary").ok().await;
+                let numbers = ["cases", "casesWithFindings", "complete", "rounded"];
+                assert_eq!(
+                    json!(numbers.map(|it| &summary[it])),
+                    json!([children, children, children == 2, false])
+                );
+                assert_eq!(summary["children"]["overdue"], children);
+                let findings = day.by(role).all("/exceptions").await;
+                let clauses = findings.iter().flat_map(|it| it["finding"]["clauses"].as_array());
+                let counts = summary["byClause"].as_array().unwrap().iter();
+                let counts = counts
+                    .flat_map(|it| ["certain", "atLeast", "cannotBeKnown"].map(|name| &it[name]));
+                let counted: u64 = counts.filter_map(Value::as_u64).sum();
+                assert_eq!(json!(counted), json!(clauses.flatten().count()), "{role:?}");
+            }
+        };
+        restrict(&day, true).await;
+
+        let day = on(database, "dudley", "2026-03-16").await;
+        check(&day, 1).await;
+        let rounded = day.get(CouncilOfficer, "/exceptions/summary").ok().await;
+        assert_eq!(json!([rounded["cases"], rounded["complete"]]), json!([5, true]));
+        restrict(&day, false).await;
+        check(&on(database, "dudley", "2026-03-17").await, 2).await;
+    }
+
     async fn each_reader_counts_the_rules_that_are_set_aside_for_their_own_children(
         database: &TestDatabase,
     ) {
