@@ -1,5 +1,7 @@
 //! Progress of an import, for clients and for a worker that resumes it.
 
+use std::collections::BTreeMap;
+
 use permanence_returns::{Child, Declared, LastExtract};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -36,8 +38,20 @@ pub struct Progress {
     pub(crate) attempts: u32,
     /// The point from which another worker can resume.
     pub(crate) checkpoint: Checkpoint,
+    /// Stored before the first child is written.
+    pub(crate) verdict: Option<Verdict>,
     /// The council's latest large SSD extract. Each import of files passes it on, as it does the coverage, so an undo restores it.
     pub(crate) last_extract: Option<LastExtract>,
+}
+
+/// What waits for a confirmation. A worker that resumes the import must not judge again: it skips the children before the
+/// checkpoint, and would compare the files with records that they have changed.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub(crate) struct Verdict {
+    /// Why the list of restricted records holds back the whole import.
+    pub(crate) held_because: Option<String>,
+    pub(crate) held_tables: BTreeMap<String, String>,
 }
 
 /// What has been written, up to the last transaction.
@@ -78,6 +92,7 @@ impl Progress {
             "request": self.request,
             "attempts": self.attempts,
             "checkpoint": self.checkpoint,
+            "verdict": self.verdict,
         })
     }
 

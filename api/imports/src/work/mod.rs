@@ -56,7 +56,7 @@ use self::restrictions::review::{self, Review};
 use self::writer::Writer;
 use crate::content::{Folder, remove, unpack, unpacked};
 use crate::latest::rules_to_confirm;
-use crate::progress::Stage;
+use crate::progress::{Stage, Verdict};
 use crate::queue::release;
 use crate::record::{Import, ImportStatus};
 use crate::service::without_content;
@@ -180,18 +180,23 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         return close_held(writer).await;
     }
     let mut review = restricted.as_deref().map(Review::new);
+    let mut verdict = Verdict::default();
     if has_cases || declared.complete || review.is_some() {
         let holds = trial::holds(writer, matcher.clone(), reader, &earlier, &mut review).await?;
+        verdict.held_tables = holds.held_tables();
         reader = open(writer, &folder, &earlier, &matcher, holds).await?;
     }
     let mut doubts = Vec::new();
     if let Some(mut review) = review {
         review.add_the_rest(writer).await?;
-        if let Some(line) = review.hold().filter(|_| !confirmed) {
-            // It goes on without storing anything, so that its report has all that a confirmation would accept.
-            writer.hold(line).await?;
-        }
+        verdict.held_because = review.hold().filter(|_| !confirmed);
         (doubts, writer.unnamed) = (review.doubts(), review.unnamed);
+    }
+    let held_because = writer.progress.verdict.get_or_insert(verdict).held_because.clone();
+    // It is the report's first issue, so a report with any issue has it.
+    if let Some(message) = held_because.filter(|_| writer.progress.checkpoint.lines == 0) {
+        // It goes on without storing anything, so that its report has all that a confirmation would accept.
+        writer.hold(review::restricts_many(&message)).await?;
     }
     writer.progress.stage = Stage::Writing;
     writer.progress.children = reader.children();
@@ -238,7 +243,8 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let mut lines = doubts;
     if let Some(list) = &context.restricted {
         lines.extend(list.refused.iter().cloned());
-        lines.push(review::total(list, writer.progress.checkpoint.counts.cases_restricted));
+        let restricted = writer.progress.checkpoint.counts.cases_restricted;
+        lines.push(review::total(list, if writer.held_because.is_some() { 0 } else { restricted }));
     }
     lines.extend(extract::lines(reader, &children.unmatched));
     writer.lines(lines).await?;

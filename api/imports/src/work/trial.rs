@@ -31,7 +31,8 @@ pub(super) async fn holds(
         let batch;
         (reader, batch) = next_batch(reader).await?;
         let Some(mut children) = batch.map(|batch| batch.children) else {
-            return Ok(trial.holds(&reader));
+            let first = writer.progress.verdict.as_ref().map(|it| &it.held_tables);
+            return Ok(trial.holds(&reader, first));
         };
         while !children.is_empty() {
             let some = children.split_off(children.len().saturating_sub(CHILDREN_AT_ONCE));

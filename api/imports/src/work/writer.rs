@@ -48,10 +48,12 @@ pub(crate) struct Writer<'a> {
 
 impl<'a> Writer<'a> {
     pub(crate) fn new(services: &'a Services, council: CouncilCode, import: Import) -> Self {
+        let progress = Progress::of(&import);
         Self {
             services,
             council,
-            progress: Progress::of(&import),
+            held_because: progress.verdict.as_ref().and_then(|it| it.held_because.clone()),
+            progress,
             places: Places::of(import.files.iter().map(|file| file.name.as_str())),
             pace: match services.store.is_temporary() {
                 true => Pace::fixed(MAX_CHILDREN),
@@ -60,7 +62,6 @@ impl<'a> Writer<'a> {
             plan_texts: Vec::new(),
             references: Vec::new(),
             unnamed: HashSet::new(),
-            held_because: None,
             statistics_at: FIRST_STATISTICS,
             import,
         }
@@ -168,10 +169,13 @@ impl<'a> Writer<'a> {
         self.changes(Changes::default(), 0).await
     }
 
-    /// Clears the report for a restart.
+    /// Clears the report for a restart. The stored changes will not be found again, so their counts stay.
     pub(crate) async fn begin_again(&mut self) -> Result<(), Ended> {
-        self.progress =
-            Progress { children: 0, checkpoint: Checkpoint::default(), ..self.progress.clone() };
+        let mut checkpoint = Checkpoint::default();
+        if !self.stores_nothing() {
+            checkpoint.counts = self.progress.checkpoint.counts;
+        }
+        self.progress = Progress { children: 0, checkpoint, ..self.progress.clone() };
         self.touch().await?;
         loop {
             let (council, id) = (self.council.clone(), self.import.id);

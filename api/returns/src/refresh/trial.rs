@@ -44,6 +44,14 @@ pub struct Holds {
     pub last_extract: Option<LastExtract>,
 }
 
+impl Holds {
+    /// The id of the rule for which each table waits, by the table's name.
+    #[must_use]
+    pub fn held_tables(&self) -> BTreeMap<String, String> {
+        self.held.iter().map(|(piece, it)| (piece.name(), it.rule.id().to_owned())).collect()
+    }
+}
+
 impl From<Declared> for Holds {
     /// The start of a trial: nothing is held back yet.
     fn from(declared: Declared) -> Self {
@@ -190,12 +198,21 @@ impl Trial {
     }
 
     /// The result, after the reader's last batch.
+    ///
+    /// `first` has the [held tables](Holds::held_tables) of an interrupted attempt. These stay, because the records now have a
+    /// part of the files.
     #[must_use]
-    pub fn holds(self, reader: &Reader) -> Holds {
+    pub fn holds(self, reader: &Reader, first: Option<&BTreeMap<String, String>>) -> Holds {
         let (unusable, faulty) = (reader.unusable(), reader.faulty());
         let judged = self.refresh.deliveries.keys();
         let judged = judged.filter(|piece| !self.refresh.confirmed && !unusable.contains(piece));
-        let held = judged.filter_map(|piece| Some((*piece, self.reason(*piece)?))).collect();
+        let reason = |piece: Piece| {
+            let Some(first) = first else { return self.reason(piece) };
+            let id = first.get(&piece.name())?.as_str();
+            let rule = Rule::ALL.iter().copied().find(|it| it.id() == id);
+            self.reason(piece).filter(|it| it.rule.id() == id).or(rule.map(Refusal::from))
+        };
+        let held = judged.filter_map(|piece| Some((*piece, reason(*piece)?))).collect();
         let plan_doubt = self.plans.doubt(&self.refresh, reader);
         Holds { held, unusable, faulty, plan_doubt, ..self.refresh.declared.into() }
     }

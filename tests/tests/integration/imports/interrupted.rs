@@ -22,14 +22,14 @@ async fn report(app: &TestApp, import: &Value) -> Vec<Value> {
 }
 
 /// A server that can crash. One inside the test's process would go on writing for a moment after it was stopped.
-fn start(home: &Path, database: &TestDatabase) -> Process {
+pub(super) fn start(home: &Path, database: &TestDatabase) -> Process {
     let settings =
         [("PERMANENCE__DATABASE__URL", database.url()), ("PERMANENCE__CLOCK__FIXED", NOW)];
     Process::start(home, &settings)
 }
 
 /// Sends the files, crashes the server in the middle, and returns where the import is.
-async fn interrupted(server: Process, body: &Value) -> String {
+pub(super) async fn interrupted(server: Process, body: &Value) -> String {
     let sent = server.client("derby", Role::IntegrationClient).post("/imports", body).await;
     let location = sent.expect(202).header("location").to_owned();
     crash_in_the_middle(server, &location).await;
@@ -55,7 +55,7 @@ async fn crash_in_the_middle(server: Process, location: &str) {
 }
 
 /// A worker is considered stopped if it has not updated the import for a minute.
-async fn leave_behind(database: &TestDatabase) {
+pub(super) async fn leave_behind(database: &TestDatabase) {
     let long_ago =
         if database.is_postgres() { "'2020-01-01T00:00:00Z'" } else { "1577836800000000" };
     database.run(&format!("UPDATE imports SET updated_at = {long_ago}")).await;

@@ -117,17 +117,16 @@ impl<'a> Review<'a> {
         Ok(())
     }
 
-    /// The issue that holds back the whole import, if the list would restrict too many.
-    pub(crate) fn hold(&self) -> Option<Line> {
+    /// Why the whole import is held back, if the list would restrict too many.
+    pub(crate) fn hold(&self) -> Option<String> {
         let is_implausible = |Share { new, of }: &Share| {
             is_majority(*new, *of) || (is_many(*new, *of) && (self.has_earlier || new * 4 > *of))
         };
         let Share { new, of } = self.all;
         [self.all, self.in_care].iter().any(is_implausible).then(|| {
-            let message = format!(
+            format!(
                 "Nothing was imported, because the list of restricted records would restrict {new} of {of} cases, and only a person can lift a restriction. Check the query. If it is right, confirm the import."
-            );
-            line(Severity::Warning, Action::HeldBack).saying("restricts_many", &message)
+            )
         })
     }
 
@@ -156,6 +155,10 @@ impl<'a> Review<'a> {
             _ => return None,
         })
     }
+}
+
+pub(crate) fn restricts_many(message: &str) -> Line {
+    line(Severity::Warning, Action::HeldBack).saying("restricts_many", message)
 }
 
 pub(crate) fn is_named_as_list(file: &str) -> bool {

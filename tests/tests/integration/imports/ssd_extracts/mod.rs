@@ -14,6 +14,7 @@ mod plans;
 mod real_tables;
 mod references;
 mod restrictions;
+mod resumed;
 mod six_years;
 #[cfg(unix)]
 mod sqlcmd;

@@ -4,17 +4,17 @@ use super::*;
 use crate::on_both_databases;
 
 const BY_LEGACY_ID: &str = "restricted_legacy_id";
-const BY_PERSON_ID: &str = "restricted_person_id";
+pub(super) const BY_PERSON_ID: &str = "restricted_person_id";
 
 impl Extract {
-    fn restricting(mut self, heading: &str, ids: &[&str]) -> Self {
+    pub(super) fn restricting(mut self, heading: &str, ids: &[&str]) -> Self {
         self.0.insert("restricted", format!("{heading}\n{}\n", ids.join("\n")));
         self
     }
 }
 
 /// Children with the person ids 1, 2 and so on. Each has the next one's person id as the legacy id.
-fn children(count: usize) -> Extract {
+pub(super) fn children(count: usize) -> Extract {
     let rows = |row: fn(usize) -> String| (1..=count).map(row).collect::<String>();
     let people = rows(|it| format!("{it},{},F,2015-01-{:02}\n", it + 1, it % 28 + 1));
     let episodes = rows(|it| format!("e{it},{it},c{it},2025-12-01,S,,\n"));
