@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use itertools::Itertools as _;
 use permanence_panel::people::record::Person;
 use permanence_store::ids::PersonId;
 
@@ -14,13 +15,13 @@ use crate::staff::name_key;
 
 /// What the first row of a person says.
 struct Claim {
-    /// The key of the number.
-    number: Option<String>,
+    /// The keys of the numbers.
+    numbers: BTreeSet<String>,
     has_column: bool,
     has_left: Option<bool>,
 }
 
-/// What becomes of the number in a person's row.
+/// What becomes of a number in a person's row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Grant {
     Given,
@@ -32,10 +33,10 @@ pub(super) enum Grant {
 
 #[derive(Debug, Default)]
 pub(crate) struct Numbers {
-    /// By user id; those whose number is not given.
-    not_given: HashMap<String, Grant>,
-    /// The people who lose a number to another, with its key.
-    taken: BTreeMap<PersonId, String>,
+    /// By user id and the key of the number.
+    not_given: HashMap<(String, String), Grant>,
+    /// The people who lose numbers to others, with their keys.
+    taken: BTreeMap<PersonId, BTreeSet<String>>,
     /// Their user ids. They are written first and together, because two people never have one number.
     pub(crate) giving_up: HashSet<String>,
 }
@@ -44,8 +45,7 @@ impl Numbers {
     pub(crate) fn of<'r>(run: &Run, rows: impl Iterator<Item = (&'r String, &'r Row)>) -> Self {
         let claims: BTreeMap<&str, Claim> =
             rows.map(|(user, row)| (user.as_str(), claim(run, row.clone()))).collect();
-        let wanted: BTreeSet<&String> =
-            claims.values().filter_map(|it| it.number.as_ref()).collect();
+        let wanted: BTreeSet<&String> = claims.values().flat_map(|it| &it.numbers).collect();
         let mut numbers = Self::default();
         wanted.into_iter().for_each(|number| numbers.settle(run, &claims, number));
         numbers
@@ -58,7 +58,7 @@ impl Numbers {
         };
         let holders = run.staff.with_key(number);
         let holds = |user: &str| holders.iter().any(|it| it.reference.as_deref() == Some(user));
-        let all = claims.iter().filter(|(_, it)| it.number.as_ref() == Some(number));
+        let all = claims.iter().filter(|(_, it)| it.numbers.contains(number));
         let mut claimants: Vec<&str> = all.map(|(user, _)| *user).collect();
         claimants.sort_by_key(|user| (has_left(user), !holds(user)));
         let Some((&first, rest)) = claimants.split_first() else { return };
@@ -66,8 +66,7 @@ impl Numbers {
             |it: &Person| it.reference.as_deref().map_or(run.staff.has_left(it), has_left);
         let lets_go = |it: &Person| {
             let own = it.reference.as_deref().and_then(|user| claims.get(user));
-            let says_other =
-                own.is_some_and(|own| own.has_column && own.number.as_ref() != Some(number));
+            let says_other = own.is_some_and(|own| own.has_column && !own.numbers.contains(number));
             is_gone(it) || (says_other && has_number(it, number))
         };
         let others = || holders.iter().filter(|it| it.reference.as_deref() != Some(first));
@@ -79,17 +78,17 @@ impl Numbers {
         for user in &claimants {
             if *user != first || !is_given {
                 let grant = if has_left(user) { Grant::PassedOn } else { Grant::Refused };
-                self.not_given.insert((*user).to_owned(), grant);
+                self.not_given.insert(((*user).to_owned(), number.clone()), grant);
             }
         }
         for holder in others().filter(|it| is_given && has_number(it, number) && lets_go(it)) {
-            self.taken.insert(holder.id, number.clone());
+            self.taken.entry(holder.id).or_default().insert(number.clone());
             self.giving_up.extend(holder.reference.clone());
         }
     }
 
-    pub(super) fn grant(&self, user: &str) -> Grant {
-        self.not_given.get(user).copied().unwrap_or(Grant::Given)
+    pub(super) fn grant(&self, user: &str, number: &str) -> Grant {
+        self.not_given.get(&(user.to_owned(), name_key(number))).copied().unwrap_or(Grant::Given)
     }
 
     pub(super) fn loses_number(&self, person: PersonId) -> bool {
@@ -100,14 +99,21 @@ impl Numbers {
         self.taken.keys().copied().collect()
     }
 
-    /// Removes the number that has gone to another person, and returns whether there was one.
+    /// Removes the numbers that have gone to other people, and returns whether there was one.
     pub(crate) fn take_from(&self, person: &mut Person) -> bool {
-        let (number, before) = (self.taken.get(&person.id), person.external_refs.len());
-        person
-            .external_refs
-            .retain(|it| it.system != REGISTER || Some(&name_key(&it.id)) != number);
+        let (taken, before) = (self.taken.get(&person.id), person.external_refs.len());
+        person.external_refs.retain(|it| {
+            it.system != REGISTER || taken.is_none_or(|keys| !keys.contains(&name_key(&it.id)))
+        });
         person.external_refs.len() < before
     }
+}
+
+/// The numbers in a row. A worker can have several, for example from an agency and from the council.
+pub(super) fn in_row(row: &mut Row) -> Vec<String> {
+    let cell = row.text(REGISTRATION, 200).unwrap_or_default();
+    let numbers = cell.split(';').map(str::trim).filter(|it| !it.is_empty());
+    numbers.unique_by(|it| name_key(it)).map(str::to_owned).collect()
 }
 
 fn has_number(person: &Person, number: &str) -> bool {
@@ -116,7 +122,7 @@ fn has_number(person: &Person, number: &str) -> bool {
 
 fn claim(run: &Run, mut row: Row) -> Claim {
     Claim {
-        number: row.text(REGISTRATION, 200).map(|it| name_key(&it)),
+        numbers: in_row(&mut row).iter().map(|it| name_key(it)).collect(),
         has_column: row.has_column(REGISTRATION),
         has_left: row.has_column(LEFT).then(|| row.day(LEFT).is_some_and(|last| last <= run.today)),
     }

@@ -20,7 +20,7 @@ use super::Run;
 use super::history::History;
 use super::kinds::Kind;
 use super::mapping::folded;
-use super::numbers::Grant;
+use super::numbers::{self, Grant};
 use super::row::{INVALID, Row};
 use crate::staff::name_key;
 
@@ -132,14 +132,14 @@ pub(crate) async fn plan(
     if takes(ROLES, !given.roles.is_empty() && given.roles != person.roles, json!(given.roles)) {
         person.roles = given.roles;
     }
-    let number = given.external_refs.pop();
-    let mut refs = person.external_refs.clone();
-    let has_number = refs.extract_if(.., |it| it.system == REGISTER).count() > 0;
-    let differs = match &number {
-        Some(number) => !person.external_refs.contains(number),
-        None => has_number && removes_number,
+    let (numbers, mut refs) = (given.external_refs, person.external_refs.clone());
+    let before: Vec<ExternalRef> = refs.extract_if(.., |it| it.system == REGISTER).collect();
+    let has_number = !before.is_empty();
+    let differs = match numbers.is_empty() {
+        true => has_number && removes_number,
+        false => numbers.len() != before.len() || numbers.iter().any(|it| !before.contains(it)),
     };
-    refs.extend(number);
+    refs.extend(numbers);
     if takes("externalRefs", differs, json!(refs)) {
         person.external_refs = refs;
     }
@@ -187,9 +187,10 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
     if phone.as_ref().is_some_and(|it| it.chars().count() < 3) {
         row.refuse("phone", INVALID, "This is not a phone number.");
     }
-    let mut number = row.text(REGISTRATION, 200);
-    let grant = run.numbers.grant(user);
-    if number.take_if(|_| grant != Grant::Given).is_some() && grant == Grant::Refused {
+    let mut numbers = numbers::in_row(row);
+    let is_refused = numbers.iter().any(|it| run.numbers.grant(user, it) == Grant::Refused);
+    numbers.retain(|it| run.numbers.grant(user, it) == Grant::Given);
+    if is_refused {
         let message = "Another current person has this number, so it was not used. Give that person a row with their own number, or with the day on which they left.";
         row.warn(REGISTRATION, "already_used", message);
     }
@@ -207,9 +208,10 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
         version: 1,
         created_at: run.now,
         updated_at: run.now,
-        external_refs: Vec::from_iter(
-            number.map(|id| ExternalRef { system: REGISTER.to_owned(), id }),
-        ),
+        external_refs: numbers
+            .into_iter()
+            .map(|id| ExternalRef { system: REGISTER.to_owned(), id })
+            .collect(),
         daily_summary: false,
         covered_by: None,
         covered_until: None,

@@ -4,7 +4,7 @@ use super::*;
 use crate::on_both_databases;
 
 /// S1's worker has the number 4101, and S2's has 4102.
-fn numbered() -> Extract {
+pub(super) fn numbered() -> Extract {
     extract().replace("worker-1", "4101").replace("worker-2", "4102")
 }
 
@@ -22,7 +22,7 @@ impl Council {
         [text(&self.case("S1").await["socialWorker"]), text(&self.case("S2").await["socialWorker"])]
     }
 
-    async fn children_of(&self, user: &str) -> Vec<String> {
+    pub(super) async fn children_of(&self, user: &str) -> Vec<String> {
         let cases = self.0.user("bradford", user, Role::SocialWorker, &[]).all("/cases").await;
         cases.iter().map(|it| text(&it["reference"])).collect()
     }
@@ -40,6 +40,25 @@ on_both_databases!(
 
         council.staff(&["ann,4101,", "bob,4102,"]).await;
         assert_eq!(council.workers().await, ["ann", "bob"]);
+        assert_eq!(
+            [council.children_of("ann").await, council.children_of("bob").await],
+            [["S1"], ["S2"]]
+        );
+    }
+
+    async fn a_worker_has_the_children_of_both_their_numbers(database: &TestDatabase) {
+        let council = Council::empty(database, &[]).await;
+        assert_eq!(council.staff(&["ann,4101; 4102,"]).await.problems(), [""; 0]);
+        assert_eq!(council.workers().await, ["ann", "ann"]);
+        assert_eq!(council.children_of("ann").await.len(), 2);
+        let again = council.staff(&["ann,4102;4101;,"]).await;
+        assert_eq!(again.import["result"]["recordsChanged"], 0);
+
+        // The second number was a colleague's, who gets it only when the first row lets it go.
+        assert_eq!(council.staff(&["bob,4102;4103,"]).await.problems(), ["already_used"]);
+        assert_eq!(council.workers().await, ["ann", "ann"]);
+        assert_eq!(council.staff(&["ann,4101,", "bob,4102;4103,"]).await.problems(), [""; 0]);
+        council.complete(&numbered(), 9).await;
         assert_eq!(
             [council.children_of("ann").await, council.children_of("bob").await],
             [["S1"], ["S2"]]
