@@ -11,7 +11,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let text = serde_free_json(&env::var("CARGO_PKG_VERSION")?, version.trim());
     let code = format!(
         "/// The last members of every manifest, as one literal.\n\
-         #[doc(hidden)]\n#[macro_export]\nmacro_rules! __versions {{ () => {{ {text:?} }}; }}\n"
+         #[macro_export]\nmacro_rules! __versions {{ () => {{ {text:?} }}; }}\n"
     );
     fs::write(Path::new(&env::var("OUT_DIR")?).join("versions.rs"), code)?;
     Ok(())

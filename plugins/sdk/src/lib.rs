@@ -28,7 +28,6 @@ pub use permanence_core::{ClauseAnswer, ClauseId, Code, FactName, FactValue};
 pub use serde_json;
 
 /// The C interface, which [`export_plugin!`] uses.
-#[doc(hidden)]
 pub use permanence_plugin_abi as abi;
 
 include!(concat!(env!("OUT_DIR"), "/versions.rs"));

@@ -226,7 +226,6 @@ fn problems_or_error(problems: Result<Vec<String>, String>) -> Vec<String> {
 }
 
 /// The problems that one check found; used by [`crate::council_tests!`].
-#[doc(hidden)]
 pub fn told<P: CouncilPlugin>(
     rulebook: &str,
     folder: &str,
@@ -288,8 +287,7 @@ macro_rules! council_tests {
     };
 }
 
-/// A test for each check.
-#[doc(hidden)]
+/// A test for each check; used by [`crate::council_tests!`].
 #[macro_export]
 macro_rules! __council_tests {
     ($council:ty, $rulebook:expr; $($name:ident: $check:ident($($with:expr)?);)+) => {
