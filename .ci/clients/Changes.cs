@@ -30,7 +30,7 @@ static class Changes
             Service = "children_in_care",
             ExternalRefs = [new ExternalRef("other_system", reference)],
         });
-        var moved = cases.UpdateCase(Council, child.Id, "*", new CaseUpdate { Team = "south" });
+        var moved = cases.UpdateCase(Council, child.Id, "*", new CaseUpdate { Team = "south", Clear = [] });
         var faults = Compare("team", child, moved);
         faults += Compare("socialWorker", moved, cases.UpdateCase(Council, child.Id, "*", new CaseUpdate { Clear = ["socialWorker"] }));
 
@@ -40,7 +40,7 @@ static class Changes
             StartedOn = new DateOnly(2025, 9, 1),
             Details = new CareEventDetails { LegalStatus = "C2", Placement = "U6", Note = "With the aunt." },
         });
-        var placement = new CareEventUpdate { Details = new CareEventDetails { Placement = "U4" } };
+        var placement = new CareEventUpdate { Details = new CareEventDetails { Placement = "U4" }, Clear = [] };
         faults += Compare("details.placement", episode, history.UpdateCareEvent(Council, child.Id, episode.Id, "*", placement));
 
         var people = new PeopleApi(settings);
@@ -52,12 +52,32 @@ static class Changes
             Phone = "01632 960104",
             Note = "Works on Mondays.",
         });
-        faults += Compare("team", person, people.UpdatePerson(Council, person.Id, "*", new PersonUpdate { Team = "south" }));
+        faults += Compare("team", person, people.UpdatePerson(Council, person.Id, "*", new PersonUpdate { Team = "south", Clear = [] }));
 
         var panel = new SittingsApi(settings);
         var sitting = panel.ListSittings(Council, heldFrom: new DateOnly(2026, 4, 1), limit: 50).Items.Last(one => one.Status == "scheduled");
-        var place = new SittingUpdate { Location = $"Room of {agent}" };
+        var place = new SittingUpdate { Location = $"Room of {agent}", Clear = [] };
         return faults + Compare("location", sitting, panel.UpdateSitting(Council, sitting.Id, "*", place));
+    }
+
+    // Without the client's own User-Agent, the server must refuse the patch and erase nothing.
+    public static int FaultsOfOtherAgent(string reference)
+    {
+        var cases = new CasesApi(Settings("case-system/2.1"));
+        var child = cases.CreateCase(Council, new CaseCreate(reference) { GivenName = "Wren", Team = "north" });
+        try
+        {
+            cases.UpdateCase(Council, child.Id, "*", new CaseUpdate { Team = "south", Clear = [] });
+        }
+        catch (ApiException refused) when (refused.ErrorCode == 422)
+        {
+            // It fails with 412 if the refused patch has changed the case.
+            var moved = new CasesApi(Settings(new Configuration().UserAgent))
+                .UpdateCase(Council, child.Id, child.Etag, new CaseUpdate { Team = "south", Clear = [] });
+            return Compare("team", child, moved);
+        }
+        Console.WriteLine("updateCase: a patch with another User-Agent was accepted");
+        return 1;
     }
 
     static int Compare(string member, object before, object after)

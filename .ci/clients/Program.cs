@@ -17,7 +17,7 @@ foreach (var call in JsonConvert.DeserializeObject<JArray>(File.ReadAllText("cal
         Console.WriteLine($"{call["id"]}: {(error.InnerException ?? error).Message}");
     }
 }
-faults += Changes.Faults(new Configuration().UserAgent, "CS-2") + Changes.Faults("case-system/2.1", "CS-3");
+faults += Changes.Faults(new Configuration().UserAgent, "CS-2") + Changes.FaultsOfOtherAgent("CS-3");
 return faults == 0 ? 0 : 1;
 
 static void Send(JToken call)
@@ -25,6 +25,11 @@ static void Send(JToken call)
     var name = $"Permanence.Api.{string.Concat($"{call["tag"]}".Split(' ').Select(word => char.ToUpperInvariant(word[0]) + word[1..]))}Api";
     var type = typeof(Configuration).Assembly.GetType(name, throwOnError: true, ignoreCase: true)!;
     var method = type.GetMethods().Single(one => one.Name.Equals($"{call["id"]}", StringComparison.OrdinalIgnoreCase));
+    // The server requires `clear` in every patch from this client.
+    if ($"{call["method"]}" == "PATCH" && call["arguments"]!.Single(one => $"{one["in"]}" == "body")["value"] is JObject patch)
+    {
+        patch["clear"] ??= new JArray();
+    }
     var arguments = method.GetParameters().Zip(call["arguments"]!, (parameter, given) =>
         JsonConvert.DeserializeObject(given["value"]!.ToString(Formatting.None), parameter.ParameterType));
     var api = Activator.CreateInstance(type, Changes.Settings(new Configuration().UserAgent));
