@@ -19,9 +19,9 @@ mod units;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use permanence_api::store::audit::{audit_check, audit_head};
 use permanence_api::auth::Role;
 use permanence_api::demo::{Wanted, invent};
+use permanence_api::store::audit::{audit_check, audit_head};
 use permanence_api::store::{Conn, StoreError};
 use permanence_core::CouncilCode;
 use serde_json::{Value, json};

@@ -5,9 +5,9 @@ use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
+use permanence_api::store::audit::audit_list;
 use permanence_api::store::audit::read_journal::{CaseRead, ReadJournal};
 use permanence_api::store::audit::record::AuditFilter;
-use permanence_api::store::audit::audit_list;
 use permanence_api::store::ids::CaseId;
 use permanence_api::store::{Conn, Store};
 use permanence_core::CouncilCode;

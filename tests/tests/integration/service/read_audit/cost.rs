@@ -5,9 +5,9 @@
 
 use std::sync::{Arc, Mutex};
 
+use diesel::Connection as _;
 use diesel::connection::InstrumentationEvent;
 use diesel::sql_types::BigInt;
-use diesel::Connection as _;
 use permanence_api::auth::Role;
 use permanence_api::service::store::changes_since;
 use permanence_api::store::audit::imports::{audit_cases_corrected, audit_changes_of_cases};

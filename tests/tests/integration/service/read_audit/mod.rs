@@ -5,10 +5,10 @@ mod cost;
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, TimeDelta, Utc};
+use permanence_api::auth::Role;
 use permanence_api::store::audit::read_journal::{CaseRead, ReadJournal, ReadKind};
 use permanence_api::store::audit::record::{AuditEvent, AuditFilter};
 use permanence_api::store::audit::{audit_check, audit_head, audit_list};
-use permanence_api::auth::Role;
 use permanence_api::store::ids::CaseId;
 use permanence_api::store::{Conn, Store};
 use permanence_core::CouncilCode;
