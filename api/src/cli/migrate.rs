@@ -54,7 +54,10 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
 }
 
 /// Prints each panel without an appointed chair. The database is ready by then, so a fault here is only a warning.
-pub(super) fn name_panels_without_chair(config: &Config, out: &mut impl Write) -> std::io::Result<()> {
+pub(super) fn name_panels_without_chair(
+    config: &Config,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
     match panels_without_chair(config) {
         Ok(panels) if panels.is_empty() => Ok(()),
         Ok(panels) => {
@@ -62,7 +65,11 @@ pub(super) fn name_panels_without_chair(config: &Config, out: &mut impl Write) -
             writeln!(out, "{APPOINT_CHAIRS}")
         }
         Err(cause) => {
-            writeln!(out, "Warning: the panels' chairs were not checked: {}", with_causes(cause.as_ref()))
+            writeln!(
+                out,
+                "Warning: the panels' chairs were not checked: {}",
+                with_causes(cause.as_ref())
+            )
         }
     }
 }
@@ -74,8 +81,12 @@ fn panels_without_chair(config: &Config) -> Result<Vec<String>, Failure> {
         let store = Store::connect(config.database.url_for_migrations()).await?;
         let mut found = Vec::new();
         for council in councils.iter() {
-            let (code, Some(policy)) = (council.code(), council.policy().on(today)) else { continue };
-            let read = async |conn: &mut Conn| chairs::panels_without_chair(conn, code, policy, today).await;
+            let (code, Some(policy)) = (council.code(), council.policy().on(today)) else {
+                continue;
+            };
+            let read = async |conn: &mut Conn| {
+                chairs::panels_without_chair(conn, code, policy, today).await
+            };
             let panels = store.read(read).await?;
             found.extend(panels.into_iter().map(|it| format!("{code}, panel {it}")));
         }
@@ -86,8 +97,7 @@ fn panels_without_chair(config: &Config) -> Result<Vec<String>, Failure> {
 /// Keeps a copy from migrating the live database, whose `migration_url` it may still have.
 pub(super) fn refuse_other_database(config: &Config) -> Result<(), Failure> {
     let digest = |url: &str| Ok::<_, Failure>(Location::parse(url)?.digest()?);
-    if config.copy
-        && digest(&config.database.url)? != digest(config.database.url_for_migrations())?
+    if config.copy && digest(&config.database.url)? != digest(config.database.url_for_migrations())?
     {
         return Err("`copy` is set, and `database.migration_url` names another server or database than `database.url`".into());
     }

@@ -6,8 +6,8 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::problem::Problem;
 use permanence_http::{
-    Accepted, Created, Idempotency, IfMatch, Json, Listing, Changes, Clearable, NoContent, Page, Patch,
-    Path, Query, Reply, Routes, Tagged,
+    Accepted, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, NoContent, Page,
+    Patch, Path, Query, Reply, Routes, Tagged,
 };
 use uuid::Uuid;
 

@@ -24,12 +24,7 @@ pub struct Members {
 }
 
 impl Members {
-    pub const NONE: Self = Self {
-        clearable: &[],
-        booleans: &[],
-        open: &[],
-        generated: &[],
-    };
+    pub const NONE: Self = Self { clearable: &[], booleans: &[], open: &[], generated: &[] };
 }
 
 /// The body of a patch as it arrived.

@@ -123,7 +123,10 @@ pub(crate) async fn catch_up_within(
     filter: &FollowUpFilter,
     scopes: Vec<CaseScope>,
 ) -> Result<(), ServiceError> {
-    if filter.case_id.is_some() || scopes.iter().any(|it| it.all) || context.caller.access.chairs(None) {
+    if filter.case_id.is_some()
+        || scopes.iter().any(|it| it.all)
+        || context.caller.access.chairs(None)
+    {
         return catch_up(context, About::FollowUps(filter), Extent::All).await.map(drop);
     }
     // The removal of another child can give one of these a place.

@@ -26,7 +26,7 @@ pub(super) async fn bookings_with(
     let mut all = Vec::new();
     if is_about_carers(item.edition(context)?.dictionary().vocabulary(), paper.document.as_str()) {
         all = Box::pin(item.with_same_carers(context)).await?;
-        all.retain(Booking::is_active);
+        all.retain(|it| it.is_active());
     }
     all.push(item.booking.clone());
     Ok(all)

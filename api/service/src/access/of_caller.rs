@@ -67,7 +67,11 @@ mod tests {
 
     fn hides(access: &CallerAccess) -> [bool; 3] {
         let (seal, case_id) = (&access.seal, CaseId::generate());
-        [seal.hides(case_id.untyped()), seal.hides_note(case_id, "A note."), seal.up_to(case_id).is_some()]
+        [
+            seal.hides(case_id.untyped()),
+            seal.hides_note(case_id, "A note."),
+            seal.up_to(case_id).is_some(),
+        ]
     }
 
     #[test]

@@ -4,8 +4,8 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use permanence_api::store::audit::read_journal::{CaseRead, ReadJournal};
 use permanence_api::auth::Role;
+use permanence_api::store::audit::read_journal::{CaseRead, ReadJournal};
 use permanence_api::store::ids::CaseId;
 use permanence_core::CouncilCode;
 use serde_json::json;
