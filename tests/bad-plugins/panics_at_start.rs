@@ -6,7 +6,7 @@ use permanence_plugin::{CouncilPlugin, CouncilPolicy, StartError};
 struct Panics;
 
 impl CouncilPlugin for Panics {
-    #[expect(clippy::panic, reason = "panicking is the purpose of this plugin")]
+    #[allow(clippy::panic, reason = "panicking is the purpose of this plugin")]
     fn new(_: &CouncilPolicy) -> Result<Self, StartError> {
         panic!("planned, at the start")
     }

@@ -11,7 +11,7 @@ struct Anytown;
 struct Loud;
 
 impl Drop for Loud {
-    #[expect(clippy::panic, reason = "panicking is the purpose of this payload")]
+    #[allow(clippy::panic, reason = "panicking is the purpose of this payload")]
     fn drop(&mut self) {
         panic!("planned, while dropping a payload")
     }
@@ -23,7 +23,7 @@ impl CouncilPlugin for Anytown {
         Ok(Self)
     }
 
-    #[expect(clippy::panic, reason = "panicking is the purpose of this plugin")]
+    #[allow(clippy::panic, reason = "panicking is the purpose of this plugin")]
     fn coded(&self, name: &Code, _: &Context<'_>, _: &Rule) -> Result<ClauseAnswer, CodedError> {
         match name.as_str() {
             "panics" => panic!("planned, in a call"),

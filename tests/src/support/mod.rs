@@ -15,7 +15,7 @@ pub mod plain_words;
 mod process;
 mod random;
 pub mod receiver;
-pub mod released;
+pub mod releases;
 mod request;
 mod sandbox;
 pub mod smtp;

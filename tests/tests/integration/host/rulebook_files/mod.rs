@@ -2,9 +2,9 @@
 
 mod law_alone;
 mod loading;
-mod released;
-mod released_plugins;
-mod released_tasks;
+mod releases;
+mod releases_plugins;
+mod releases_tasks;
 mod reload;
 mod upgraded_decisions;
 mod with_library;

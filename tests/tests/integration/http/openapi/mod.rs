@@ -6,7 +6,7 @@ mod errors;
 mod labels;
 mod live;
 mod recorded;
-mod released;
+mod releases;
 
 use std::collections::BTreeSet;
 

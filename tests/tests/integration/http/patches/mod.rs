@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Answered, Client, Spec, TestApp, released};
+use crate::support::{Answered, Client, Spec, TestApp, releases};
 
 const DERBY: &str = "/v1/councils/derby";
 const CSHARP: &str = "OpenAPI-Generator/1.0.0/csharp";
@@ -17,7 +17,7 @@ const BROWSER: &str = "Mozilla/5.0";
 /// What the C# client of 1.4.0 sends for an object with these members: it adds null and false for those that were not set.
 fn csharp(model: &str, mut set: Value) -> Value {
     static DESCRIPTION: std::sync::LazyLock<Value> =
-        std::sync::LazyLock::new(released::description);
+        std::sync::LazyLock::new(releases::description);
     let members =
         DESCRIPTION["components"]["schemas"][model]["properties"].as_object().expect(model);
     for (name, member) in members {

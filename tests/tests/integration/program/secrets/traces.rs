@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tokio::io::AsyncWriteExt as _;
 
 use super::{below, containing, succeeds};
-use crate::support::released::dump;
+use crate::support::releases::dump;
 use crate::support::{FaultyDisk, Process, library, wait_until};
 
 /// The beginning of every postcode.

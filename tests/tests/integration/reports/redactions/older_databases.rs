@@ -3,7 +3,7 @@
 use permanence_api::store::migrations;
 
 use super::*;
-use crate::support::released::dump;
+use crate::support::releases::dump;
 
 async fn is_disposed_of(database: TestDatabase, file: &str) {
     database.run(&dump(file)).await;

@@ -5,7 +5,7 @@ use std::process::Command;
 use permanence_api::store::migrations;
 
 use super::*;
-use crate::support::released::dump;
+use crate::support::releases::dump;
 use crate::support::{library, pinned, wait_until};
 
 /// Rows `n(i)` from 1 to this number.

@@ -6,7 +6,7 @@ use futures_util::future::join;
 use reqwest::Method;
 
 use super::*;
-use crate::support::released::dump;
+use crate::support::releases::dump;
 use crate::support::{NOW, wait_until};
 use crate::{on_both_databases, on_both_servers};
 

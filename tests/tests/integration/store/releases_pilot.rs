@@ -18,7 +18,7 @@ use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Callers, Day, TestApp, id, own_councils, released, text};
+use crate::support::{Callers, Day, TestApp, id, own_councils, releases, text};
 
 const PILOT: &str = "7cf1a27a-pilot";
 const FIRST_DAY: &str = "2026-09-07";
@@ -26,7 +26,7 @@ const DAY_AFTER_UPGRADE: &str = "2026-10-20";
 
 async fn upgraded() -> TestDatabase {
     let database = TestDatabase::empty_sqlite();
-    database.run(&released::dump(&format!("{PILOT}.sqlite"))).await;
+    database.run(&releases::dump(&format!("{PILOT}.sqlite"))).await;
     migrations::run(database.url()).expect("the migrations are applied");
     database
 }
@@ -50,7 +50,7 @@ async fn import_with(
     change: impl Fn(&str, String) -> String,
 ) -> Value {
     let file = |(name, content): (String, String)| json!({ "name": format!("{extracted_on}/{name}"), "content": change(&name, content) });
-    let files: Vec<Value> = released::tables(PILOT).into_iter().map(file).collect();
+    let files: Vec<Value> = releases::tables(PILOT).into_iter().map(file).collect();
     let body = json!({ "kind": "ssda903", "complete": true, "storeNames": true, "files": files });
     day.by(Role::IntegrationClient).import(&body).await
 }

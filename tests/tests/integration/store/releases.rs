@@ -11,13 +11,13 @@ use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
-use super::released_responses::{
+use super::releases_responses::{
     changed, kind_of_deleted_list, lost, mark_recommendations, name_successors, take_chairs_access,
     take_later_work, without_other_child,
 };
 use crate::databases::TestDatabase;
 use crate::support::moving::moved;
-use crate::support::{TestApp, councils, id, released, text};
+use crate::support::{TestApp, councils, id, releases, text};
 
 pub(super) struct Release {
     commit: &'static str,
@@ -143,7 +143,7 @@ const RELEASE_1_3: Release = Release {
 /// | CH-8002 | a dropped action, a dropped letter and a reopened action |
 /// | CH-8003, CH-8006 | a corrected recommendation, and a corrected urgent decision |
 /// | CH-8004 | an adjourned booking that has moved |
-/// | CH-8001, CH-8003, CH-8004 | facts with older names and forms; see `released_facts.rs` |
+/// | CH-8001, CH-8003, CH-8004 | facts with older names and forms; see `releases_facts.rs` |
 pub(super) const RELEASE_1_4: Release =
     Release { commit: "01c0ec76", time: "2026-04-30T09:00:00Z", later_work: &[], ..FORMAT_24 };
 
@@ -151,7 +151,7 @@ const ALL: [Release; 8] =
     [FORMAT_1, FORMAT_9, FORMAT_16, FORMAT_19, FORMAT_23, FORMAT_24, RELEASE_1_3, RELEASE_1_4];
 
 pub(super) async fn upgraded(database: TestDatabase, release: &Release, kind: &str) -> TestApp {
-    database.run(&released::dump(&format!("{}.{kind}", release.commit))).await;
+    database.run(&releases::dump(&format!("{}.{kind}", release.commit))).await;
     let before = database.lines("SELECT version AS line FROM __diesel_schema_migrations").await;
     let applied = migrations::run(database.url()).expect("the migrations are applied");
     let folder = format!("{}/../migrations/{kind}", env!("CARGO_MANIFEST_DIR"));
@@ -231,7 +231,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     let app = upgraded(database, release, kind).await;
     let token = reader(&app, release);
     let get = async |path: &str| read(&app, &token, path).await;
-    let mut answers = released::responses(&format!("{}.{kind}", release.commit));
+    let mut answers = releases::responses(&format!("{}.{kind}", release.commit));
     let is_before_1_4 = release.commit != RELEASE_1_4.commit;
     mark_recommendations(&mut answers);
     let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
@@ -293,7 +293,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
 #[ignore = "needs PostgreSQL: run ./test --release"]
 async fn each_upgraded_database_moves_to_postgres() {
     for release in ALL {
-        let recorded = released::responses(&format!("{}.sqlite", release.commit));
+        let recorded = releases::responses(&format!("{}.sqlite", release.commit));
         let read = async |app: &TestApp| {
             let (token, mut all) = (reader(app, &release), Vec::new());
             // Each read adds to the audit log.
@@ -327,8 +327,8 @@ async fn the_sync_continues(database: TestDatabase, release: &Release, kind: &st
     let app = upgraded(database, release, kind).await;
     let (system, head) =
         (app.client("derby", Role::IntegrationClient), app.client("derby", Role::HeadOfService));
-    let then = released::responses(&format!("{}.{kind}", release.commit));
-    let mut sync = released::sync(release.commit);
+    let then = releases::responses(&format!("{}.{kind}", release.commit));
+    let mut sync = releases::sync(release.commit);
     let last_day: NaiveDate = text(&sync["extractedOn"]).parse().unwrap();
     sync["extractedOn"] = json!(last_day.succ_opt());
     let cases = async || head.all("/cases").await.iter().map(id).collect::<BTreeSet<_>>();

@@ -12,7 +12,7 @@ use permanence_plugin::{CouncilPolicy, RulebookOnly, build};
 use serde_json::Value;
 
 use super::of_release;
-use crate::support::released;
+use crate::support::releases;
 
 const FORMATS: [&str; 2] = ["long", "short"];
 
@@ -68,7 +68,7 @@ fn assert_readable(name: &str, built: &str) {
 
 #[test]
 fn the_files_that_earlier_releases_built_can_be_read() {
-    let rulebooks = released::earlier_rulebooks();
+    let rulebooks = releases::earlier_rulebooks();
     assert_eq!(rulebooks.len(), 10);
     rulebooks.iter().for_each(|(name, built)| assert_readable(name, built));
 }

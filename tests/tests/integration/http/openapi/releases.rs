@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::compatibility::broken;
-use crate::support::{Spec, released, text};
+use crate::support::{Spec, releases, text};
 
 /// The operations that 1.4.0 marked as deprecated. Their schemas go with them.
 const DELETED_OPERATIONS: [&str; 13] = [
@@ -38,7 +38,7 @@ fn is_deleted(operation: &Value) -> bool {
 
 #[test]
 fn only_the_intended_changes_break_a_client_of_1_4() {
-    let old = released::description();
+    let old = releases::description();
     let mut intended = BTreeSet::new();
     for (at, operation) in operations(&old) {
         assert_eq!(is_deleted(operation), operation["deprecated"] == true, "{at}");
@@ -63,7 +63,7 @@ fn operations_keep_their_tags() {
         let kept = operations(document).filter(|(_, it)| !is_deleted(it));
         kept.map(|(_, it)| format!("{} {}", text(&it["operationId"]), it["tags"])).collect()
     };
-    let (old, now) = (tags(&released::description()), tags(Spec::of_this_build().document()));
+    let (old, now) = (tags(&releases::description()), tags(Spec::of_this_build().document()));
     assert_eq!(Vec::from_iter(old.difference(&now)), Vec::<&String>::new());
 }
 

@@ -6,7 +6,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::released::{RELEASE_1_4, upgraded};
+use super::releases::{RELEASE_1_4, upgraded};
 use crate::databases::TestDatabase;
 use crate::support::{Client, id, text};
 
