@@ -13,7 +13,8 @@ use permanence_store::{Conn, Location, Moment, Store, StoreError, migrations};
 use super::{Failure, rulebooks, runtime};
 
 const APPOINT_CHAIRS: &str = "Ask the panel administrator to appoint them (`appointMember`), with the user ids with which they sign \
-    in. A chair's access follows from the appointment.";
+    in. While a panel has never had a chair, everyone with the role panel_chair can read its papers, take its chair and decide, \
+    and no chair of it has the weekly list.";
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {

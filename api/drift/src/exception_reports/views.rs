@@ -53,7 +53,7 @@ pub struct ExceptionReportView {
     pub signatures: Vec<SignatureView>,
     /// The policy's answer on the signatures.
     pub sign_off: SignOffView,
-    /// Warnings on the signatures: `post_not_held` and `signature_not_counted`.
+    /// Warnings on signatures from before version 2.0, which refuses such ones: `post_not_held` and `signature_not_counted`.
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
     #[value(warnings(report))]

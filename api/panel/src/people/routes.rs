@@ -269,8 +269,8 @@ async fn get_person(
 /// Update a person
 ///
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. A person who has left keeps their
-/// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record. A chair
-/// cannot change `reference`, `externalRefs`, `roles`, `leftOn`, or the `team` of a manager.
+/// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record.
+/// A chair cannot change `reference`, `externalRefs`, `roles`, `leftOn`, or the `team` of a manager.
 ///
 /// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts, tasks and mail, for example
 /// during leave. The person, the manager of their team, the panel administrator and the head of service can set them. Cover lasts

@@ -136,8 +136,8 @@ impl<'a> Posts<'a> {
         (!self.holds(post.as_str(), case)).then(|| self.note(post, self.records_for_others))
     }
 
-    /// The note for a record whose request names the person who acted, as `panel.record` allows. A name
-    /// does not replace the post.
+    /// The note for a record whose request names the person who acted, as `panel.record` allows.
+    /// A name does not replace the post.
     #[must_use]
     pub fn declared(&self, post: &Code) -> OnBehalf {
         self.note(post, self.records_for_others || self.holds(post.as_str(), None))

@@ -43,7 +43,7 @@ pub struct OnBehalfView {
     /// The user who recorded it.
     #[value(note.recorded_by.clone().into())]
     pub recorded_by: RecorderView,
-    /// The warning `post_not_held`; null if it is the user's job to record for others.
+    /// The warning `post_not_held` on a record from before version 2.0, which refuses such a request; otherwise null.
     #[value(note.finding())]
     pub finding: Option<Finding>,
 }
