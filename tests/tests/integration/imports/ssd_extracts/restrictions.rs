@@ -129,6 +129,9 @@ on_both_databases!(
         let report =
             council.partial(&children(4).restricting(BY_LEGACY_ID, &["2", "1.2E+11"]), 6).await;
         assert_eq!(report.line("child_shortened")["severity"], "error");
+        let mut sections = report.import["result"]["sections"].as_array().unwrap().iter();
+        let list = sections.find(|it| it["table"] == "restricted_records").unwrap();
+        assert_eq!([&list["rowsRead"], &list["rowsUsed"]], [2, 1], "{list}");
         assert_eq!(council.restricted().await, ["2"]);
     }
 
