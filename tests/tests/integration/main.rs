@@ -36,3 +36,6 @@ mod store;
 mod structure;
 
 use permanence_tests::{databases, on_both_databases, on_both_servers, support};
+
+// If only the build script of `core` used it, `cargo test --test integration` would compile it, and then everything, again.
+use chrono_tz as _;
