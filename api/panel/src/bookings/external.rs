@@ -22,7 +22,7 @@ pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judge
 /// Books a case with this id in another system. If a booking has it, moves that to the place in the request.
 ///
 /// # Errors
-/// As for [`create`](super::service::create) and [`move_to`]; [`ServiceError::ConflictAt`] if the booking is about another case or request, or the
+/// As for [`create`] and [`move_to`]; [`ServiceError::ConflictAt`] if the booking is about another case or request, or the
 /// caller may not move it; [`ServiceError::Stale`] if the request names a version of a booking that does not exist.
 pub(super) async fn put(
     context: &CouncilContext,

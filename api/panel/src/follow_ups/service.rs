@@ -131,7 +131,7 @@ impl Draft {
     }
 }
 
-/// A follow-up as [`list`] has it, after the due work.
+/// A follow-up within the scope, after the due work.
 pub(crate) async fn get(
     context: &CouncilContext,
     id: FollowUpId,
