@@ -3,8 +3,9 @@
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::{Code, CouncilCode, Effect, Finding};
+use permanence_core::CouncilCode;
 use permanence_returns::reference_key;
+use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::{Conn, StoreError};
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -39,9 +40,19 @@ pub async fn user_id(
     Ok(found.into_iter().exactly_one().ok().map(|it| it.id))
 }
 
-/// The warning on a grant or an exclusion for an id that no known user has.
-#[must_use]
-pub fn unknown_person() -> Option<Finding> {
-    let message = "No person or user is known by this id, or several have this name. It applies only to a token with exactly this subject. If that is wrong, revoke it and give the user id.";
-    Some(Finding::new(Code::new(PERSON_UNKNOWN).ok()?, Effect::Flag, message))
+/// The same for each of these texts.
+pub(crate) async fn find_all(
+    services: &Services,
+    caller: &Caller,
+    texts: Vec<String>,
+) -> Result<Vec<Option<String>>, ServiceError> {
+    let today = services.today();
+    let found = services.work(caller).list(async move |conn, caller| {
+        let mut all = Vec::new();
+        for text in texts {
+            all.push(user_id(conn, &caller.council, &text, today).await?);
+        }
+        Ok::<_, ServiceError>(all)
+    });
+    found.await
 }

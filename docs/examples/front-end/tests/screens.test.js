@@ -229,7 +229,9 @@ async function visitAccess({ call, signIn }) {
   const name = async (way, userId) => {
     await visit(head, `${access}/person`);
     await head.choose("What do you want to do?", way);
-    await head.main.getByLabel("User id").fill(userId);
+    const [person] = (await call("head_of_service", "GET", `/people?reference=${userId}`)).items;
+    const menu = head.main.getByRole("combobox", { name: "Member of staff" });
+    await menu.selectOption({ label: await menu.getByRole("option", { name: person.name }).innerText() });
   };
   const GRANT = "Give access to someone whose role covers the child";
 
@@ -275,6 +277,13 @@ async function visitAccess({ call, signIn }) {
   await head.open(`/follow-ups/${check.id}`);
   await head.follow(reference);
   assert.match(await head.main.innerText(), /Emergency access\s+The court sits today/);
+  await visit(head, `${access}/person`);
+  await head.choose("What do you want to do?", "Add someone who is not in the list of staff");
+  await head.main.getByLabel("Name").fill("Quill Invented");
+  await head.main.getByLabel("User id").fill("aunt");
+  assert.match(await head.save("Add the person"), /The person is added/);
+  await head.choose("What do you want to do?", "Hide the case from someone");
+  await head.main.getByRole("option", { name: "Quill Invented" }).waitFor({ state: "attached" });
   await name("Hide the case from someone", ADMINISTRATOR);
   await save(head, /is excluded/);
   await name("Lend the case to someone else, for reading", "panel_member");

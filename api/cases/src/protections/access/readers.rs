@@ -17,14 +17,15 @@ use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CaseId, SittingId};
 
 use super::record::ReadingBasis;
-use super::service::{guard_of, user_ids};
+use super::service::guard_of;
 use crate::record::Case;
+use crate::users::find_all;
 
 pub(super) struct Readers {
     /// Those with lasting access to a restricted case.
     pub lasting: Vec<String>,
     pub all: Vec<Reader>,
-    /// The ids in grants and exclusions that no known user has.
+    /// The ids in exclusions that no known user has.
     pub unknown: BTreeSet<String>,
 }
 
@@ -46,7 +47,7 @@ pub(super) async fn readers(
 ) -> Result<Readers, ServiceError> {
     let (all, guard) = load(services, caller, case).await?;
     let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
-    let unknown = unknown(services, caller, case.id, &guard).await?;
+    let unknown = unknown(services, caller, &guard).await?;
     Ok(Readers { lasting, all, unknown })
 }
 
@@ -85,18 +86,14 @@ async fn load(
 async fn unknown(
     services: &Services,
     caller: &Caller,
-    id: CaseId,
     guard: &Guard,
 ) -> Result<BTreeSet<String>, ServiceError> {
-    let stored: Vec<String> = guard.current().map(|it| it.person.clone()).unique().collect();
-    let found = user_ids(services, caller, id, stored.clone()).await?;
+    let excluded = guard.current().filter(|it| it.excluded);
+    let stored: Vec<String> = excluded.map(|it| it.person.clone()).unique().collect();
+    let found = find_all(services, caller, stored.clone()).await?;
     // An earlier version stored a name as it was sent.
-    Ok(stored
-        .into_iter()
-        .zip(found)
-        .filter(|(text, (id, is_known))| !is_known || id != text)
-        .map(|it| it.0)
-        .collect())
+    let unknown = stored.into_iter().zip(found).filter(|(text, id)| id.as_ref() != Some(text));
+    Ok(unknown.map(|it| it.0).collect())
 }
 
 impl Reader {
@@ -116,19 +113,15 @@ fn of_role(role: Role, case: &Case) -> Option<Reader> {
 }
 
 fn of_chairs(chairs: &Chairs, id: CaseId) -> Vec<Reader> {
-    let reader =
-        |basis, person: &Option<String>| Reader::new(basis, person.clone(), Role::PanelChair);
-    let of_case = chairs.cases.iter().filter(|it| it.of.0 == id).map(|it| match it.person {
-        Some(_) => {
-            Reader { sitting_id: it.of.1, to_on: it.to, ..reader(ReadingBasis::Chair, &it.person) }
-        }
-        None => Reader { to_on: it.to, ..reader(ReadingBasis::Role, &None) },
-    });
-    let in_office = chairs
-        .panels
-        .iter()
-        .filter(|it| it.person.as_ref().is_some_and(|person| !chairs.has_stood_down(person, id)))
-        .map(|it| Reader { to_on: it.to, ..reader(ReadingBasis::WeeklyList, &it.person) });
+    let reader = |basis, person: &String, to_on| Reader {
+        to_on,
+        ..Reader::new(basis, Some(person.clone()), Role::PanelChair)
+    };
+    let of_case = chairs.cases.iter().filter(|it| it.of.0 == id);
+    let of_case = of_case
+        .map(|it| Reader { sitting_id: it.of.1, ..reader(ReadingBasis::Chair, &it.person, it.to) });
+    let in_office = chairs.panels.iter().filter(|it| !chairs.has_stood_down(&it.person, id));
+    let in_office = in_office.map(|it| reader(ReadingBasis::WeeklyList, &it.person, it.to));
     of_case.chain(in_office).collect()
 }
 

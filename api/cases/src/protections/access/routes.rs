@@ -9,6 +9,7 @@ use permanence_http::values::Reason;
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
+use permanence_service::ServiceError;
 use uuid::Uuid;
 
 use super::readers::readers;
@@ -17,6 +18,7 @@ use super::service::NewAccess;
 use super::views::{CaseAccessView, CaseRestriction, RestrictedCase, shown};
 use super::{emergency, service};
 use crate::routes_path::CasePath;
+use crate::users::{PERSON_UNKNOWN, find_all};
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -124,14 +126,14 @@ async fn get_case_restriction(
 /// Restrict a case
 ///
 /// A restricted case and all its records are hidden from everyone without access to it, whatever their role: they look like
-/// records that do not exist. Reports still count the child. With `restricted` set to false, everyone with the usual
-/// permissions can read it again.
+/// records that do not exist. Reports still count the child. With `restricted` set to false, every cause of the restriction
+/// ends, and everyone with the usual permissions can read the case again. With true, no import can lift it.
 ///
 /// When a user saves a record of a sitting, such as its minutes, the parts about a child who is hidden from them stay unchanged.
 ///
-/// A case that is restricted because of an adoption order is called sealed. If you lift a restriction after the order, the case
-/// is not sealed again. Withdrawing an adoption that was recorded by mistake does not lift the restriction. If you complete the
-/// task `seal_adopted_case` without restricting the case, the task returns after a week.
+/// The server restricts a case when it stores an adoption order. Such a case is called sealed. If you lift the seal, the case is
+/// not sealed again for that order. Withdrawing an adoption does not lift the seal, but creates the task `check_seal`. If you
+/// complete the task `seal_adopted_case` without restricting the case, the task returns after a week.
 ///
 /// If a sealed child returns to care, staff need a grant to read the care events, decisions and carers up to the order. They
 /// also need it for the panel records, tasks, forms and notes that were entered before the return was recorded. Without it, the
@@ -145,9 +147,10 @@ async fn set_case_restriction(
 ) -> Reply<Tagged<CaseRestriction>> {
     let CaseRestrictionSet { restricted, people, reason } = body.0;
     let (caller, id, admits) = (who.caller(), path.case_id.into(), admits(version));
-    let texts = people.iter().flatten().map(owned_id).collect();
-    let ids = service::user_ids(who.services(), &caller, id, texts).await?;
-    let people = people.map(|_| ids.into_iter().map(|it| it.0).collect());
+    let texts: Vec<String> = people.iter().flatten().map(owned_id).collect();
+    let ids = find_all(who.services(), &caller, texts.clone()).await?;
+    let people =
+        people.map(|_| ids.into_iter().zip(texts).map(|(id, text)| id.unwrap_or(text)).collect());
     let set = service::set(who.services(), &caller, id, admits, restricted, people, reason).await?;
     Ok(shown(&set, &readers(who.services(), &caller, &set.case).await?))
 }
@@ -158,7 +161,8 @@ async fn set_case_restriction(
 /// restricted has no effect until it is. With `loan`, any case is added to their scope until `untilAt`.
 ///
 /// With `excluded` the case is hidden from the person instead, whether it is restricted or not. No role, access or emergency
-/// overrides this, and the person cannot revoke it.
+/// overrides this, and the person cannot revoke it. An exclusion of a person who has no record with a user id, and is not in the audit
+/// log, returns 422 `person_unknown`: add them with `createPerson` first.
 ///
 /// If you exclude another system from a case, its sync is refused for that child.
 ///
@@ -182,10 +186,14 @@ async fn grant_case_access(
     let caller = who.caller();
     let CaseAccessGrant { person, reason, until_at, excluded, loan } = body.0;
     let (id, text) = (path.case_id.into(), owned_id(person));
-    let found = service::user_ids(who.services(), &caller, id, vec![text.clone()]).await?;
-    let (person, is_known) = found.into_iter().next().unwrap_or((text, false));
+    let found = find_all(who.services(), &caller, vec![text.clone()]).await?.pop().flatten();
+    // A mistyped grant opens nothing, but a mistyped exclusion would leave the case open.
+    let Some(person) = found.or((!excluded).then_some(text)) else {
+        let message = "No user has this id, email address or name, or several have. Add the person to the staff with their user id, and then exclude them.";
+        return Err(ServiceError::invalid("/person", PERSON_UNKNOWN, message).into());
+    };
     let new = (NewAccess { person, reason, until_at, excluded }, loan.map(Into::into));
-    let answer = answer(&caller.council, is_known);
+    let answer = answer(&caller.council);
     let (once, created) = once(&key, &caller, answer);
     let made = service::grant(who.services(), &caller, id, new, once).await?;
     created(made)
@@ -193,9 +201,9 @@ async fn grant_case_access(
 
 /// List restricted cases
 ///
-/// Returns the reference of each restricted or sealed case, oldest first, also if no one was given access to it. Use it to find
-/// a case that an import, a sync or the server has restricted. This gives no access to the cases, and leaves out those from
-/// which the caller is excluded.
+/// Returns the reference of each restricted or sealed case, with the day and the cause of each restriction, oldest case first.
+/// Use it to find a case that an import, a sync or the server has restricted. This gives no access to the cases, and leaves out
+/// those from which the caller is excluded.
 #[op(get "/v1/councils/{council}/restricted-cases", tag = "Cases")]
 async fn list_restricted_cases(
     who: Authz<scope::AccessManage>,
@@ -205,9 +213,7 @@ async fn list_restricted_cases(
     let after = listing.after(&query.0)?;
     let (found, next) =
         service::list_restricted(who.services(), &who.caller(), after, query.limit).await?;
-    let items =
-        found.into_iter().map(|(id, reference)| RestrictedCase { case_id: id.into(), reference });
-    listing.page(items, next)
+    listing.page(found.iter().map(RestrictedCase::from), next)
 }
 
 /// List access to restricted cases
@@ -267,18 +273,17 @@ async fn take_emergency_access(
     let who = who.without_sealed_cases();
     let caller = who.caller();
     let EmergencyAccess { reference, reason } = body.0;
-    let answer = answer(&caller.council, true);
+    let answer = answer(&caller.council);
     let (once, created) = once(&key, &caller, answer);
     created(emergency::take(who.services(), &caller, reference, reason, once).await?)
 }
 
 fn answer(
     council: &permanence_core::CouncilCode,
-    is_known: bool,
 ) -> impl Fn(&CaseAccess) -> Reply<Created<CaseAccessView>> + Clone + Send + Sync + 'static {
     let council = council.clone();
     move |access: &CaseAccess| {
         let location = format!("/v1/councils/{council}/case-access?caseId={}", access.case_id);
-        Ok(Created::new(CaseAccessView::checked(access, is_known), location, access.version))
+        Ok(Created::new(CaseAccessView::from(access), location, access.version))
     }
 }

@@ -2,25 +2,43 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_core::Finding;
+use permanence_core::{Code, Effect, Finding};
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::readers::{Reader, Readers};
-use super::record::{CaseAccess, LoanKind, ReadingBasis};
+use super::record::{CaseAccess, CauseOfRestriction, LoanKind, ReadingBasis};
 use super::service::Restriction;
-use crate::users::unknown_person;
+use crate::protections::causes;
+use crate::record::Case;
+use crate::users::PERSON_UNKNOWN;
 
 /// A restricted case, for those who manage access.
-#[dto]
+#[dto(from(case: &Case))]
 pub struct RestrictedCase {
     /// Id of the case.
+    #[value(case.id.into())]
     pub case_id: Uuid,
     /// The council's reference for the case.
     #[rule(len(1, 100))]
     #[schema(example = "CH-20417")]
     pub reference: String,
+    /// Why it is restricted, oldest first.
+    #[rule(items(0, 10))]
+    #[value(case.restrictions.iter().map(RestrictionView::from).collect())]
+    pub restrictions: Vec<RestrictionView>,
+}
+
+/// One reason for which a case is restricted.
+#[dto(from(restriction: &causes::Restriction))]
+pub struct RestrictionView {
+    /// The reason.
+    #[value(restriction.cause.into())]
+    pub cause: CauseOfRestriction,
+    /// The day on which it began.
+    #[value(restriction.on)]
+    pub restricted_on: NaiveDate,
 }
 
 /// Access of a person to a restricted case, a loan of a case, or their exclusion from a case.
@@ -69,16 +87,10 @@ pub struct CaseAccessView {
     /// What it allows, if it is a loan.
     #[value(access.loan.map(LoanKind::from))]
     pub loan: Option<LoanKind>,
-    /// The warning `person_unknown` if no known user has this id. `listCaseAccess` does not check that.
+    /// In `getCaseRestriction`, the warning `person_unknown` on an exclusion that an earlier version accepted for an unknown user.
     #[rule(items(0, 10))]
     #[value(Vec::new())]
     pub findings: Vec<Finding>,
-}
-
-impl CaseAccessView {
-    pub(super) fn checked(access: &CaseAccess, is_known: bool) -> Self {
-        Self { findings: Vec::from_iter(unknown_person().filter(|_| !is_known)), ..access.into() }
-    }
 }
 
 /// Whether a case is restricted, and who has access to it.
@@ -109,6 +121,9 @@ pub struct CaseRestriction {
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
     pub etag: String,
+    /// Why it is restricted, oldest first.
+    #[rule(items(0, 10))]
+    pub restrictions: Vec<RestrictionView>,
 }
 
 /// A person who can open a case, or a role whose holders can.
@@ -140,12 +155,19 @@ pub struct CaseReader {
 
 pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
-    let view = |it: &CaseAccess| CaseAccessView::checked(it, !readers.unknown.contains(&it.person));
+    let view = |it: &CaseAccess| {
+        let is_unknown = it.excluded && readers.unknown.contains(&it.person);
+        CaseAccessView {
+            findings: Vec::from_iter(is_unknown.then(excludes_no_one).flatten()),
+            ..it.into()
+        }
+    };
     let (exclusions, access) = restriction.access.iter().map(view).partition(|one| one.excluded);
     let view = CaseRestriction {
         case_id: case.id.into(),
         reference: case.reference.clone(),
         restricted: case.restricted,
+        restrictions: case.restrictions.iter().map(RestrictionView::from).collect(),
         access,
         exclusions,
         etag: ETag::version(case.version).into(),
@@ -153,6 +175,11 @@ pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<Case
         open_to: readers.all.iter().map(CaseReader::from).collect(),
     };
     Tagged::computed(view, case.version)
+}
+
+fn excludes_no_one() -> Option<Finding> {
+    let message = "No known user has this id, so the person may still see the case. Add them to the staff, and exclude them again.";
+    Some(Finding::new(Code::new(PERSON_UNKNOWN).ok()?, Effect::Flag, message))
 }
 
 fn operations(access: &CaseAccess) -> Operations {

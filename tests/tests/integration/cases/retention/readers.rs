@@ -161,8 +161,8 @@ on_both_databases!(
         let council = Council::with(database, "2025-07-01T09:00:00Z", &[]).await;
         let adopted = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\nCH1,10/01/2025,S,E1,N1,A6,PR1,02/06/2025,E11\n";
         council.by(CLIENT).import_files(crate::imports::texts(&[("episodes.csv", adopted)])).await;
-        let case = id(&council.by(HEAD).find_case("CH1").await);
-        council.restrict(&case, true).await;
+        let case = council.get(HEAD, "/restricted-cases").items().await[0]["caseId"].clone();
+        let case = case.as_str().unwrap();
 
         let council = Council::new(database).await;
         let list = "Child Unique ID,Date Started to be Looked After,Child's Legal Status,Allocated Worker,\

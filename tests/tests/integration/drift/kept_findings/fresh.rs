@@ -163,6 +163,7 @@ impl Office {
                 of_case(Method::PUT, "/restriction", body).await;
             }
             "exclude" => {
+                head(app).person("team_manager", "Hollis Invented").create().await;
                 let body = json!({ "person": "team_manager", "excluded": true, "reason": why });
                 of_case(Method::POST, "/access", body).await;
             }

@@ -142,6 +142,7 @@ on_both_databases!(
         restrict(true).await;
         assert_eq!(warnings(&manager).await, warned);
         restrict(false).await;
+        head.person("tm-1", "Hollis Invented").create().await;
         let exclusion = json!({ "person": "tm-1", "excluded": true, "reason": "A neighbour." });
         head.post(&format!("/cases/{case}/access"), exclusion).created().await;
         assert_eq!(warnings(&manager).await, warned);

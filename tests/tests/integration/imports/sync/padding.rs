@@ -125,6 +125,7 @@ on_both_servers!(
 
     async fn an_exclusion_applies_to_a_padded_user_id(app: &TestApp) {
         let path = case_path(&sync(app, &child(1)).await);
+        add_workers(app).await;
         let exclusion = json!({ "person": "sw-1 ", "excluded": true, "reason": "A relative." });
         head(app).post(&format!("{path}/access"), exclusion).created().await;
         app.user("derby", "sw-1", Role::SocialWorker, &[]).get(&path).await.expect(404);

@@ -60,6 +60,7 @@ on_both_databases!(
             cases.push(day.case(reference, json!({})).await);
         }
         let [a, b, c] = &cases[..] else { panic!("three cases") };
+        day.head().person("aunt", "Hollis Invented").create().await;
         grant(&day, a, "aunt", true).await;
         day.merge(b, a).await.expect(200);
         day.merge(c, b).await.expect(200);

@@ -136,6 +136,7 @@ on_both_databases!(
         let path = format!("/cases/{duplicate}");
         let closed = day.head().get(&path).ok().await;
         assert_eq!((&closed["status"], &closed["mergedIntoId"]), (&json!("closed"), &json!(case)));
+        day.head().person("aunt", "Hollis Invented").create().await;
         for (method, rest, body) in [
             (Method::PATCH, "", json!({ "team": "west" })),
             (Method::POST, "/reopening", json!({ "reason": "Back." })),

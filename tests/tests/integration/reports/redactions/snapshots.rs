@@ -26,6 +26,7 @@ on_both_databases!(
         let path =
             format!("/case-access/{}/revocation", access["access"][0]["id"].as_str().unwrap());
         server.by(HEAD).post(&path, json!({ "reason": "Moved on." })).if_match("*").ok().await;
+        server.by(HEAD).person(ADMINISTRATOR.as_str(), "Hollis Invented").create().await;
         let exclusion = json!({ "person": ADMINISTRATOR.as_str(), "excluded": true, "reason": "Knows Quibble." });
         server.by(HEAD).post(&format!("/cases/{excluded}/access"), exclusion).created().await;
         assert!(!site.run(&["verify"], true).contains("Warning"));

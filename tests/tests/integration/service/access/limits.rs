@@ -36,10 +36,8 @@ on_both_databases!(
         let grant = async |person, excluded| {
             day.post(HEAD, &format!("{case}/access"), access(person, excluded)).await
         };
-        let mut exclusion = grant("test-panel_chair", true).await.expect(201).json();
-        // Only the response to the request warns that no record has this id.
-        assert_eq!(exclusion["findings"][0]["code"], "person_unknown");
-        exclusion["findings"] = json!([]);
+        day.by(HEAD).person("test-panel_chair", "Hollis Invented").create().await;
+        let exclusion = grant("test-panel_chair", true).await.expect(201).json();
         assert_eq!(
             grant("test-panel_chair", false).await.faults(),
             [("/person".to_owned(), "excluded".to_owned())]

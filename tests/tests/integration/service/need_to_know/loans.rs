@@ -115,30 +115,43 @@ on_both_databases!(
         assert!(day.worker("locum").all("/cases").await.is_empty());
     }
 
-    async fn an_exclusion_finds_its_person_or_warns(database: &TestDatabase) {
+    async fn an_exclusion_finds_its_person_or_is_refused(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         let record =
             day.clerk.person("aunt-1", "Jo Marsh").set("email", "jo@anytown.example").id().await;
         let aunt = day.user("aunt-1", Role::IndependentReviewingOfficer);
-        for (place, (named, status)) in [
-            ("Marsh, Jo", 404),
-            ("JO@anytown.example", 404),
-            (&record, 404),
-            ("AUNT-1", 404),
-            ("Jo Mars", 200),
-        ]
-        .into_iter()
-        .enumerate()
+        let exclude = async |case: &str, named: &str| {
+            let body = json!({ "person": named, "reason": "A relative.", "excluded": true });
+            day.head.post(&format!("/cases/{case}/access"), body).await
+        };
+        for (place, named) in
+            ["Marsh, Jo", "JO@anytown.example", &record, "AUNT-1"].iter().enumerate()
         {
             let case = day.child(&format!("Wren{place}"), json!({})).await;
-            let body = json!({ "person": named, "reason": "A relative.", "excluded": true });
-            let made = day.head.post(&format!("/cases/{case}/access"), body).created().await;
-            aunt.get(&format!("/cases/{case}")).await.expect(status);
+            exclude(&case, named).await.expect(201);
+            aunt.get(&format!("/cases/{case}")).await.expect(404);
             let listed = day.head.get(&format!("/cases/{case}/restriction")).ok().await;
-            for findings in [&made["findings"], &listed["exclusions"][0]["findings"]] {
-                assert_eq!(findings[0]["code"] == "person_unknown", status == 200, "{named}");
-            }
+            assert_eq!(listed["exclusions"][0]["findings"], json!([]), "{named}");
         }
+
+        // A name that only the case has is not a user either.
+        let case = day.child("Ash", json!({ "socialWorker": "Kit Madeup" })).await;
+        let restriction = format!("/cases/{case}/restriction");
+        for named in ["Jo Mars", "uncle@anytown.example", "Kit Madeup"] {
+            let faults = exclude(&case, named).await.expect(422).faults();
+            assert_eq!(faults, [("/person".to_owned(), "person_unknown".to_owned())]);
+        }
+        assert_eq!(day.head.get(&restriction).ok().await["exclusions"], json!([]));
+        let uncle = day.head.person("uncle-1", "Lee Madeup").set("email", "uncle@anytown.example");
+        let record = format!("/people/{}", uncle.id().await);
+        exclude(&case, "uncle@anytown.example").await.expect(201);
+
+        // A stored exclusion stays when no record has its id, as after an earlier version.
+        day.head.edit(&record, json!({ "reference": "uncle-2" })).await.expect(200);
+        let listed = day.head.get(&restriction).ok().await;
+        assert_eq!(listed["exclusions"][0]["findings"][0]["code"], "person_unknown");
+        let uncle = day.user("uncle-1", Role::IndependentReviewingOfficer);
+        uncle.get(&format!("/cases/{case}")).await.expect(404);
     }
 
     async fn the_carers_worker_keeps_a_planned_move_and_any_other_is_asked_about(

@@ -33,6 +33,7 @@ on_both_databases!(
             assert!(tasks(&day.head, "check_case_access").await.is_empty());
         }
         let access = format!("/cases/{case}/access");
+        day.head.person("aunt", "Hollis Invented").create().await;
         day.head
             .post(&access, json!({ "person": "aunt", "excluded": true, "reason": "Related." }))
             .created()

@@ -4,7 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::removals::redact;
-use super::{Derby, admission, episode};
+use super::{Derby, admission, attendance, episode};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Answered, Client, id};
@@ -37,6 +37,27 @@ async fn minuted(database: &TestDatabase) -> (Derby, [String; 3]) {
 async fn ask(day: &Derby, case: &str, mut request: Value) -> Answered {
     (request["caseId"], request["reason"]) = (json!(case), json!("wrong_child"));
     day.user("officer", Role::DataProtectionOfficer).post("/redactions", request).await
+}
+
+#[tokio::test]
+async fn the_name_of_a_carer_who_attends_belongs_to_their_child() {
+    let day = Derby::on(&TestDatabase::sqlite(), "2026-03-02").await;
+    let sitting = day.clerk.sitting("2026-03-25").id().await;
+    let hers = day.book(&day.child("Wren", json!({})).await, &sitting, json!({})).await;
+    day.book(&day.child("Ash", json!({})).await, &sitting, json!({})).await;
+    let path = format!("/sittings/{sitting}/attendance");
+    let list = |booking: Option<&String>| {
+        attendance(&[
+            json!({ "role": "foster_carer", "capacity": "observer", "guestName": "Robin Heath", "bookingId": booking }),
+        ])
+    };
+    let refused = day.clerk.put(&path, list(None)).await;
+    assert_eq!(refused.faults(), [("/present/2/bookingId".into(), "required".into())]);
+    day.clerk.put(&path, list(Some(&hers))).ok().await;
+    for (worker, sees) in [("sw-Wren", true), ("sw-Ash", false)] {
+        let read = day.worker(worker).get(&format!("/sittings/{sitting}")).ok().await;
+        assert_eq!(read.to_string().contains("Robin Heath"), sees, "{read}");
+    }
 }
 
 on_both_databases!(
@@ -110,6 +131,7 @@ on_both_databases!(
         let lawyer = day.user("lawyer", Role::LegalAdviser);
         assert!(reads(&lawyer).await && reads(&day.worker("sw-Wren")).await);
         let access = format!("/cases/{him}/access");
+        day.head.person("lawyer", "Hollis Invented").create().await;
         day.head
             .post(&access, json!({ "person": "lawyer", "reason": "His aunt.", "excluded": true }))
             .created()

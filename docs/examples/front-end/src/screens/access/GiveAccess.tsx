@@ -1,11 +1,12 @@
 import type { ReactElement } from "react";
+import { useLocation } from "react-router";
 import { api, body } from "../../api/client";
 import { label, me } from "../../api/council";
 import { useStaff } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { joined } from "../../format";
-import { Choice } from "../../forms/Choice";
+import { Choice, preselect } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, longText, object, oneOf, text } from "../../forms/schema";
 import { AccessPage, useRestriction } from "./AccessPage";
@@ -15,6 +16,7 @@ const WAYS: Choices = [
   ["read", "Lend the case to someone else, for reading"],
   ["write", "Lend the case to someone else, for reading and writing"],
   ["exclude", "Hide the case from someone"],
+  ["add", "Add someone who is not in the list of staff"],
 ];
 
 const HINTS: Record<string, string> = {
@@ -23,8 +25,7 @@ const HINTS: Record<string, string> = {
 };
 
 interface Answers {
-  person?: string;
-  userId?: string;
+  person: string;
   untilAt?: string;
   reason: string;
 }
@@ -33,34 +34,30 @@ export function GiveAccess(): ReactElement {
   const { caseId, restricted } = useRestriction();
   const staff = useStaff(withPosts);
   const to = `/access/${caseId}`;
+  const visit = useLocation().key;
 
   function form(way: string): ReactElement {
+    if (way === "add") return <AddPerson cancel={to} />;
     const loan = way === "read" || way === "write" ? way : undefined;
     const excluded = way === "exclude";
     const schema = object<Answers>(
       {
         person: oneOf("Member of staff", staff, HINTS[way]),
-        userId: text("User id, if the person is not in that list"),
         untilAt: date("Last day"),
         reason: longText("Reason"),
       },
-      loan ? ["untilAt", "reason"] : ["reason"],
+      loan ? ["person", "untilAt", "reason"] : ["person", "reason"],
     );
 
     async function save(answers: Answers, header: Guards): Promise<Saved> {
-      const person = answers.person ?? answers.userId;
-      if (!person || (answers.person && answers.userId))
-        throw mistake("/person", "Choose a member of staff, or type a user id below, but not both.");
       const untilAt = answers.untilAt && new Date(`${answers.untilAt}T23:59:59`).toJSON();
       if (untilAt === null) throw mistake("/untilAt", "The year must have four digits.");
-      const grant: Api["CaseAccessGrant"] = { person, untilAt, loan, excluded, reason: answers.reason };
+      const grant: Api["CaseAccessGrant"] = { person: answers.person, untilAt, loan, excluded, reason: answers.reason };
       const params = { path: { caseId }, header };
       const saved = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
       if (excluded && saved.person === me.subject)
         return { to: "/access", message: "The case is now hidden from you." };
-      const message = "No member of staff has this user id. If it is mistyped, choose “End it now” beside it.";
-      const warnings = saved.findings.map((it) => (it.code === "person_unknown" ? { message } : it));
-      return { to, message: excluded ? "The person is excluded." : "The access is given.", warnings };
+      return { to, message: excluded ? "The person is excluded." : "The access is given." };
     }
 
     const button = excluded ? "Exclude the person" : "Give access";
@@ -71,11 +68,37 @@ export function GiveAccess(): ReactElement {
   const ways = WAYS.filter(([way]) => restricted || way !== "grant");
   return (
     <AccessPage title="Give access, or exclude someone">
-      <Choice title="What do you want to do?" choices={ways} suggested={restricted ? "grant" : undefined} empty="">
+      <Choice
+        key={visit}
+        title="What do you want to do?"
+        choices={ways}
+        suggested={restricted ? "grant" : undefined}
+        empty=""
+      >
         {form}
       </Choice>
     </AccessPage>
   );
+}
+
+/** Returns to the same screen, whose list then has the person. */
+function AddPerson({ cancel }: { cancel: string }): ReactElement {
+  const { pathname } = useLocation();
+  const schema = object<Api["PersonCreate"]>(
+    {
+      name: text("Name"),
+      reference: text("User id", "The id by which your sign-in knows them, such as their object ID in Entra. Ask IT."),
+    },
+    ["name", "reference"],
+  );
+
+  async function save(person: Api["PersonCreate"], header: Guards): Promise<Saved> {
+    await body(api.POST("/people", { params: { header }, body: { ...person, kind: "staff" } }));
+    preselect(pathname, undefined);
+    return { to: pathname, message: "The person is added. Now give them access, or hide the case from them." };
+  }
+
+  return <Form name="add" schema={schema} button="Add the person" cancel={cancel} save={save} />;
 }
 
 function withPosts({ reference, name, roles, team }: Api["PersonView"]): string {
