@@ -4,15 +4,18 @@ use std::collections::HashMap;
 
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
+use permanence_returns::SourceFact;
 use permanence_service::signs::EPISODE;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, Store, StoreError};
+use serde::Deserialize as _;
 use serde_json::Value;
 
 use super::store::fingerprints_of_cases;
 use super::text::{fingerprint, is_free, part_with, remove};
 use crate::care_history::origin::NOTE;
+use crate::imported::SOURCE_FACTS;
 use crate::merged::with_duplicates;
 use crate::record::Case;
 
@@ -47,6 +50,14 @@ fn essence(event: &Value) -> String {
     format!("{}\nessence\n{}", kind_and_day(event), codes.map(|it| text_at(event, it)).join("\n"))
 }
 
+/// What a child's row of a list says, without what moves with the list's day or was kept from earlier lists.
+fn listed(row: &Value) -> Option<String> {
+    let mut facts = Vec::<SourceFact>::deserialize(row.get("facts")?).ok()?;
+    facts.retain(|it| !it.is_history() && !it.is_day_of_list() && it.known_on.is_none());
+    let said = facts.iter().map(|it| format!("{} {}", it.name, it.value)).sorted().join("\n");
+    (!facts.is_empty()).then(|| format!("{SOURCE_FACTS}\n{}\n{said}", text_at(row, "/list")))
+}
+
 /// What recognises a record of this kind, in the form of the audit log, when a source sends it again. Empty if none can.
 #[must_use]
 pub fn marks(kind: &str, record: &Value) -> Vec<String> {
@@ -73,6 +84,7 @@ pub fn marks(kind: &str, record: &Value) -> Vec<String> {
             of(&["/decidedOn", "/outcome"])
         }
         "case_fact" => of(&["/name", "/value"]),
+        SOURCE_FACTS => Vec::from_iter(listed(record)),
         _ => Vec::new(),
     }
 }

@@ -4,15 +4,19 @@
 use std::collections::BTreeSet;
 
 use permanence_cases::facts::record::ListedFacts;
-use permanence_returns::Merging;
+use permanence_cases::imported::SOURCE_FACTS;
 use permanence_returns::format::Table;
+use permanence_returns::report::Action;
+use permanence_returns::{Merging, SourceFacts};
 use permanence_service::{Audited as _, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::audit::record::ChangedRecord;
 use permanence_store::ids::AnyId;
 use serde::Serialize;
+use serde_json::json;
 
 use super::changes::{Update, for_history_as};
+use crate::report::redacted;
 
 impl Update<'_> {
     /// Compares a child's facts from lists with the stored ones, and returns the facts stored afterwards.
@@ -30,8 +34,8 @@ impl Update<'_> {
         for name in names {
             let before = stored.iter().find(|list| list.list == name);
             let known = before.filter(|list| !list.is_undone());
-            let Some(row) = merging.list(name, known.map(|it| (it.known_on, it.facts.as_slice())))
-            else {
+            let row = merging.list(name, known.map(|it| (it.known_on, it.facts.as_slice())));
+            let Some(row) = row.filter(|it| !self.is_redacted(it)) else {
                 after.extend(known.cloned());
                 continue;
             };
@@ -51,6 +55,17 @@ impl Update<'_> {
             after.push(list);
         }
         Ok(after)
+    }
+
+    /// Whether a redaction has removed this row. The report then says so.
+    fn is_redacted(&mut self, row: &SourceFacts) -> bool {
+        let (removed, case) = (&self.context.redacted, &self.case);
+        let sent = || json!({ "list": row.list, "facts": row.facts });
+        let is_redacted = removed.has_any(case) && removed.has_record(case, SOURCE_FACTS, &sent());
+        if is_redacted {
+            self.changes.lines.push(redacted(&self.child.reference, row.list, Action::RowNotUsed));
+        }
+        is_redacted
     }
 }
 
