@@ -15,7 +15,7 @@ use permanence_store::StoreError;
 use serde::{Deserialize, Serialize};
 
 use crate::last_sent::{LastSent, Sender, upgraded};
-use crate::record::Case;
+use crate::record::{Case, CaseStatus};
 use crate::store_synced::SyncDays;
 
 /// The reason for which an import or a sync closes the case of a child who left care.
@@ -100,6 +100,38 @@ pub struct Imported {
     /// Whether the last list of restricted records had the child.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_listed_as_restricted: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub open_rows: Option<OpenRows>,
+    /// The worker without a record who has taken the case from one who could see it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unknown_successor: Option<String>,
+    /// The last names or numbers that matched no one and replaced no one. A new one shows a handover.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub unused_workers: BTreeMap<Table, UnusedWorker>,
+    /// The team that the case took from its worker's record.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub team_of_worker: Option<String>,
+    /// The day on which the case got a worker whose team is unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub team_unknown_since: Option<NaiveDate>,
+}
+
+/// Several social workers whose rows in one table are open.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenRows {
+    pub table: Table,
+    pub since: NaiveDate,
+    /// The one who had the case on that day. If it has another now, a user has settled the question.
+    pub kept: String,
+    /// All of them, by user id if they have one.
+    pub workers: BTreeSet<String>,
+}
+
+/// How a table named a child's worker, and the worker whom the case kept.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnusedWorker {
+    pub text: String,
+    pub kept: Option<String>,
 }
 
 /// The day of the first complete file that lacked a child, and that of the last which had them.
@@ -169,6 +201,13 @@ impl Imported {
         self.running_syncs().any(|(_, it)| it.has_episodes)
     }
 
+    /// Whether the server gave the case this team, or none, because of its worker. That is no user's edit.
+    pub fn is_team_of_worker(&self, team: Option<&String>) -> bool {
+        team.map_or(self.team_unknown_since.is_some(), |it| {
+            self.team_of_worker.as_ref() == Some(it)
+        })
+    }
+
     /// The worker or the team according to the files.
     pub fn allocated(&self, member: &str) -> Option<Allocated> {
         let Origin { table, on } = *self.allocated_by.get(member)?;
@@ -208,6 +247,28 @@ pub struct Allocated {
 /// Reads the details of a case; [`CaseDetails::write`] stores them.
 pub fn details_of(case: &Case) -> Result<CaseDetails, StoreError> {
     Ok(CaseDetails::read(upgraded(&case.details).as_ref().unwrap_or(&case.details))?)
+}
+
+/// The questions about a case's worker and team that the sources have raised, and that no user's change has ended.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Unsettled {
+    pub rows: Option<OpenRows>,
+    pub has_unknown_worker: bool,
+    pub team_since: Option<NaiveDate>,
+}
+
+impl Unsettled {
+    /// `None` if there are none, or the case is closed.
+    pub fn of(case: &Case) -> Option<Self> {
+        let marks = case.details.get("imported").filter(|_| case.status == CaseStatus::Open)?;
+        let (marks, worker) = (Imported::deserialize(marks).ok()?, case.social_worker.as_ref());
+        let open = Self {
+            rows: marks.open_rows.filter(|it| Some(&it.kept) == worker),
+            has_unknown_worker: worker.is_some() && marks.unknown_successor.as_ref() == worker,
+            team_since: marks.team_unknown_since.filter(|_| case.team.is_none()),
+        };
+        (open != Self::default()).then_some(open)
+    }
 }
 
 /// What a manager has said about a doubt. The records may have changed since.

@@ -4,6 +4,7 @@ pub mod conflicts;
 pub(crate) mod content;
 mod edits;
 pub mod folders;
+mod handover;
 pub mod latest;
 pub(crate) mod progress;
 pub(crate) mod queue;

@@ -246,11 +246,18 @@ pub(crate) fn plan_doubt(doubt: PlanDoubt, file: &str) -> Line {
 
 /// A file names a worker who is not among the council's people.
 pub(crate) fn unknown_worker(reference: &str) -> Line {
-    let message = "No person has the name or registration number of this child's worker, so it replaces no known worker. Add it to the staff.";
+    let message = "No person has the name or registration number of this child's worker, so that worker does not see the child. Add it to the staff.";
     let (severity, action) = (Severity::Warning.as_str(), Action::ValueNotUsed.as_str());
     let mut line = Line::of_case(reference, "person_unknown", severity, action, message);
     line.text.field = Some("socialWorker".to_owned());
     line
+}
+
+/// A table has open rows of several people for one post.
+pub(crate) fn open_rows(reference: &str, member: &str) -> Line {
+    let message = "The child has open rows of several people for this post. The person who has the case keeps it until their row ends. End the other rows in the case system.";
+    of_rule(reference, Rule::RowContradicted, Action::ValueNotUsed, Some(member))
+        .saying(Rule::RowContradicted.id(), message)
 }
 
 /// A source still has a record or a text that a redaction has removed.

@@ -61,6 +61,15 @@ impl Staff {
         self.people.is_empty()
     }
 
+    pub(crate) fn has_teams(&self) -> bool {
+        self.people.values().any(|it| it.team.is_some())
+    }
+
+    /// The user id of the person whom a text names, or else the text.
+    pub(crate) fn id_or<'a>(&'a self, text: &'a str) -> &'a str {
+        self.find(text).ok().and_then(|it| it.reference.as_deref()).unwrap_or(text)
+    }
+
     /// Whether a case system's id gives a child to no one. An id with letters may be the user id of a worker who has no record,
     /// unless the council keeps registration numbers.
     pub(crate) fn lacks(&self, id: &str) -> bool {

@@ -1,5 +1,6 @@
 //! Reads a child's team, social worker and reviewing officer from the tables that name them.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
@@ -17,6 +18,8 @@ pub(super) const OPTIONAL: [&str; 2] = ["ALLOCATED_TEAM", "ALLOCATED_WORKER"];
 /// Maximum length of a team or worker in a case.
 const MAX_LENGTH: usize = 200;
 const PROFESSIONAL: &str = "INVO_PROFESSIONAL_ID";
+/// Data warehouses write this for an unknown id.
+const NO_ONE: &str = "-1";
 const ROLE: &str = "INVO_PROFESSIONAL_ROLE_ID";
 const INVOLVED_FROM: &str = "INVO_INVOLVEMENT_START_DATE";
 const INVOLVED_TO: &str = "INVO_INVOLVEMENT_END_DATE";
@@ -33,6 +36,8 @@ pub struct Allocation {
     pub has_ended: bool,
     pub team: Option<String>,
     pub worker: Option<String>,
+    /// The table's other open rows that name someone, latest first. They do not show who is allocated.
+    pub also_open: Vec<Self>,
 }
 
 /// The order of the rows of a table: by extract, then open after ended, then by first day.
@@ -45,9 +50,9 @@ enum Post {
     Officer,
 }
 
-/// The latest allocation of one child for each post in each table.
+/// The allocations of one child for each post in each table.
 #[derive(Default)]
-pub(super) struct Allocations(BTreeMap<(Post, Table), (Rank, Allocation)>);
+pub(super) struct Allocations(BTreeMap<(Post, Table), Vec<(Rank, Allocation)>>);
 
 impl Allocations {
     /// Adds a row that was accepted.
@@ -60,7 +65,7 @@ impl Allocations {
             }
             Table::SsdInvolvements if post == Post::Officer => {
                 // A post that waits for its next holder must not keep the last one.
-                if matches!(row.text(PROFESSIONAL), "" | "-1") {
+                if matches!(row.text(PROFESSIONAL), "" | NO_ONE) {
                     return;
                 }
                 ["", PROFESSIONAL, INVOLVED_FROM, INVOLVED_TO]
@@ -86,19 +91,39 @@ impl Allocations {
         });
         let (year, drawn_on) = (ledger.year(at), ledger.drawn_on(at));
         let rank = (year, drawn_on, to.is_none(), from);
-        if self.0.get(&(post, table)).is_none_or(|(best, _)| *best < rank) {
-            let on = drawn_on.filter(|_| table == Table::AnnexAList8).or(to).unwrap_or(from);
-            let has_ended = to.is_some();
-            let allocation = Allocation { table, year, on, has_ended, team, worker };
-            self.0.insert((post, table), (rank, allocation));
-        }
+        let on = drawn_on.filter(|_| table == Table::AnnexAList8).or(to).unwrap_or(from);
+        let (has_ended, also_open) = (to.is_some(), Vec::new());
+        let allocation = Allocation { table, year, on, has_ended, team, worker, also_open };
+        self.0.entry((post, table)).or_default().push((rank, allocation));
     }
 
     /// Those of the social worker, and that of the reviewing officer.
     pub(super) fn latest(mut self) -> (Vec<Allocation>, Option<Allocation>) {
         let officer = self.0.remove(&(Post::Officer, Table::SsdInvolvements));
-        (self.0.into_values().map(|(_, it)| it).collect(), officer.map(|(_, it)| it))
+        (self.0.into_values().filter_map(latest).collect(), officer.and_then(latest))
     }
+}
+
+/// The latest of one table's rows for one post.
+fn latest(mut rows: Vec<(Rank, Allocation)>) -> Option<Allocation> {
+    rows.sort_by_key(|(rank, _)| Reverse(*rank));
+    let ((year, drawn_on, ..), first) = rows.first().cloned()?;
+    // The rows of list 8 are periods of care.
+    if first.table == Table::AnnexAList8 {
+        return Some(first);
+    }
+    rows.retain(|(rank, it)| {
+        (rank.0, rank.1) == (year, drawn_on) && it.worker.as_deref().is_some_and(|id| id != NO_ONE)
+    });
+    let mut named = rows.into_iter().map(|(_, it)| it);
+    Some(match named.next() {
+        Some(open) if !open.has_ended => {
+            Allocation { also_open: named.filter(|it| !it.has_ended).collect(), ..open }
+        }
+        // The child waits in a team for their next worker.
+        Some(ended) if !first.has_ended => Allocation { team: first.team, ..ended },
+        _ => first,
+    })
 }
 
 /// The post of a row of `ssd_involvements`, if it is one that a case names.

@@ -1,6 +1,7 @@
 //! What a system sends about its children, and the result for each.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -56,6 +57,7 @@ pub(crate) struct Sent {
     pub(crate) has_many_behind: bool,
     /// The council's code lists.
     pub(crate) vocabulary: Vocabulary,
+    pub(crate) staff: Arc<Staff>,
     pub(crate) children: Vec<SentChild>,
 }
 

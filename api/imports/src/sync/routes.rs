@@ -209,7 +209,7 @@ async fn sync_cases(
         let message = "The day of the extract must not be in the future.";
         return Err(ServiceError::invalid("/extractedOn", "in_the_future", message).into());
     }
-    service::name_users(who.services(), &who.caller(), &system, &mut children).await?;
+    let staff = service::name_users(who.services(), &who.caller(), &system, &mut children).await?;
     if !who.scope_of(Right::CasesWrite).all {
         children.iter_mut().for_each(|child| child.leave_out(&who.principal().subject));
     }
@@ -222,6 +222,7 @@ async fn sync_cases(
         follows_recovery,
         has_many_behind,
         vocabulary,
+        staff,
         system,
         extracted_on,
         day: extracted_on.unwrap_or(today),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use permanence_cases::care_events::history::EPISODE;
-use permanence_cases::protections::service::logged;
+use permanence_cases::protections::service::log_changes;
 use permanence_returns::report::Action;
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
@@ -23,25 +23,26 @@ use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
 use crate::work::changes::Changes;
-use crate::work::restrictions::restrict_in_txn;
+use crate::work::restrictions::{Ruling, rule_in_txn};
 use crate::work::synced::{Compared, compare};
 
 /// How often the children are compared, because another request may change one of them at the same time.
 const MAX_TRIES: usize = 4;
 const WORKER: &str = "socialWorker";
 
-/// Replaces any id of a member of staff with their user id.
+/// Replaces any id of a member of staff with their user id. Returns the staff, if a child names any.
 pub(super) async fn name_users(
     services: &Services,
     caller: &Caller,
     system: &str,
     children: &mut [SentChild],
-) -> Result<(), ServiceError> {
-    if children.iter().any(|it| it.social_worker.is_some() || !it.people.is_empty()) {
-        let staff = Staff::load(services, &caller.council).await?;
-        children.iter_mut().for_each(|child| child.name_users(&staff, system));
+) -> Result<Arc<Staff>, ServiceError> {
+    if children.iter().all(|it| it.social_worker.is_none() && it.people.is_empty()) {
+        return Ok(Arc::default());
     }
-    Ok(())
+    let staff = Staff::load(services, &caller.council).await?;
+    children.iter_mut().for_each(|child| child.name_users(&staff, system));
+    Ok(Arc::new(staff))
 }
 
 /// Whether the database was restored since the system last sent a child.
@@ -154,8 +155,10 @@ async fn write(
     let (now, day, follows_recovery) = (services.now(), sent.day, sent.follows_recovery);
     let unchanged = sent.changes_only.then(|| Unchanged::of(sent, children));
     let (import, issues) = import_of(children, sent, caller, now);
-    let restricted: Vec<CaseId> =
-        children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id).collect();
+    let restricted =
+        children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id);
+    let restricted: std::collections::HashMap<CaseId, Ruling> =
+        restricted.map(|id| (id, Ruling::Restricted(None))).collect();
     let (mut all, mut ids, mut current) = (Changes::default(), Vec::new(), Vec::new());
     for child in children.iter_mut().flatten() {
         let changes = std::mem::take(&mut child.changes);
@@ -170,14 +173,14 @@ async fn write(
     }
     let (council, caller, system) = (caller.council.clone(), caller.clone(), sent.system.clone());
     let is_protected = !restricted.is_empty() || all.changed_cases.iter().any(|it| it.restricted);
-    let protected = is_protected.then(|| council.clone());
+    let logged = council.clone();
     let written = services.store.write_once(async move |tx: &mut Tx| {
         for (case, key) in &ids {
             external_ref_create_in_txn(tx, &council, (ReferredKind::Case, case.untyped()), key)
                 .await?;
         }
-        all.write_in_txn(tx, &council).await?;
-        restrict_in_txn(tx, &caller, &restricted, now).await?;
+        let is_sealed = all.write_in_txn(tx, &council).await?;
+        rule_in_txn(tx, &caller, &restricted, now).await?;
         import_create_in_txn(tx, &council, &import).await?;
         import_issues_add_in_txn(tx, &council, import.id, issues).await?;
         let mut has_moved = follows_recovery && !current.is_empty();
@@ -190,12 +193,12 @@ async fn write(
             let subject = Subject { kind: SYNC_DAY.name, ..import.subject() };
             caller.record_as(tx, now, subject, &json!({ "system": system, "on": day }), None)?;
         }
-        caller.record(tx, now, &import, None)
+        caller.record(tx, now, &import, None).map(|()| is_sealed)
     });
-    match protected {
-        Some(council) => logged(services, &council, written).await,
-        None => written.await,
+    if written.await? || is_protected {
+        log_changes(services, &logged).await;
     }
+    Ok(())
 }
 
 /// The result without anything about a case that the caller may not see.

@@ -11,6 +11,7 @@ use super::kinds::{Kind, REFERENCE};
 use super::row::Row;
 use super::{Plan, Run};
 use crate::edits::is_kept;
+use crate::handover::Handover;
 use crate::staff::UNKNOWN;
 
 const WORKER: &str = "socialWorker";
@@ -67,8 +68,22 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
     let read = rows.iter_mut().filter_map(|row| Some((given(child, row)?, row)));
     let mut rows: Vec<(Given, &mut Row)> = read.collect();
     let (run, case, imported) = (child.run, &mut child.case, &mut details.imported);
+    let (former, last) = (case.social_worker.clone(), imported.allocated(WORKER));
     follow(run, WORKER, &mut rows, &mut case.social_worker, imported);
     follow(run, TEAM, &mut rows, &mut case.team, imported);
+    let names_team = |it: &Given| {
+        let is_of_worker = it.worker.as_ref().is_none_or(|id| *id == case.social_worker);
+        it.team.is_some() && it.ended_on.is_none() && is_of_worker
+    };
+    let handover = Handover {
+        former: former.as_deref(),
+        is_same_source: last.is_some_and(|it| it.table == Table::Allocations),
+        names_team: imported.is_synced(TEAM) || rows.iter().any(|(it, _)| names_team(it)),
+    };
+    if case.social_worker != former && handover.follow(case, imported, &run.staff, run.today) {
+        let source = imported.allocated(WORKER);
+        imported.set_allocated(TEAM, source.map(|it| Allocated { value: case.team.clone(), ..it }));
+    }
     let names = NAMES.into_iter().zip([&mut case.given_name, &mut case.family_name]);
     for (place, (member, name)) in names.enumerate() {
         let mut given = rows
@@ -119,9 +134,10 @@ fn given(child: &Plan<'_>, row: &mut Row) -> Option<Given> {
     }
     let ended_on = last.filter(|last| *last < run.today);
     let (mut worker, usual_team) = worker(run, row, ended_on.is_some()).unzip();
+    let usual_team = usual_team.flatten().map(Some);
     let mut team = match row.text(TEAM, 200) {
         None if !row.has_column(TEAM) && row.says_none(WORKER) => Some(None),
-        None if !row.has_column(TEAM) => usual_team.flatten().map(Some),
+        None if !row.has_column(TEAM) => usual_team.clone(),
         team => team.map(Some),
     };
     for (column, value) in [(WORKER, &mut worker), (TEAM, &mut team)] {
@@ -132,6 +148,8 @@ fn given(child: &Plan<'_>, row: &mut Row) -> Option<Given> {
     let names = NAMES.map(|column| row.text(column, 200));
     if let Some(sender) = run.sender.as_ref().filter(|it| !it.changes_cases && ended_on.is_none()) {
         let own = std::slice::from_ref(&run.context.caller.actor.id);
+        let is_new = worker.as_ref().is_some_and(|it| *it != case.social_worker);
+        let team = team.clone().or(usual_team.filter(|_| is_new));
         for (column, new, now, own) in [
             (WORKER, &worker, &case.social_worker, own),
             (TEAM, &team, &case.team, sender.teams.as_slice()),
@@ -221,7 +239,8 @@ fn follow(
         return row.warn(column, Rule::RowsOlder.id(), message);
     }
     let given = last.as_ref().map(|it| it.value.as_ref());
-    match is_kept(member.as_ref(), given, value.as_ref(), || member.is_some()) {
+    let is_inferred = column == TEAM && imported.is_team_of_worker(member.as_ref());
+    match !is_inferred && is_kept(member.as_ref(), given, value.as_ref(), || member.is_some()) {
         true => row.keep_correction(column),
         false => member.clone_from(&value),
     }

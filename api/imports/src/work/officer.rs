@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Allocated, Imported};
-use permanence_cases::record::Case;
+use permanence_cases::record::{Case, CaseStatus};
 use permanence_returns::Allocation;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::case_people::{set_text, text_of};
@@ -10,6 +10,7 @@ use permanence_service::case_people::{set_text, text_of};
 use super::changes::Update;
 use super::extract::Unmatched;
 use super::particulars::is_edited;
+use crate::report::open_rows;
 use crate::staff::is_user_id;
 
 /// The name of the post in the API.
@@ -33,13 +34,22 @@ impl Update<'_> {
     /// Notes what the extract says, and returns the new holder if the case must change.
     pub(super) fn officer(
         &mut self,
-        Allocation { table, on, has_ended, worker, .. }: Allocation,
+        latest: Allocation,
         imported: &mut Imported,
     ) -> Option<Holder> {
-        let text = worker.filter(|_| !imported.is_synced(OFFICER))?;
-        let stored = officer_of(&self.case, self.context.today);
+        if imported.is_synced(OFFICER) {
+            return None;
+        }
+        let (stored, last) =
+            (officer_of(&self.case, self.context.today), imported.allocated(OFFICER));
+        let holders = [stored.as_deref(), last.as_ref().and_then(|it| it.value.as_deref())];
+        let choice = self.choose(&latest, holders);
+        if choice.is_in_doubt() && self.case.status == CaseStatus::Open {
+            self.changes.lines.push(open_rows(&self.child.reference, OFFICER));
+        }
+        let Allocation { table, on, has_ended, worker, .. } = choice.row.clone();
+        let text = worker?;
         let value = if has_ended { None } else { self.user_id(text.clone()) };
-        let last = imported.allocated(OFFICER);
         if value.is_none() && !has_ended {
             self.changes.unmatched.push(Unmatched { case: self.case.id, post: OFFICER, id: text });
             imported.set_allocated(OFFICER, None);

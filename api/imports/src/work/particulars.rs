@@ -1,22 +1,18 @@
 //! Updates the names, the date of birth, the sex, the team and the worker of a case. The report shows where an edit overrides the
 //! files.
 
+mod allocation;
+mod open_rows;
+
 use chrono::NaiveDate;
-use permanence_cases::imported::IMPORT_UNDONE;
-use permanence_cases::imported::{Allocated, Imported, is_imported};
-use permanence_cases::last_sent::Sender;
-use permanence_cases::record::CaseStatus;
+use permanence_cases::imported::{IMPORT_UNDONE, Imported, is_imported};
 use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
-use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
-use permanence_returns::{Allocation, Behind};
 use serde_json::{Value, json};
 
+pub(super) use self::allocation::{deleted_involvement, is_edited};
 use super::changes::Update;
-use super::extract::Unmatched;
-use crate::edits::{is_kept, overrides};
-use crate::report::unknown_worker;
-use crate::staff::is_user_id;
+use crate::edits::overrides;
 
 pub(super) const WORKER: &str = "socialWorker";
 
@@ -115,141 +111,4 @@ impl Update<'_> {
         self.context.today.years_since(born).is_some_and(|age| age < ADULT_AGE)
             && self.child.identity.days.iter().all(|(_, day)| born <= *day)
     }
-
-    /// Takes the team and the worker from the source with the latest day.
-    pub(super) fn allocate(
-        &mut self,
-        allocations: &[Allocation],
-        latest: Option<CollectionYear>,
-        imported: &mut Imported,
-    ) {
-        let (mut team, mut worker) = (imported.allocated("team"), imported.allocated(WORKER));
-        let (mut names_team, mut names_worker, mut is_unknown) = (false, false, false);
-        let mut unmatched = None;
-        for allocation in allocations {
-            let Allocation { table, on, .. } = *allocation;
-            let is_current = allocation.year.is_none() || allocation.year >= latest;
-            let offer = |known: &mut Option<Allocated>, value| {
-                self.offer(known, Allocated { value, table, on }, is_current, &imported.known_to);
-            };
-            // List 8 is new each week, and names teams in its own words.
-            let is_of_table = team.as_ref().is_some_and(|it| it.table == Table::Allocations);
-            if allocation.team.is_some() && is_of_table && table == Table::AnnexAList8 {
-                names_team = true;
-            } else if allocation.team.is_some() {
-                offer(&mut team, allocation.team.clone());
-                names_team = true;
-            }
-            let Some(text) = &allocation.worker else { continue };
-            let user_id = self.context.staff.find(text).ok().and_then(|it| it.reference.clone());
-            let is_ignored = user_id.is_none() && self.keeps_worker(text, table, worker.as_ref());
-            let is_of_ssd = table == Table::SsdInvolvements;
-            is_unknown |= is_ignored
-                || (user_id.is_none()
-                    && !is_of_ssd
-                    && !is_user_id(text)
-                    && !allocation.has_ended
-                    && !self.context.staff.is_empty());
-            if !is_ignored {
-                let id = user_id.unwrap_or_else(|| text.clone());
-                if is_of_ssd && self.context.staff.lacks(text) {
-                    unmatched = Some((id.clone(), text.clone()));
-                }
-                offer(&mut worker, (!allocation.has_ended).then_some(id));
-                names_worker = true;
-            }
-        }
-        if is_unknown && self.case.status == CaseStatus::Open && !imported.is_synced(WORKER) {
-            self.changes.lines.push(unknown_worker(&self.child.reference));
-        }
-        for (name, new, is_named) in [("team", team, names_team), (WORKER, worker, names_worker)] {
-            if !is_named || imported.is_synced(name) {
-                continue;
-            }
-            let member =
-                if name == WORKER { &mut self.case.social_worker } else { &mut self.case.team };
-            let value = new.as_ref().and_then(|it| it.value.clone());
-            let is_edited = is_edited(imported, name, member.as_ref(), value.as_ref());
-            imported.set_allocated(name, new);
-            match is_edited {
-                true => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(name)),
-                false => *member = value,
-            }
-        }
-        if let Some((_, id)) =
-            unmatched.filter(|it| self.case.social_worker.as_ref() == Some(&it.0))
-        {
-            self.changes.unmatched.push(Unmatched { case: self.case.id, post: WORKER, id });
-        }
-    }
-
-    /// Whether the case keeps its worker against a text that matches no person. No token would show the case under a name or a
-    /// registration number. But if `ssd_involvements` changes its own id for the worker, the former one has handed over.
-    fn keeps_worker(&self, text: &str, table: Table, last: Option<&Allocated>) -> bool {
-        if table == Table::SsdInvolvements && last.is_some_and(|it| it.table == table) {
-            return false;
-        }
-        let Some(worker) = self.case.social_worker.as_deref().filter(|it| *it != text) else {
-            return false;
-        };
-        let is_of_table = last.is_some_and(|it| it.table == Table::Allocations);
-        let is_known = is_of_table || is_user_id(worker) || self.context.staff.find(worker).is_ok();
-        is_known && (!is_user_id(text) || (is_of_table && table == Table::AnnexAList8))
-    }
-
-    fn offer(
-        &self,
-        known: &mut Option<Allocated>,
-        new: Allocated,
-        is_current: bool,
-        behind: &Behind,
-    ) {
-        let rank = |it: &Allocated| match it.table {
-            Table::AnnexAList8 => (
-                behind.known_on(it.table.name(), it.on, &self.context.refresh.after),
-                true,
-                it.table,
-            ),
-            table => (it.on, false, table),
-        };
-        let is_news = known.as_ref().is_none_or(|known| match known.table == new.table {
-            true => known.value != new.value && (is_current || new.on >= known.on),
-            false => rank(&new) > rank(known),
-        });
-        if is_news {
-            *known = Some(new);
-        }
-    }
-}
-
-/// Whether the team or a person of a case stays against the value of the files.
-pub(super) fn is_edited(
-    imported: &Imported,
-    member: &str,
-    stored: Option<&String>,
-    new: Option<&String>,
-) -> bool {
-    let sent = |system: &String| imported.last_sent.get(Sender::System(system), member).flatten();
-    let is_of_stopped_sync = imported.synced.keys().any(|it| sent(it) == stored);
-    // The first file is no news, and often has a name in place of the user id.
-    let last = imported.last_sent.get(Sender::Files, member);
-    !is_of_stopped_sync && is_kept(stored, last, new, || stored.is_some())
-}
-
-/// The end of the worker's or the officer's allocation, if it came from `ssd_involvements` and the table no longer has any for the child.
-pub(super) fn deleted_involvement(
-    member: &str,
-    allocations: &[Allocation],
-    imported: &Imported,
-) -> Option<Allocation> {
-    let table = Table::SsdInvolvements;
-    let last = imported.allocated(member).filter(|it| it.table == table)?;
-    allocations.iter().all(|it| it.table != table).then_some(Allocation {
-        table,
-        year: None,
-        on: last.on,
-        has_ended: true,
-        team: None,
-        worker: last.value,
-    })
 }

@@ -1,7 +1,8 @@
 //! Updates the fields of a case from a sync.
 
-use permanence_cases::imported::SYNCED;
+use permanence_cases::imported::{Imported, SYNCED};
 use permanence_cases::last_sent::Values;
+use permanence_cases::record::Case;
 use permanence_core::identifier::is_same_reference;
 use permanence_returns::reference_key;
 use permanence_returns::report::{Action, Rule};
@@ -9,8 +10,10 @@ use permanence_service::case_people;
 
 use super::{Loss, Syncing};
 use crate::edits::{is_kept, overrides};
+use crate::handover::Handover;
 use crate::report::{padded_twin, redacted};
 use crate::sync::cells;
+use crate::work::particulars::WORKER;
 
 pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
@@ -69,6 +72,22 @@ impl Syncing<'_, '_> {
         }
         self.update.case = case;
         sent
+    }
+
+    /// Gives the case its new worker's team, unless the system has `sent` one.
+    pub(super) fn follow_worker(
+        &mut self,
+        before: &Case,
+        (last, sent): (&Values, &Values),
+        imported: &mut Imported,
+    ) {
+        let handover = Handover {
+            former: before.social_worker.as_deref(),
+            is_same_source: last.contains_key(WORKER),
+            names_team: sent.get("team").is_some_and(Option::is_some),
+        };
+        let context = self.update.context;
+        handover.follow(&mut self.update.case, imported, &context.staff, context.today);
     }
 
     /// The value of a member after the sync.

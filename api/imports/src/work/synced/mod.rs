@@ -20,6 +20,7 @@ use permanence_cases::imported::{Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::merged::Duplicate;
 use permanence_cases::owners::sent_for;
+use permanence_cases::protections::causes::RestrictionCause;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
 use permanence_core::care::{
@@ -93,7 +94,7 @@ pub(crate) async fn compare(
             true => Disposed::load(&services.store, &caller.council).await?,
             false => Disposed::default(),
         },
-        staff: Arc::default(),
+        staff: Arc::clone(&sent.staff),
         restricted: None,
     };
     let sent = Arc::clone(sent);
@@ -170,7 +171,10 @@ fn child(
     // A person who has lifted the restriction overrides the system until it sends another value.
     let restricts = given.restricted == Some(true)
         && !last.restricts
-        && matched.case.as_ref().is_none_or(|it| !it.restricted);
+        && matched
+            .case
+            .as_ref()
+            .is_none_or(|it| it.restriction(RestrictionCause::CaseSystem).is_none());
     let status = match () {
         () if case_id.is_none() => SyncStatus::Refused,
         () if !given.held.is_empty() || taken_back.is_some() => SyncStatus::HeldBack,
@@ -248,6 +252,7 @@ impl Syncing<'_, '_> {
             true => self.members(&sent, is_in_care(self.standing(&history, &events).as_slice())),
             false => values.clone(),
         };
+        self.follow_worker(before, (values, &members), &mut details.imported);
         // The date of birth may have changed, and with it whether the reason for leaving fits.
         let standing = self.standing(&history, &events);
         let evidence = self.update.evidence(Vec::from_iter(standing), &events, &[]);

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
+use permanence_cases::imported::Unsettled;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::Unsealed;
 use permanence_core::rulebook::Policy;
@@ -39,6 +40,7 @@ pub(super) struct ChildFile<'a> {
     pub(super) roles_used: &'a HashMap<String, Vec<Role>>,
     /// The carers' staff whom the case still names, each with the day of the move that ended their access.
     pub(super) left_by_move: &'a [(CasePerson, NaiveDate)],
+    pub(super) unsettled: Option<&'a Unsettled>,
     pub(super) answers: Answers,
 }
 

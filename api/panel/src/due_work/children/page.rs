@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::{Child, children_load};
+use permanence_cases::imported::Unsettled;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::{Unsealed, unsealed};
 use permanence_core::CouncilCode;
@@ -29,6 +30,7 @@ use crate::due_work::postponed::{Diary, is_postponed};
 use crate::due_work::store::upgrade_days;
 use crate::follow_ups::record::Task;
 use crate::panel_file::record::{PanelFile, Part};
+use crate::people::store::person_list_known;
 use crate::people::store_users::roles_used;
 
 /// The records of those of some children who can have a task.
@@ -41,6 +43,7 @@ pub(super) struct Page<'a> {
     diary: Diary,
     roles_used: HashMap<String, Vec<Role>>,
     left_by_move: LeftByMove,
+    unsettled: HashMap<CaseId, Unsettled>,
 }
 
 type LeftByMove = HashMap<CaseId, Vec<(CasePerson, NaiveDate)>>;
@@ -64,11 +67,17 @@ impl<'a> Page<'a> {
             Ok::<_, StoreError>((file, unsealed, moved))
         });
         let (mut panel, unsealed, left_by_move) = first.await?;
+        let unsettled: HashMap<_, _> =
+            panel.cases.values().filter_map(|it| Some((it.id, Unsettled::of(it)?))).collect();
+        let with_rows = unsettled.values().filter_map(|it| it.rows.as_ref());
+        let mut others = distinct(with_rows.flat_map(|it| it.workers.iter().cloned()));
+        others.retain(|it| panel.person(it).is_none());
         let plans_all = rules_with_occasion(policy).next().is_some() || has_signatures(policy);
         let mut ids: Vec<CaseId> = panel.cases.keys().copied().collect();
         ids.retain(|id| {
             let is_special = unsealed.contains_key(id)
                 || left_by_move.contains_key(id)
+                || unsettled.contains_key(id)
                 || panel.guards.contains_key(id);
             let lacks_worker =
                 panel.cases.get(id).is_some_and(|it| panel.has_lost_worker(it, today));
@@ -89,6 +98,7 @@ impl<'a> Page<'a> {
             if !guarded.is_empty() {
                 panel = panel.for_cases(guarded).load(conn, council, [claims, Part::Terms]).await?;
             }
+            panel.people.extend(person_list_known(conn, council, &[], &others).await?);
             let (mut used, mut children) = (HashMap::new(), Vec::new());
             for person in readers(&panel) {
                 let roles = roles_used(conn, council, &person).await?;
@@ -103,7 +113,17 @@ impl<'a> Page<'a> {
         let children = children.into_iter().map(|child| (child.case.id, child)).collect();
         let waiting = panel.cases.keys().copied().filter(|id| waits(policy, &panel, *id));
         let diary = Diary::load(context, &panel, waiting).await?;
-        Ok(Self { today, policy, panel, children, unsealed, diary, roles_used, left_by_move })
+        Ok(Self {
+            today,
+            policy,
+            panel,
+            children,
+            unsealed,
+            diary,
+            roles_used,
+            left_by_move,
+            unsettled,
+        })
     }
 
     pub(super) fn files(&self) -> impl Iterator<Item = ChildFile<'_>> {
@@ -119,6 +139,7 @@ impl<'a> Page<'a> {
             diary: &self.diary,
             roles_used: &self.roles_used,
             left_by_move: self.left_by_move.get(&case.id).map_or(&[], Vec::as_slice),
+            unsettled: self.unsettled.get(&case.id),
             answers: Answers::default(),
         })
     }

@@ -4,6 +4,7 @@ mod april;
 mod corrections;
 mod faults;
 mod following;
+mod handovers;
 mod lists;
 mod newest;
 mod series;

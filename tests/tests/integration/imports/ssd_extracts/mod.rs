@@ -8,6 +8,7 @@ mod guards;
 mod links;
 mod numbers;
 mod officers;
+mod open_rows;
 mod options;
 mod plan_days;
 mod plans;

@@ -37,12 +37,29 @@ on_both_servers!(
         }
     }
 
-    async fn a_registration_number_replaces_a_worker_only_if_a_person_has_it(app: &TestApp) {
+    async fn a_sync_without_teams_takes_that_of_the_new_worker(app: &TestApp) {
+        head(app).person("sw-1", "Rowan Example").set("team", "north").create().await;
+        head(app).person("sw-2", "Linden Example").set("team", "south").create().await;
+        let allocate = async |worker: &str, team: Value| {
+            let mut child = child(1);
+            (child["socialWorker"], child["team"]) = (worker.into(), team);
+            sync(app, &child).await;
+            let tasks = head(app).all("/tasks?mine=true&code=allocate_team").await;
+            (head(app).find_case("CH-1").await["team"].take(), tasks.len())
+        };
+        assert_eq!(allocate("sw-1", Value::Null).await, (json!("north"), 0));
+        assert_eq!(allocate("sw-2", Value::Null).await, (json!("south"), 0));
+        assert_eq!(allocate("sw-3", Value::Null).await, (Value::Null, 1));
+        assert_eq!(allocate("sw-3", Value::Null).await, (Value::Null, 1));
+        assert_eq!(allocate("sw-1", json!("west")).await, (json!("west"), 0));
+    }
+
+    async fn a_new_registration_number_takes_the_case_from_the_former_worker(app: &TestApp) {
         let staff = "userId,name,registrationNumber\nsw-1,Rowan Example,SW100001\nsw-2,Linden Example,SW100002\n";
         system(app).import_files([json!({ "name": "staff.csv", "content": staff })]).await;
         for (number, day, wanted) in [
             ("SW100001", "06/05/2025", "sw-1"),
-            ("SW999999", "01/09/2025", "sw-1"),
+            ("SW999999", "01/09/2025", "SW999999"),
             ("SW100002", "01/10/2025", "sw-2"),
         ] {
             let is_reported = allocate(app, number, day).await.contains(&json!("person_unknown"));

@@ -1,5 +1,6 @@
-//! A child needs a social worker when theirs has left, or a task waits for one. Until then the administrator has these tasks.
+//! A child needs a social worker when theirs has left or has no record, or a task waits for one. Until then the administrator has these tasks.
 
+use permanence_cases::record::Case;
 use permanence_core::contract::code::task::{ALLOCATE_WORKER, SUBMIT_PAPERS};
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER};
 use permanence_core::tasks::{A_WEEK, Returns};
@@ -24,13 +25,19 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
             && one.code != *SUBMIT_PAPERS
     };
     // Files often name no worker at all, so that alone asks for nothing.
-    let is_needed = has_left || (case.social_worker.is_none() && tasks.iter().any(waits));
+    let is_unknown =
+        file.unsettled.is_some_and(|it| it.has_unknown_worker) && file.worker().is_none();
+    let is_needed =
+        has_left || is_unknown || (case.social_worker.is_none() && tasks.iter().any(waits));
     if !file.is_open() || !is_needed {
         return None;
     }
-    // A team manager sees only the cases of their teams.
-    let role = if case.team.is_some() { TEAM_MANAGER } else { PANEL_ADMINISTRATOR };
-    let draft = Draft::own(ALLOCATE_WORKER, role, file.today.checked_add_days(A_WEEK)?)?;
+    let draft = Draft::own(ALLOCATE_WORKER, allocator(case), file.today.checked_add_days(A_WEEK)?)?;
     let on = local_day(case.updated_at);
     Some(draft.done_by("updateCase").since(on, Origin::from(case), Returns::AfterAWeek))
+}
+
+/// The role that chooses a child's worker. A team manager sees only the cases of their teams.
+pub(super) const fn allocator(case: &Case) -> &'static str {
+    if case.team.is_some() { TEAM_MANAGER } else { PANEL_ADMINISTRATOR }
 }

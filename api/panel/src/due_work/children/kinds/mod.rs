@@ -6,6 +6,7 @@ mod allocation;
 mod carers_staff;
 mod decided_outside;
 mod emergency;
+mod handover;
 mod next_step;
 mod occasions;
 mod oversight;
@@ -30,6 +31,7 @@ pub(super) const KINDS: &[Kind] = &[
     signatures::KIND,
     carers_staff::KIND,
     allocation::KIND,
+    handover::KIND,
     oversight::KIND,
     access::KIND,
 ];
