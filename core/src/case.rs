@@ -62,6 +62,74 @@ pub struct Case<I: Ids> {
     /// Whether it is hidden from everyone without access to it.
     #[serde(default)]
     pub restricted: bool,
+    /// Why it is restricted, oldest first, and each cause once. Versions before 2.0 did not store this.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub restrictions: Vec<Restriction>,
+}
+
+codes! {
+    RestrictionCause: "Why a case is restricted.";
+    Person = "person": "A person restricted it here.",
+    CaseSystem = "case_system": "The case system restricts the record, as its list or its sync said.",
+    AwaitingList = "awaiting_list": "An import created the case, and no good list of restricted records has cleared it yet.",
+    Adoption = "adoption": "The server sealed it after an adoption order.",
+    Unknown = "unknown": "The cause was not recorded, or a restore lost it.",
+}
+
+/// One reason for which a case is restricted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Restriction {
+    /// The reason.
+    pub cause: RestrictionCause,
+    /// The day on which it began.
+    pub on: NaiveDate,
+    /// The id of the import, if that took the case from staff who could open it before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hidden_by_import: Option<String>,
+}
+
+impl Restriction {
+    /// A restriction that begins on this day.
+    pub const fn new(cause: RestrictionCause, on: NaiveDate) -> Self {
+        Self { cause, on, hidden_by_import: None }
+    }
+}
+
+impl<I: Ids> Case<I> {
+    /// Its restriction for this cause.
+    pub fn restriction(&self, cause: RestrictionCause) -> Option<&Restriction> {
+        self.restrictions.iter().find(|it| it.cause == cause)
+    }
+
+    /// Whether it is restricted for this cause, and for no other.
+    pub fn is_restricted_only_by(&self, cause: RestrictionCause) -> bool {
+        matches!(self.restrictions.as_slice(), [only] if only.cause == cause)
+    }
+
+    /// Restricts it. A cause that it already has keeps its day.
+    pub fn restrict(&mut self, new: Restriction) {
+        // An earlier restriction without a cause must outlast the new one.
+        if self.restricted && self.restrictions.is_empty() {
+            self.restrictions.push(Restriction::new(RestrictionCause::Unknown, new.on));
+        }
+        if self.restriction(new.cause).is_none() {
+            self.restrictions.push(new);
+        }
+        self.restricted = true;
+    }
+
+    /// Ends one cause. The case opens only if it has no other.
+    pub fn lift(&mut self, cause: RestrictionCause) {
+        self.restricted &= !self.is_restricted_only_by(cause);
+        self.restrictions.retain(|it| it.cause != cause);
+    }
+
+    /// Ends every cause.
+    pub fn lift_all(&mut self) {
+        self.restricted = false;
+        self.restrictions.clear();
+    }
 }
 
 /// The further details of a case. The program that imports cases chooses `M`, the type of its marks.

@@ -1,4 +1,4 @@
-//! How long the record of a child is kept, and whether it is sealed after an adoption.
+//! How long the record of a child is kept.
 //!
 //! Invariant: a missing date never shortens a period.
 
@@ -39,19 +39,6 @@ impl RetentionBasis {
     }
 }
 
-/// What happens to the case of an adopted child.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Sealing {
-    /// A task proposes to restrict it.
-    #[default]
-    Propose,
-    /// The server restricts it.
-    Automatic,
-    /// Nothing.
-    Off,
-}
-
 /// A council's settings. The default is the law.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -62,8 +49,6 @@ pub struct RetentionSettings {
     pub years_from_death: u16,
     /// Years from the adoption order.
     pub years_from_adoption: u16,
-    /// What happens after an adoption.
-    pub sealing: Sealing,
 }
 
 impl Default for RetentionSettings {
@@ -72,7 +57,6 @@ impl Default for RetentionSettings {
             years_from_birth: RetentionBasis::Birth.statutory_years(),
             years_from_death: RetentionBasis::Death.statutory_years(),
             years_from_adoption: RetentionBasis::Adoption.statutory_years(),
-            sealing: Sealing::default(),
         }
     }
 }

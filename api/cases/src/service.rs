@@ -162,6 +162,7 @@ pub(crate) async fn create(
         created_at: work.now,
         updated_at: work.now,
         restricted: false,
+        restrictions: Vec::new(),
     };
     refuse_new(&claimed_posts(caller, &people), &case)?;
     name_people(&mut case, people, services.today());

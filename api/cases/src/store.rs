@@ -32,8 +32,9 @@ row! {
             family_name_key: folded(case.family_name.as_deref()),
             details: Document(case.details.clone()),
             people_key: case_people::search_key(case),
+            restrictions: Document(serde_json::json!(case.restrictions)),
         }
-        read { details: details.0 }
+        read { details: details.0, restrictions: restrictions.read()? }
     }
     create case_create_in_txn;
     update case_update_in_txn;
@@ -69,6 +70,7 @@ macro_rules! shown_columns {
             family_name_key,
             WithoutMember::new(details, "imported".into_sql::<Text>()),
             people_key,
+            restrictions,
         )
     }};
 }

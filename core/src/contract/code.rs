@@ -70,6 +70,10 @@ pub mod task {
     pub const APPROVE_MINUTES: &str = "approve_minutes";
     /// The child's social worker has left, or a task waits for one.
     pub const ALLOCATE_WORKER: &str = "allocate_social_worker";
+    /// The case system names two social workers for a child.
+    pub const SETTLE_WORKER: &str = "settle_social_worker";
+    /// A child has a new social worker, and no record gives their team.
+    pub const ALLOCATE_TEAM: &str = "allocate_team";
     /// A child was adopted, and their case is not restricted.
     pub const SEAL_CASE: &str = "seal_adopted_case";
     /// A child or one of their tasks is hidden from everyone who is responsible. Reports do not count it.
@@ -87,13 +91,15 @@ pub mod task {
     /// The notice that an item is heard earlier, and its papers stay due on the day that was given.
     pub const DEADLINE_KEPT: &str = "papers_deadline_kept";
     /// The actions that only chase a next step. Reports do not count them.
-    pub const CHASING: [&str; 7] = [
+    pub const CHASING: [&str; 9] = [
         NOT_REACHED,
         FIND_SITTING,
         BOOK_AGAIN,
         SEND_RECOMMENDATION,
         OBTAIN_DECISION,
         ALLOCATE_WORKER,
+        SETTLE_WORKER,
+        ALLOCATE_TEAM,
         SEAL_CASE,
     ];
 }

@@ -30,6 +30,7 @@ diesel::table! {
         worker_left_out -> Nullable<Text>,
         people_left_out -> Nullable<Text>,
         upgraded_at -> Nullable<Stamp>,
+        restrictions -> JsonDoc,
     }
 }
 

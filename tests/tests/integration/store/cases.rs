@@ -40,6 +40,7 @@ pub fn case(reference: &str, family_name: &str) -> Case {
         created_at: moment(),
         updated_at: moment(),
         restricted: false,
+        restrictions: Vec::new(),
     }
 }
 

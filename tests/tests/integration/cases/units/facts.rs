@@ -41,6 +41,7 @@ fn case() -> Case {
         created_at: DateTime::<Utc>::default(),
         updated_at: DateTime::<Utc>::default(),
         restricted: false,
+        restrictions: Vec::new(),
     }
 }
 
