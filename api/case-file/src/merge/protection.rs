@@ -2,8 +2,10 @@
 
 use permanence_cases::access::record::CaseAccess;
 use permanence_cases::holds::record::Hold;
+use permanence_cases::protections::causes::{Restriction, RestrictionCause, store_in_txn};
 use permanence_cases::record::Case;
-use permanence_service::{Caller, ServiceError, Unit};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::{CaseAccessId, CaseId, HoldId};
 
 use super::record::Before;
@@ -12,19 +14,22 @@ use crate::tables::CaseFile;
 /// The reason of a copy. The original one may name the other child.
 const SHARED: &str = "It applied while this case was merged with another one.";
 
-/// Restricts a case because the other one is restricted.
+/// Gives a case the restrictions of the other one.
 pub(super) async fn restrict(
     unit: &mut Unit<'_>,
     case: Case,
     other: &Case,
 ) -> Result<Case, ServiceError> {
-    if case.restricted || !other.restricted {
+    let mut after = case.clone();
+    other.restrictions.iter().for_each(|it| after.restrict(it.clone()));
+    if other.restricted && other.restrictions.is_empty() {
+        after.restrict(Restriction::new(RestrictionCause::Unknown, local_day(unit.now)));
+    }
+    if after == case {
         return Ok(case);
     }
-    // The feed shows only this operation to clients without access, so that they hide their copies.
-    let caller = Caller { operation: "setCaseRestriction", ..unit.caller.clone() };
-    let why = "The case was merged with a restricted case.".to_owned();
-    Unit::new(unit.tx, &caller, unit.now).update(Case { restricted: true, ..case }, Some(why)).await
+    let why = "The case was merged with a restricted case.";
+    store_in_txn(unit.tx, unit.caller, unit.now, after, why).await
 }
 
 /// Ends the access to a case that was not restricted, which would otherwise open the records of the restricted duplicate.

@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::merged::{Duplicate, duplicates};
 use permanence_cases::protections::service::logged;
 use permanence_cases::record::Case;
+use permanence_cases::retention::sealing::seal_changed;
 use permanence_cases::service::case_of;
 use permanence_cases::store::{case_get, case_lock_in_txn, case_remaining};
 use permanence_core::care::Teller;
@@ -205,8 +206,13 @@ pub(super) async fn store(
     why: String,
 ) -> Result<(), ServiceError> {
     let ids = cases.each_ref().map(|case| (case.id.untyped(), case.external_refs()));
+    let both = cases.each_ref().map(|case| case.id);
     for case in cases {
         unit.update(case, Some(why.clone())).await?;
+    }
+    // An adoption can have moved, or have lost the return to care that kept its case open.
+    for id in both {
+        seal_changed(unit, id).await?;
     }
     let ids = ids.each_ref().map(|(case, refs)| (*case, refs.as_slice()));
     claim_together_in_txn(unit.tx, unit.caller, ReferredKind::Case, &ids).await

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::care::EndReason;
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{
@@ -11,6 +12,7 @@ use permanence_service::{
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::{CareEventId, CaseId};
 use permanence_store::{Conn, StoreError};
+use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
 use super::kinds::{CareEventKind, faults};
@@ -23,7 +25,9 @@ use crate::closure::{refuse_after_closure, reopen_for_return};
 use crate::facts::child::child_load;
 use crate::merged::unmerged_in_txn;
 use crate::owners::Foreign;
+use crate::protections::service::log_changes;
 use crate::record::Case;
+use crate::retention::sealing::seal_changed;
 pub use crate::service::case_of;
 use crate::store::case_lock_in_txn;
 
@@ -80,7 +84,8 @@ pub async fn add_event(
     }
     let work = services.work(caller);
     let event = new.event(case_id, work.now);
-    work.create(once, async move |unit| {
+    let may_seal = ends_in_adoption(&event);
+    let created = work.create(once, async move |unit| {
         let case = unmerged_in_txn(unit, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
         refuse_used_id(unit, &event).await?;
@@ -88,9 +93,21 @@ pub async fn add_event(
         reopen_for_return(unit, case, &event).await?;
         care_event_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&event)).await?;
         unit.audit(&event, None)?;
+        if may_seal {
+            seal_changed(unit, case_id).await?;
+        }
         Ok(event)
-    })
-    .await
+    });
+    let created = created.await?;
+    if may_seal {
+        log_changes(services, &caller.council).await;
+    }
+    Ok(created)
+}
+
+fn ends_in_adoption(event: &CareEvent) -> bool {
+    let end = event.details.get("end").and_then(|it| EndReason::deserialize(it).ok());
+    event.kind == CareEventKind::Episode.as_str() && end.is_some_and(EndReason::is_adoption)
 }
 
 /// Episodes decide whether the child is in care, and when the post of the carers' staff ends.
@@ -200,7 +217,7 @@ pub async fn update_event(
         let mut event = before.clone();
         (change.edit)(&mut event)?;
         if event == before {
-            return Ok(before);
+            return Ok((before, false));
         }
         let kind =
             CareEventKind::parse(&event.kind).ok_or(StoreError::Corrupt("a care event's kind"))?;
@@ -212,9 +229,16 @@ pub async fn update_event(
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
         check_post(unit, &case, &event)?;
         reopen_for_return(unit, case, &event).await?;
-        unit.update(event, change.why).await
+        let event = unit.update(event, change.why).await?;
+        // It can end in an adoption now, or no longer be a return to care.
+        let is_sealed = kind == CareEventKind::Episode && seal_changed(unit, case_id).await?;
+        Ok((event, is_sealed))
     });
-    changed.await
+    let (event, is_sealed) = changed.await?;
+    if is_sealed {
+        log_changes(services, &caller.council).await;
+    }
+    Ok(event)
 }
 
 audited!(CareEvent as CARE_EVENT, case_id);

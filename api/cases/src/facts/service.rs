@@ -1,6 +1,7 @@
 //! Setting facts on a case by name.
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_core::facts::Dictionary;
 use permanence_core::{FactName, Facts};
 use permanence_service::fact_sheet::sentence;
@@ -17,6 +18,8 @@ use super::store::case_fact_get;
 use crate::facts::child::child_load;
 use crate::imported::SOURCE_FACTS;
 use crate::merged::unmerged_in_txn;
+use crate::protections::service::log_changes;
+use crate::retention::sealing::seal_changed;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewFact {
@@ -92,9 +95,16 @@ pub async fn put_fact(
             version: before.map_or(0, |before| before.version),
             withdrawn_on: None,
         };
-        unit.update(fact, None).await
+        let fact = unit.update(fact, None).await?;
+        let is_sealed =
+            fact.name.as_str() == ADOPTION_ORDER_ON && seal_changed(unit, case_id).await?;
+        Ok((fact, is_sealed))
     });
-    stored.await
+    let (fact, is_sealed) = stored.await?;
+    if is_sealed {
+        log_changes(services, &caller.council).await;
+    }
+    Ok(fact)
 }
 
 /// Withdraws a fact that was set by mistake. The values of the other sources apply again, if there are any.

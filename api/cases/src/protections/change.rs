@@ -3,16 +3,17 @@
 use std::collections::BTreeMap;
 
 use futures_util::future::LocalBoxFuture;
-use permanence_service::{Caller, ServiceError, Unit};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::{CaseAccessId, HoldId};
 
+use super::causes::{Restriction, RestrictionCause, store_in_txn};
 use super::record::Protections;
 use crate::protections::access::record::CaseAccess;
-use crate::protections::access::service::{NewAccess, RESTRICT, granted};
+use crate::protections::access::service::{NewAccess, granted};
 use crate::protections::access::store::case_access_get;
 use crate::protections::holds::record::Hold;
 use crate::protections::holds::store::hold_get;
-use crate::record::Case;
 use crate::store::case_of;
 
 const REASON: &str = "Brought back after a restore, which lost the reason.";
@@ -22,6 +23,8 @@ const REASON: &str = "Brought back after a restore, which lost the reason.";
 pub struct Change {
     stored: Protections,
     restricted: bool,
+    /// The causes of a restriction that the database lacks. Without them, an import could lift what a person has restricted.
+    new_causes: Vec<Restriction>,
     holds: BTreeMap<HoldId, Hold>,
     access: BTreeMap<CaseAccessId, CaseAccess>,
     /// Staff whom only the older database names. Their posts must not open the case.
@@ -50,8 +53,11 @@ impl Change {
         {
             ended.revoked_at = Some(ended.updated_at);
         }
+        let mut new_causes: Vec<_> = lines.iter().flat_map(|it| it.restrictions.clone()).collect();
+        new_causes.retain(|new| stored.restrictions.iter().all(|it| it.cause != new.cause));
         Self {
             replaced,
+            new_causes,
             restricted: lines.iter().any(|it| it.restricted),
             holds: lines.iter().flat_map(|it| &it.holds).map(|it| (it.id, it.clone())).collect(),
             access,
@@ -64,6 +70,7 @@ impl Change {
     pub fn protecting(&self) -> Self {
         let mut part = Self { replaced: self.replaced.clone(), ..self.none() };
         part.restricted |= self.restricted;
+        part.new_causes.clone_from(&self.new_causes);
         part.holds.extend(self.holds.clone());
         part.access.extend(
             self.access.iter().filter(|(_, it)| self.closes(it)).map(|(id, it)| (*id, it.clone())),
@@ -126,6 +133,7 @@ impl Change {
     pub fn is_empty(&self) -> bool {
         let state = |it: &CaseAccess| (it.id, it.revoked_at.is_some());
         self.restricted == self.stored.restricted
+            && self.new_causes.is_empty()
             && self.replaced.is_empty()
             && self.holds.keys().eq(self.stored.holds.iter().map(|it| &it.id))
             && self.access.values().map(state).eq(self.stored.access.iter().map(state))
@@ -177,12 +185,17 @@ impl Change {
                 let revoked = CaseAccess { revoked_at: Some(now), ..granted(unit, case_id, new) };
                 unit.create(&revoked, None).await?;
             }
-            if self.restricted != self.stored.restricted {
-                // Followers learn of a restriction by this operation.
-                let caller = Caller { operation: RESTRICT, ..unit.caller.clone() };
-                let case = case_of(unit.tx, &caller, case_id).await?;
-                let case = Case { restricted: self.restricted, ..case };
-                Unit::new(unit.tx, &caller, now).update(case, why()).await?;
+            if self.restricted != self.stored.restricted || !self.new_causes.is_empty() {
+                let mut case = case_of(unit.tx, unit.caller, case_id).await?;
+                // The log is newer, so it also has the causes that an earlier version did not store.
+                if !self.restricted || case.restrictions.is_empty() {
+                    case.lift_all();
+                }
+                self.new_causes.into_iter().for_each(|it| case.restrict(it));
+                if self.restricted && !case.restricted {
+                    case.restrict(Restriction::new(RestrictionCause::Unknown, local_day(now)));
+                }
+                store_in_txn(unit.tx, unit.caller, now, case, REASON).await?;
             }
             Ok(())
         })

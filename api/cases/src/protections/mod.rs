@@ -4,10 +4,13 @@
 //! never reused, so comparing them shows whether the line or the database is newer.
 
 pub mod access;
+pub mod causes;
 pub mod change;
 pub mod holds;
 pub mod lost;
 pub mod record;
 pub mod returned;
 pub mod service;
+pub mod start;
 mod store;
+pub mod store_causes;

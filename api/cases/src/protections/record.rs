@@ -8,6 +8,7 @@ use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 
 use crate::protections::access::record::CaseAccess;
+use crate::protections::causes::Restriction;
 use crate::protections::holds::record::Hold;
 
 /// A case, or `None` for the whole council.
@@ -24,6 +25,9 @@ pub struct Protections {
     pub protects: Vec<Protected>,
     pub position: i64,
     pub restricted: bool,
+    /// Why it is restricted. Versions before 2.0 did not log that.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub restrictions: Vec<Restriction>,
     /// Those that are not released.
     pub holds: Vec<Hold>,
     /// Access and exclusions. A revoked grant keeps a post from giving access.
@@ -50,8 +54,10 @@ impl Protections {
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
         let state = |it: &CaseAccess| (it.id, it.revoked_at.is_some());
+        let cause = |it: &Restriction| it.cause;
         self.protects == other.protects
             && self.restricted == other.restricted
+            && self.restrictions.iter().map(cause).eq(other.restrictions.iter().map(cause))
             && self.named == other.named
             && self.holds.iter().map(|it| it.id).eq(other.holds.iter().map(|it| it.id))
             && self.access.iter().map(state).eq(other.access.iter().map(state))

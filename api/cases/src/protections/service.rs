@@ -22,14 +22,19 @@ use crate::store::{case_get, case_remaining};
 
 const LOG_TARGET: &str = "permanence_api::redactions";
 
-/// Awaits a change of protections, and logs it before the caller gets the response. It is committed by then, so a failure of
-/// the log does not fail the request.
+/// Awaits a change of protections, and logs it before the caller gets the response.
 pub async fn logged<T, E>(
     services: &Services,
     council: &CouncilCode,
     change: impl Future<Output = Result<T, E>>,
 ) -> Result<T, E> {
     let done = change.await?;
+    log_changes(services, council).await;
+    Ok(done)
+}
+
+/// Logs the changes of protections. They are committed by now, so a failure of the log does not fail the request.
+pub async fn log_changes(services: &Services, council: &CouncilCode) {
     if let Err(fault) = keep(services, council).await {
         services.logs.with(council, |it| it.alerts.is_failing = true);
         tracing::error!(
@@ -37,7 +42,6 @@ pub async fn logged<T, E>(
             "the destruction log could not be written; the server will try again"
         );
     }
-    Ok(done)
 }
 
 /// Adds the changes that the file of the log lacks.
@@ -94,14 +98,14 @@ pub(super) async fn stored(
     of: Protected,
 ) -> Result<Option<Protections>, StoreError> {
     let (mut protects, mut restricted, mut access) = (vec![None], false, Vec::new());
-    let mut named = Vec::new();
+    let (mut named, mut restrictions) = (Vec::new(), Vec::new());
     if let Some(id) = of {
         let own = case_get(conn, council, &CaseScope::all(), id).await?;
         let Some(case) = case_remaining(conn, council, own).await? else { return Ok(None) };
         let filter = AccessFilter { case_id: Some(case.id), ..AccessFilter::default() };
         access = case_access_list(conn, council, &filter, None, ALL_ROWS).await?;
         protects = with_duplicates(&case).into_iter().map(Some).collect();
-        restricted = case.restricted;
+        (restricted, restrictions) = (case.restricted, case.restrictions);
         named.extend(other_staff(&case.details, local_day(case.updated_at)));
         named.extend(case.social_worker);
     }
@@ -115,6 +119,7 @@ pub(super) async fn stored(
         protects,
         position,
         restricted,
+        restrictions,
         holds,
         access,
         named,

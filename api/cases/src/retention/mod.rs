@@ -1,13 +1,12 @@
-//! How long each case is kept, and which cases of adopted children are not sealed.
+//! How long each case is kept, and the sealing of adopted children's cases.
 //!
-//! Both follow from the records as they are, so imports, corrections and merges need no code of their own.
+//! The period follows from the records as they are, so imports, corrections and merges need no code of their own.
 //!
 //! Unfiltered lists leave retention out, because it would read every care event of a page.
 
 pub mod record;
 pub mod sealing;
 pub mod service;
-mod store;
 pub mod views;
 
 pub use crate::protections::holds::service::{has_any_hold, is_on_hold};

@@ -1,33 +1,46 @@
-//! Finds the cases of adopted children that are not restricted, and restricts them.
+//! Seals the case of an adopted child in the transaction that stores the adoption.
+//!
+//! A correction does not lift the seal, or anyone who can edit an episode could open the case. A person lifts it, or the undo of
+//! the import that set it.
 
 use std::collections::HashMap;
-use std::sync::Arc;
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
+use futures_util::future::LocalBoxFuture;
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
-use permanence_core::retention::{Adopted, RetentionSettings, Sealing};
+use permanence_core::contract::fact::BECAME_LOOKED_AFTER_ON;
+use permanence_core::retention::{Adopted, RetentionSettings};
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{Caller, ServiceError, Services};
-use permanence_store::ids::{AnyId, CaseId};
-use permanence_store::{Conn, StoreError};
+use permanence_service::signs::store::signs_of_cases;
+use permanence_service::signs::{EPISODE, Sign};
+use permanence_service::{Caller, JOBS_ACTOR, ServiceError, Services, Unit};
+use permanence_store::ids::{CaseId, ImportId};
+use permanence_store::of_cases::CASES;
+use permanence_store::{Conn, StoreError, Tx};
 
 use super::service::of_cases;
-use super::store::restriction_changes;
-use crate::care_history::history::EPISODE;
-use crate::care_history::store::care_event_list_for_cases;
-use crate::merged::merged_into;
-use crate::protections::access::service::{RESTRICT, set};
-use crate::record::{Case, CaseStatus};
+use crate::protections::access::service::{RESTRICT, admit};
+use crate::protections::causes::{Restriction, RestrictionCause, is_waiting, store_in_txn};
+use crate::protections::service::logged;
+use crate::protections::store_causes::{RestrictionChange, restriction_changes};
+use crate::record::{Case, CaseStatus, merged_into};
+use crate::store::case_list_by_ids;
 
-/// The case of an adopted child that is not restricted.
+const REASON: &str = "Sealed after the adoption order.";
+
+/// How the seal of a case differs from its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Unsealed {
-    pub adopted: Adopted,
-    /// Whether the server restricts it. Otherwise a person decides.
-    pub is_automatic: bool,
+pub enum Unsealed {
+    /// The server seals it.
+    Due,
+    /// It is open, and a person decides: the order has no date, or the child is back in care.
+    Doubtful(Adopted),
+    /// It is sealed, and no record shows an adoption.
+    Unfounded,
 }
 
-/// Those of the cases that should be sealed. A case whose restriction was lifted since the order is not among them.
+/// Those of the cases whose seal differs from their records, unless a person has lifted it.
 pub async fn unsealed(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -35,47 +48,165 @@ pub async fn unsealed(
     settings: RetentionSettings,
     today: NaiveDate,
 ) -> Result<HashMap<CaseId, Unsealed>, StoreError> {
-    if settings.sealing == Sealing::Off || cases.is_empty() {
-        return Ok(HashMap::new());
-    }
-    let (mut found, mut open) = (HashMap::new(), Vec::new());
-    for (case, it) in cases.iter().zip(of_cases(conn, council, cases, settings, today).await?) {
-        let adopted = it.life.adopted.filter(|it| it.day() <= Some(today));
-        if let Some(adopted) = adopted.filter(|_| !case.restricted && merged_into(case).is_none()) {
-            // Without the day of an order, the adoption may be a misread text, or only planned.
-            let is_automatic = settings.sealing == Sealing::Automatic && adopted.day().is_some();
-            found.insert(case.id, Unsealed { adopted, is_automatic });
-            open.extend((is_automatic && case.status == CaseStatus::Open).then_some(case.id));
-        }
-    }
-    if found.is_empty() {
+    let mut found = HashMap::new();
+    if cases.is_empty() {
         return Ok(found);
     }
-    // A restriction would take a child who has returned to care off the lists of their team.
-    for event in care_event_list_for_cases(conn, council, &open).await? {
-        if let Some(it) = found.get_mut(&event.case_id)
-            && event.kind == EPISODE
-            && event.started_on > it.adopted.day()
-        {
-            it.is_automatic = false;
-        }
+    for (case, it) in cases.iter().zip(of_cases(conn, council, cases, settings, today).await?) {
+        let is_sealed = case.restriction(RestrictionCause::Adoption).is_some();
+        // The server's start gives an earlier version's restriction its cause, which may be the seal.
+        let lacks_cause = case.restricted && case.restrictions.is_empty();
+        let state = match it.life.adopted {
+            _ if merged_into(case).is_some() || lacks_cause => None,
+            None => is_sealed.then_some(Unsealed::Unfounded),
+            Some(adopted) if is_sealed || adopted.day() > Some(today) => None,
+            Some(adopted) => without_seal(conn, council, case, adopted, today).await?,
+        };
+        found.extend(state.map(|it| (case.id, it)));
     }
-    // These cases are not restricted, so the last change of each restriction lifted it.
-    let ids: Vec<AnyId> = found.keys().map(|id| id.untyped()).collect();
-    let changes = restriction_changes(conn, council, &ids).await?;
-    found.retain(|id, it| {
-        let mut own = changes.iter().filter(|(case, _)| *case == Some(*id));
-        own.all(|(_, at)| Some(local_day(*at)) < it.adopted.day())
-    });
     Ok(found)
 }
 
-/// Restricts a case as the server, unless it has changed since it was read. Its social worker keeps access.
-pub async fn seal(services: &Services, caller: &Caller, case: &Case) -> Result<(), ServiceError> {
+async fn without_seal(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case: &Case,
+    adopted: Adopted,
+    today: NaiveDate,
+) -> Result<Option<Unsealed>, StoreError> {
+    // Without the day of an order, the adoption may be a misread text, or only planned. A restriction would take a child who has
+    // returned to care off the lists of their team.
+    let is_doubtful = match adopted.day() {
+        Some(day) => is_back_in_care(conn, council, case, day, today).await?,
+        None => true,
+    };
+    if is_doubtful && case.restricted {
+        return Ok(None);
+    }
+    let changes = restriction_changes(conn, council, case.id).await?;
+    let is_lifted = changes.iter().tuple_windows().any(|(before, after)| {
+        let is_by_person = !after.restricted && after.by != JOBS_ACTOR;
+        let is_after_order = Some(local_day(after.at)) >= adopted.day();
+        is_by_person && is_after_order && (is_doubtful || may_be_seal(before))
+    });
+    let state = if is_doubtful { Unsealed::Doubtful(adopted) } else { Unsealed::Due };
+    Ok((!is_lifted).then_some(state))
+}
+
+/// Lifting another restriction says nothing about an adoption that was recorded later. Versions before 2.0 stored no cause.
+fn may_be_seal(RestrictionChange { restrictions, .. }: &RestrictionChange) -> bool {
+    restrictions.is_empty() || restrictions.iter().any(|it| it.cause == RestrictionCause::Adoption)
+}
+
+async fn is_back_in_care(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case: &Case,
+    order_on: NaiveDate,
+    today: NaiveDate,
+) -> Result<bool, StoreError> {
+    if case.status != CaseStatus::Open {
+        return Ok(false);
+    }
+    let start = |it: &Sign| match it.kind == EPISODE {
+        true => it.started_on,
+        false => it.listed_day(BECAME_LOOKED_AFTER_ON),
+    };
+    let all = signs_of_cases(conn, council, &[case.id], &[case.id], today).await?;
+    Ok(all.values().flatten().any(|it| start(it) > Some(order_on)))
+}
+
+/// Those of some cases that the server must seal. It loads only the cases with an order.
+pub(crate) async fn due(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+    today: NaiveDate,
+) -> Result<Vec<Case>, StoreError> {
+    let has_order =
+        |signs: &[Sign]| signs.iter().any(|it| matches!(it.adopted(), Some(Adopted::On(_))));
+    let signs = signs_of_cases(conn, council, ids, &[], today).await?;
+    let ids =
+        signs.iter().filter(|(_, all)| has_order(all)).filter_map(|(id, _)| *id).collect_vec();
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut cases = case_list_by_ids(conn, council, &ids).await?;
+    cases.retain(|it| it.restriction(RestrictionCause::Adoption).is_none());
+    let found = unsealed(conn, council, &cases, RetentionSettings::default(), today).await?;
+    cases.retain(|it| found.get(&it.id) == Some(&Unsealed::Due));
+    cases.sort_by_key(|it| it.id);
+    Ok(cases)
+}
+
+/// Seals those of these cases that are due, as the server, and returns whether there were any. The caller must then log the
+/// changes. `import` is the one whose undo lifts these seals again.
+pub fn seal_in_txn<'a>(
+    tx: &'a mut Tx,
+    server: Caller,
+    now: DateTime<Utc>,
+    ids: &'a [CaseId],
+    import: Option<ImportId>,
+) -> LocalBoxFuture<'a, Result<bool, ServiceError>> {
+    Box::pin(async move {
+        let (server, today) = (Caller { operation: RESTRICT, ..server }, local_day(now));
+        let (hidden_by_import, mut is_any) = (import.map(|it| it.to_string()), false);
+        let seal = Restriction { cause: RestrictionCause::Adoption, on: today, hidden_by_import };
+        for ids in ids.chunks(CASES) {
+            for mut case in due(tx, &server.council, ids, today).await? {
+                // Another restriction may have left the worker out.
+                let keeps_worker = !case.restricted || is_waiting(&case);
+                case.restrict(seal.clone());
+                let case = store_in_txn(tx, &server, now, case, REASON).await?;
+                if keeps_worker && case.social_worker.is_some() {
+                    admit(&mut Unit::new(tx, &server, now), &case, None, true, REASON).await?;
+                }
+                is_any = true;
+            }
+        }
+        Ok(is_any)
+    })
+}
+
+/// The same for a case whose records a request has changed.
+pub async fn seal_changed(unit: &mut Unit<'_>, id: CaseId) -> Result<bool, ServiceError> {
+    let request_id = unit.caller.request_id.clone();
+    let server = Caller { request_id, ..Caller::of_jobs(unit.council) };
+    seal_in_txn(unit.tx, server, unit.now, &[id], None).await
+}
+
+/// Seals cases whose records have not changed: the day of their order has come, or an earlier version left them open.
+pub async fn seal(
+    services: &Services,
+    caller: &Caller,
+    ids: Vec<CaseId>,
+) -> Result<(), ServiceError> {
     let request_id = caller.request_id.clone();
-    // Followers learn of a restriction by this operation.
-    let server = Caller { request_id, operation: RESTRICT, ..Caller::of_jobs(&caller.council) };
-    let (seen, reason) = (case.version, "Sealed after the adoption order.".to_owned());
-    let admits = Arc::new(move |version: i64| version == seen);
-    set(services, &server, case.id, admits, true, None, reason).await.map(|_| ())
+    let server = Caller { request_id, ..Caller::of_jobs(&caller.council) };
+    let sealed = services.work(&server).write(async move |unit| {
+        seal_in_txn(unit.tx, unit.caller.clone(), unit.now, &ids, None).await.map(drop)
+    });
+    logged(services, &caller.council, sealed).await
+}
+
+/// Lifts the seals that an import has set on existing cases, once its undo has withdrawn their adoptions. Returns whether there
+/// were any.
+pub async fn undo_seals_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    now: DateTime<Utc>,
+    ids: &[CaseId],
+    import: ImportId,
+) -> Result<bool, ServiceError> {
+    let (import, server) = (Some(import.to_string()), Caller::of_jobs(council));
+    let mut cases = case_list_by_ids(tx, council, ids).await?;
+    cases.retain(|case| {
+        case.restriction(RestrictionCause::Adoption).is_some_and(|it| it.hidden_by_import == import)
+    });
+    let found = unsealed(tx, council, &cases, RetentionSettings::default(), local_day(now)).await?;
+    for mut case in cases.into_iter().filter(|it| found.contains_key(&it.id)) {
+        case.lift(RestrictionCause::Adoption);
+        store_in_txn(tx, &server, now, case, "The import of the adoption was undone.").await?;
+    }
+    Ok(!found.is_empty())
 }

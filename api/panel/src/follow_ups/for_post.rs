@@ -12,7 +12,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::completion::Completion;
 use super::owner::Owner;
-use super::record::{ABOUT_ACCESS, FollowUp, FollowUpKind};
+use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUp, FollowUpKind};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
@@ -48,7 +48,8 @@ impl Completion {
 
 /// The permission without which no one closes or changes a task.
 pub(super) fn right_to_change(task: &FollowUp) -> Right {
-    match task.code == *SEAL_CASE || ABOUT_ACCESS.contains(&task.code.as_str()) {
+    let code = task.code.as_str();
+    match code == SEAL_CASE || ABOUT_ACCESS.contains(&code) || ABOUT_RESTRICTIONS.contains(&code) {
         true => Right::AccessManage,
         false => Right::ActionsWrite,
     }

@@ -39,6 +39,18 @@ pub(crate) const CHECK_ACCESS: &str = "check_case_access";
 /// A restricted child is overdue, and no one above their social worker can see that.
 pub(crate) const OVERSEE_CHILD: &str = "oversee_restricted_child";
 
+/// The records of a sealed case no longer show an adoption.
+pub(crate) const CHECK_SEAL: &str = "check_seal";
+
+/// New cases stay restricted, because no good list of restricted records has cleared them.
+pub(crate) const CHECK_WAITING: &str = "check_waiting_cases";
+
+/// An import has restricted cases that staff could open before.
+pub(crate) const CHECK_IMPORTED: &str = "check_imported_restrictions";
+
+/// The head of service's tasks about the restrictions of several cases. Reports do not count them.
+pub const ABOUT_RESTRICTIONS: [&str; 2] = [CHECK_WAITING, CHECK_IMPORTED];
+
 /// The code of the task to mend a sync that has gone quiet.
 pub const RESTORE_SYNC: &str = "restore_sync";
 
@@ -46,7 +58,7 @@ pub const RESTORE_SYNC: &str = "restore_sync";
 pub const CHECK_RESTORED: &str = "check_restored_protections";
 
 /// The tasks that those who manage access get even if the case is hidden from them. Reports do not count them.
-pub const ABOUT_ACCESS: [&str; 3] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD];
+pub const ABOUT_ACCESS: [&str; 4] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD, CHECK_SEAL];
 
 /// Status by which a list of tasks is filtered. It has the statuses of the responses, and `completed` for both kinds of
 /// completion.

@@ -65,7 +65,7 @@ impl Sign {
     }
 
     /// A date among the facts of an imported list.
-    fn listed_day(&self, name: &str) -> Option<NaiveDate> {
+    pub fn listed_day(&self, name: &str) -> Option<NaiveDate> {
         let mut facts = self.content.as_array().filter(|_| self.kind == LIST)?.iter();
         day_in(facts.find(|fact| fact.get("name").is_some_and(|it| it == name))?, "value")
     }

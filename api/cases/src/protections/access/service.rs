@@ -4,9 +4,10 @@ use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_service::access::readers::Guard;
 use permanence_service::access::store_readers::guards;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{
-    Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, case_people, current,
+    Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, current,
 };
 use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
@@ -14,10 +15,10 @@ use permanence_store::ids::{CaseAccessId, CaseId};
 use super::record::{AccessFilter, CaseAccess, Grant, Loan};
 use super::store::{case_access_get, case_access_list, restricted_case_list};
 use crate::merged::unmerged_in_txn;
+use crate::protections::causes::{self, RestrictionCause, is_waiting};
 use crate::protections::service::logged;
 use crate::record::Case;
-use crate::store::{case_get, case_of};
-use crate::users::user_id;
+use crate::store::case_of;
 
 /// The operation in the audit log that sets or lifts a restriction.
 pub const RESTRICT: &str = "setCaseRestriction";
@@ -67,7 +68,7 @@ pub(super) async fn guard_of(
     Ok(guards(conn, council, &[case_id], now).await?.remove(&case_id).unwrap_or_default())
 }
 
-/// Restricts a case, or ends its restriction. People who already have access keep it.
+/// Restricts a case, or ends its restriction with all its causes. People who already have access keep it.
 pub async fn set(
     services: &Services,
     caller: &Caller,
@@ -79,38 +80,54 @@ pub async fn set(
 ) -> Result<Restriction, ServiceError> {
     let changed = services.work(caller).write(async move |unit| {
         let mut case = current(Some(unmerged_in_txn(unit, case_id).await?), &admits)?;
-        let is_change = case.restricted != restricted;
-        if is_change {
-            case.restricted = restricted;
+        let (is_new, before) = (!case.restricted || is_waiting(&case), case.clone());
+        match restricted {
+            true => case
+                .restrict(causes::Restriction::new(RestrictionCause::Person, local_day(unit.now))),
+            false => case.lift_all(),
+        }
+        if case != before {
             case = unit.update(case, Some(reason.clone())).await?;
         }
-        let guard = guard_of(unit.tx, unit.council, case_id, unit.now).await?;
-        let mut access: Vec<CaseAccess> = guard.current().cloned().collect();
-        let given = |person: &String| {
-            let (person, reason) = (person.clone(), reason.clone());
-            granted(unit, case_id, NewAccess { person, reason, until_at: None, excluded: false })
-        };
-        let mut wanted: Vec<CaseAccess> = people.iter().flatten().map(given).collect();
-        if let Some(people) = &people {
-            // A grant that has ended takes the place of a post.
-            let left_out = guard.named.iter().filter(|it| is_change && !people.contains(it));
-            wanted.extend(left_out.map(|it| CaseAccess { until_at: Some(unit.now), ..given(it) }));
-        } else if let Some(worker) =
-            case.social_worker.as_ref().filter(|it| guard.named.contains(*it))
-        {
-            let mut with_post = given(worker);
-            with_post.grant.ends_with_post = true;
-            wanted.push(with_post);
-        }
-        for new in wanted.into_iter().filter(|_| restricted) {
-            if access.iter().all(|one| one.person != new.person || one.loan.is_some()) {
-                unit.create(&new, None).await?;
-                access.extend(new.is_current(unit.now).then_some(new));
-            }
-        }
+        let access = admit(unit, &case, people.as_deref(), is_new, &reason).await?;
         Ok(Restriction { case, access })
     });
     logged(services, &caller.council, changed).await
+}
+
+/// Gives these people access if the case is restricted, or else its social worker while they have that post. A new restriction
+/// leaves out the named staff who are not among these people. Returns the current access and exclusions.
+pub(crate) async fn admit(
+    unit: &mut Unit<'_>,
+    case: &Case,
+    people: Option<&[String]>,
+    is_new: bool,
+    reason: &str,
+) -> Result<Vec<CaseAccess>, ServiceError> {
+    let guard = guard_of(unit.tx, unit.council, case.id, unit.now).await?;
+    let mut access: Vec<CaseAccess> = guard.current().cloned().collect();
+    let given = |person: &String| {
+        let (person, reason) = (person.clone(), reason.to_owned());
+        granted(unit, case.id, NewAccess { person, reason, until_at: None, excluded: false })
+    };
+    let mut wanted: Vec<CaseAccess> = people.into_iter().flatten().map(given).collect();
+    if let Some(people) = people {
+        // A grant that has ended takes the place of a post.
+        let left_out = guard.named.iter().filter(|it| is_new && !people.contains(it));
+        wanted.extend(left_out.map(|it| CaseAccess { until_at: Some(unit.now), ..given(it) }));
+    } else if let Some(worker) = case.social_worker.as_ref().filter(|it| guard.named.contains(*it))
+    {
+        let mut with_post = given(worker);
+        with_post.grant.ends_with_post = true;
+        wanted.push(with_post);
+    }
+    for new in wanted.into_iter().filter(|_| case.restricted) {
+        if access.iter().all(|one| one.person != new.person || one.loan.is_some()) {
+            unit.create(&new, None).await?;
+            access.extend(new.is_current(unit.now).then_some(new));
+        }
+    }
+    Ok(access)
 }
 
 /// Gives a person access to a case, or excludes them from it.
@@ -191,18 +208,18 @@ pub async fn list(
     Ok(whole_page(found.await?, limit, |access| access.id))
 }
 
-/// The ids and references of the restricted cases from which the caller is not excluded.
+/// The restricted cases from which the caller is not excluded.
 pub(super) async fn list_restricted(
     services: &Services,
     caller: &Caller,
     after: Option<CaseId>,
     limit: u16,
-) -> Result<(Vec<(CaseId, String)>, Option<CaseId>), ServiceError> {
+) -> Result<(Vec<Case>, Option<CaseId>), ServiceError> {
     let found = services.work(caller).list(async move |conn, caller| {
         restricted_case_list(conn, &caller.council, &caller.scope.hidden, after, one_more(limit))
             .await
     });
-    Ok(whole_page(found.await?, limit, |(id, _)| *id))
+    Ok(whole_page(found.await?, limit, |case| case.id))
 }
 
 pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseAccess {
@@ -222,25 +239,4 @@ pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseA
         updated_at: unit.now,
         loan: None,
     }
-}
-
-/// The user id for each of these texts, and whether it is known. A text that names no one stays as it is.
-pub(super) async fn user_ids(
-    services: &Services,
-    caller: &Caller,
-    case_id: CaseId,
-    texts: Vec<String>,
-) -> Result<Vec<(String, bool)>, ServiceError> {
-    let today = services.today();
-    let found = services.work(caller).list(async move |conn, caller| {
-        let case = case_get(conn, &caller.council, &caller.scope, case_id).await?;
-        let (named, mut all) = (case.as_ref().map(case_people::of).unwrap_or_default(), Vec::new());
-        for text in texts {
-            let id = user_id(conn, &caller.council, &text, today).await?;
-            let is_known = id.is_some() || named.iter().any(|it| it.staff() == Some(&text));
-            all.push((id.unwrap_or(text), is_known));
-        }
-        Ok::<_, ServiceError>(all)
-    });
-    found.await
 }

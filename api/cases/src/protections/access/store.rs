@@ -6,9 +6,11 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{CaseAccessId, CaseId};
 use permanence_store::schema::{case_access, cases};
-use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id};
+use permanence_store::{Conn, Filters as _, Row as _, StoreError, load, page_by_id};
 
 use super::record::{AccessFilter, CaseAccess};
+use crate::record::Case;
+use crate::store::CaseRow;
 
 pub use permanence_service::access::store_readers::{
     case_access_create_in_txn, case_access_get, case_access_update_in_txn,
@@ -34,24 +36,25 @@ pub async fn case_access_list(
     )
 }
 
-/// Lists the ids and references of the restricted cases that are not hidden, oldest first.
+/// Lists the restricted cases that are not hidden, oldest first.
 pub(super) async fn restricted_case_list(
     conn: &mut Conn,
     council: &CouncilCode,
     hidden: &[CaseId],
     after: Option<CaseId>,
     limit: i64,
-) -> Result<Vec<(CaseId, String)>, StoreError> {
+) -> Result<Vec<Case>, StoreError> {
     load!(
         conn,
         cases::table
             .filter(cases::council.eq(council.as_str()))
             .filter(cases::restricted.eq(true))
             .order(cases::id.asc())
-            .select((cases::id, cases::reference))
+            .select(CaseRow::as_select())
             .limit(limit)
             .into_boxed::<Db>()
             .filter_some(after, |after| cases::id.gt(after))
             .filter_if(!hidden.is_empty(), cases::id.ne_all(hidden))
     )
+    .map(CaseRow::records)
 }

@@ -17,7 +17,7 @@ use file::ChildFile;
 use futures_util::future::LocalBoxFuture;
 use kinds::KINDS;
 use page::Page;
-use permanence_cases::retention::sealing::seal;
+use permanence_cases::retention::sealing::{Unsealed, seal};
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -89,9 +89,9 @@ fn update_page<'a>(
         let (page, mut changed) = (Page::load(context, ids).await?, Vec::new());
         for mut file in page.files() {
             let id = file.case.id;
-            if file.unsealed.take_if(|it| it.is_automatic).is_some() {
+            if file.unsealed.take_if(|it| *it == Unsealed::Due).is_some() {
                 changed.push((id, true));
-                match seal(&context.services, &context.caller, file.case).await {
+                match seal(&context.services, &context.caller, vec![id]).await {
                     // The case has changed. The next request looks again.
                     Err(
                         ServiceError::Stale | ServiceError::Busy(_) | ServiceError::ConflictAt(_),

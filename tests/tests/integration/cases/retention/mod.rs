@@ -3,6 +3,7 @@
 mod holds;
 mod periods;
 mod readers;
+mod restarts;
 mod sealing;
 
 use permanence_api::auth::Role;
@@ -66,6 +67,15 @@ impl Council {
     async fn restrict(&self, case: &str, restricted: bool) {
         let body = json!({ "restricted": restricted, "reason": "As agreed." });
         self.put(HEAD, &format!("/cases/{case}/restriction"), body).await.expect(200);
+    }
+
+    /// Gives the head of service and the officer access to a case, which counts once it is sealed.
+    async fn admit(&self, case: &str) {
+        for role in [HEAD, OFFICER] {
+            let grant =
+                json!({ "person": format!("test-{}", role.as_str()), "reason": "Retention." });
+            self.post(HEAD, &format!("/cases/{case}/access"), grant).created().await;
+        }
     }
 
     async fn merge(&self, case: &str, duplicate: &str) {

@@ -35,6 +35,7 @@ on_both_databases!(
         council.withdraw(&wrong).await;
         again(second.etag()).await.expect(200);
 
+        council.admit(&case).await;
         council.episode(&case, "2020-01-11", Some(("2024-06-04", "E11"))).await;
         council.episode(&case, "2025-08-01", None).await;
         let adopted = council.get(HEAD, &path).await;
@@ -73,6 +74,7 @@ on_both_databases!(
         let event = json!({ "kind": "adoption", "startedOn": "2024-01-10" });
         council.post(HEAD, &format!("/cases/{case}/care-events"), event).await.expect(201);
         assert_eq!(kept(&council, &case).await, undated);
+        council.admit(&case).await;
         let fact =
             council.by(HEAD).request(Method::PUT, &format!("/cases/{case}/facts/adoptionOrderOn"));
         let set = fact.json(&json!({ "value": "2025-02-03" })).send().await;
@@ -92,6 +94,8 @@ on_both_databases!(
             A1,01/02/2016,01/05/2023,02/06/2024,E1,,05/11/2025,E11,01/05/2025,A6,PR1\n\
             A2,01/02/2016,01/05/2023,02/06/2024,C2,,,,01/05/2023,U6,PR1\n";
         council.import(&[("list 8 2026-01-10.csv", list)]).await;
+        let sealed = council.get(HEAD, "/restricted-cases").items().await;
+        council.admit(sealed[0]["caseId"].as_str().unwrap()).await;
         let adopted = council.get(OFFICER, "/cases?adopted=true").items().await;
         assert_eq!(adopted.len(), 1);
         assert_eq!(adopted[0]["retention"]["retainUntil"], "2125-11-05");
@@ -107,6 +111,7 @@ on_both_databases!(
         council.episode(&died, "2005-01-10", Some(("2010-06-03", "E2"))).await;
         let adopted = council.case("CH-4", Some("1950-06-01")).await;
         let twin = council.case("CH-5", Some("1950-06-01")).await;
+        council.admit(&twin).await;
         council.episode(&twin, "1951-01-10", Some(("1952-06-03", "E12"))).await;
         // The duplicate's episode stays with it, because this one began on the same day.
         council.episode(&adopted, "1951-01-10", Some(("1958-01-01", "E2"))).await;

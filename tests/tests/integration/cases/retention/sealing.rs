@@ -4,9 +4,8 @@ use serde_json::{Value, json};
 
 use super::{CLIENT, Council, HEAD, NEXT_WEEK, episode};
 use crate::on_both_databases;
-use crate::support::{Callers, NOW, id};
+use crate::support::{Callers, id, text};
 
-const AUTOMATIC: &[(&str, &str)] = &[("SEALING", "automatic")];
 const ADOPTED: Option<(&str, &str)> = Some(("2026-02-10", "E11"));
 
 const HEADER: &str = "CHILD,SEX,DOB\nOLD,1,01/02/2019\nNEW,2,01/02/2021\n";
@@ -17,11 +16,36 @@ const DECISIONS: &str = "CHILD,DATE_PLACED,DATE_PLACED_CEASED,REASON_PLACED_CEAS
 const RETURN: [(&str, &str); 3] =
     [("header.csv", HEADER), ("episodes.csv", EPISODES), ("placed_for_adoption.csv", DECISIONS)];
 
-/// The cases whose sealing is proposed to this role.
-async fn proposed(council: &Council, role: Role) -> Vec<Value> {
+/// The cases about which this role has a task with this code.
+async fn asked(council: &Council, role: Role, code: &str) -> Vec<Value> {
     let tasks = council.get(role, "/tasks?mine=true&limit=200").items().await;
     let own = tasks.iter().map(|task| &task["followUp"]);
-    own.filter(|it| it["code"] == "seal_adopted_case").map(|it| it["caseId"].clone()).collect()
+    own.filter(|it| it["code"] == code).map(|it| it["caseId"].clone()).collect()
+}
+
+async fn proposed(council: &Council, role: Role) -> Vec<Value> {
+    asked(council, role, "seal_adopted_case").await
+}
+
+/// A child who was adopted, and is back in care. Returns the case, and the path of the adoption.
+async fn returned(council: &Council, reference: &str) -> (String, String) {
+    let case = council.case(reference, Some("2015-05-04")).await;
+    council.episode(&case, "2025-11-10", None).await;
+    let adoption = council.episode(&case, "2016-01-10", Some(("2018-02-12", "E12"))).await;
+    (case, adoption)
+}
+
+async fn undo(council: &Council, import: &str) {
+    let reason = json!({ "reason": "The wrong files." });
+    council.post(CLIENT, &format!("{import}/undo"), reason).await.expect(202);
+    council.by(CLIENT).poll(60, import, |it| it["undo"]["status"] == "succeeded").await;
+}
+
+/// The ids of the restricted cases, in the order of their references.
+async fn restricted(council: &Council) -> Vec<String> {
+    let mut all = council.get(HEAD, "/restricted-cases").items().await;
+    all.sort_by_key(|it| it["reference"].to_string());
+    all.iter().map(|it| text(&it["caseId"])).collect()
 }
 
 async fn is_restricted(council: &Council, case: &str) -> bool {
@@ -29,28 +53,75 @@ async fn is_restricted(council: &Council, case: &str) -> bool {
 }
 
 on_both_databases!(
-    async fn a_task_proposes_sealing_while_it_is_needed(database: &TestDatabase) {
+    async fn the_request_that_stores_an_adoption_seals_the_case(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let (typed, edited, stated) = (
+            council.case("CH-1", Some("2020-05-04")).await,
+            council.case("CH-2", Some("2020-05-04")).await,
+            council.case("CH-3", Some("2020-05-04")).await,
+        );
+        // This restriction and its end had nothing to do with the adoption.
+        council.restrict(&typed, true).await;
+        council.restrict(&typed, false).await;
+        let open = council.episode(&edited, "2024-01-10", None).await;
+        assert_eq!(council.references(Role::LegalAdviser, "").await, ["CH-1", "CH-2", "CH-3"]);
+
+        council.episode(&typed, "2024-01-10", ADOPTED).await;
+        let end = json!({ "endedOn": "2026-02-10", "details": { "end": "E12" } });
+        council.patch(HEAD, &open, end).await.expect(200);
+        let fact = format!("/cases/{stated}/facts/adoptionOrderOn");
+        let fact = council.0.client("derby", HEAD).request(Method::PUT, &fact);
+        assert!(fact.json(&json!({ "value": "2026-02-10" })).send().await.status < 300);
+
+        assert!(council.references(Role::LegalAdviser, "").await.is_empty());
+        assert_eq!(council.references(Role::SocialWorker, "").await, ["CH-1", "CH-2", "CH-3"]);
+        let listed = council.get(HEAD, "/restricted-cases").items().await;
+        let seal = json!([{ "cause": "adoption", "restrictedOn": "2026-03-02" }]);
+        assert_eq!(listed.iter().map(|it| &it["restrictions"]).collect::<Vec<_>>(), [&seal; 3]);
+        let events = council.get(CLIENT, &format!("/events?caseId={typed}")).items().await;
+        assert_eq!(events.last().unwrap()["data"]["restricted"], true);
+        assert!(proposed(&council, HEAD).await.is_empty());
+
+        council.restrict(&edited, false).await;
+        let later = Council::with(database, NEXT_WEEK, &[]).await;
+        later.patch(HEAD, &open, json!({ "details": { "end": "E11" } })).await.expect(200);
+        assert!(proposed(&later, HEAD).await.is_empty());
+        assert!(!is_restricted(&later, &edited).await);
+    }
+
+    async fn a_withdrawn_adoption_keeps_the_seal_and_asks_the_head(database: &TestDatabase) {
         let council = Council::new(database).await;
         let case = council.case("CH-1", Some("2020-05-04")).await;
-        // This restriction and its end had nothing to do with the adoption.
-        let earlier = Council::with(database, "2025-09-01T09:00:00Z", &[]).await;
-        earlier.restrict(&case, true).await;
-        earlier.restrict(&case, false).await;
         let wrong = council.episode(&case, "2024-01-10", ADOPTED).await;
+        assert!(asked(&council, HEAD, "check_seal").await.is_empty());
+        let body = json!({ "withdrawnOn": "2026-03-02", "why": "Entered for the wrong child." });
+        council.patch(Role::SocialWorker, &wrong, body).await.expect(200);
+        assert!(is_restricted(&council, &case).await);
+        assert_eq!(asked(&council, HEAD, "check_seal").await, [case.as_str()]);
+        council.restrict(&case, false).await;
+        assert!(asked(&council, HEAD, "check_seal").await.is_empty());
+    }
+
+    async fn a_task_proposes_sealing_while_it_is_needed(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let (case, wrong) = returned(&council, "CH-1").await;
         assert_eq!(proposed(&council, HEAD).await, [case.as_str()]);
         assert!(proposed(&council, Role::SocialWorker).await.is_empty());
         council.withdraw(&wrong).await;
         assert!(proposed(&council, HEAD).await.is_empty());
 
-        council.episode(&case, "2024-01-11", ADOPTED).await;
-        council
-            .put(HEAD, &format!("/cases/{case}/closure"), json!({ "reason": "Left care." }))
-            .await
-            .expect(200);
+        council.episode(&case, "2016-01-11", Some(("2018-02-12", "E12"))).await;
         assert_eq!(proposed(&council, HEAD).await, [case.as_str()]);
         council.restrict(&case, true).await;
-        let actions =
-            council.by(Role::SocialWorker).tasks(&format!("kind=action&caseId={case}")).await;
+        council
+            .post(
+                HEAD,
+                &format!("/cases/{case}/access"),
+                json!({ "person": "test-head_of_service", "reason": "Oversight." }),
+            )
+            .created()
+            .await;
+        let actions = council.by(HEAD).tasks(&format!("kind=action&caseId={case}")).await;
         let own = actions.iter().filter(|it| it["code"] == "seal_adopted_case");
         let ends: Vec<&Value> = own.map(|it| &it["details"]["cancelledBecause"]).collect();
         assert_eq!(ends, ["no_longer_needed"; 2]);
@@ -61,73 +132,103 @@ on_both_databases!(
     }
 
     async fn one_cancellation_ends_the_proposal(database: &TestDatabase) {
-        let council = Council::with(database, NOW, &[]).await;
-        let case = council.case("CH-1", Some("2020-05-04")).await;
-        council.episode(&case, "2024-01-10", ADOPTED).await;
+        let council = Council::new(database).await;
+        returned(&council, "CH-1").await;
         let tasks = council.by(HEAD).tasks("code=seal_adopted_case").await;
         let path = format!("/follow-ups/{}/cancellation", tasks[0]["id"].as_str().expect("an id"));
-        let why = json!({ "reason": "The order is under appeal." });
+        let why = json!({ "reason": "The team must work with the child." });
         council.post(HEAD, &path, why).await.expect(200);
         let later = Council::with(database, NEXT_WEEK, &[]).await;
         assert!(proposed(&later, HEAD).await.is_empty());
     }
 
-    async fn automatic_sealing_leaves_doubtful_cases_to_a_person(database: &TestDatabase) {
-        let council = Council::with(database, NOW, &[("SEALING", "off")]).await;
-        let case = council.case("CH-1", Some("2020-05-04")).await;
-        council.episode(&case, "2024-01-10", ADOPTED).await;
-        let back = council.case("CH-2", Some("2015-05-04")).await;
-        council.episode(&back, "2016-01-10", Some(("2018-02-12", "E12"))).await;
-        council.episode(&back, "2025-11-10", None).await;
+    async fn doubtful_cases_are_left_to_a_person(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let (back, _) = returned(&council, "CH-2").await;
         let undated = council.case("CH-3", Some("2020-05-04")).await;
-        council
-            .put(HEAD, &format!("/cases/{undated}/closure"), json!({ "reason": "Adopted." }))
-            .await
-            .expect(200);
+        council.close(&undated, "Adopted.").await;
         let (unborn, future) =
             (council.case("CH-4", Some("2020-05-04")).await, council.case("CH-5", None).await);
-        for (case, day) in [(&unborn, "1925-01-05"), (&future, "2027-01-05")] {
+        for (case, day) in [(&unborn, "1925-01-05"), (&future, "2026-03-10")] {
             let fact = council
                 .by(HEAD)
                 .request(Method::PUT, &format!("/cases/{case}/facts/adoptionOrderOn"));
             assert!(fact.json(&json!({ "value": day })).send().await.status < 300);
         }
         assert_eq!(council.retention(&unborn).await["missing"], "adoption_order_on");
-        assert!(proposed(&council, HEAD).await.is_empty());
-        assert!(!is_restricted(&council, &case).await);
-
-        let council = Council::with(database, NOW, AUTOMATIC).await;
         let mut found = proposed(&council, HEAD).await;
         found.sort_by_key(Value::to_string);
         assert_eq!(found, [back, undated, unborn]);
-        assert!(!is_restricted(&council, &future).await);
-        let history = format!("/cases/{case}/history");
-        council.get(Role::PanelAdministrator, &history).await.expect(404);
-        council.get(Role::SocialWorker, &history).await.expect(200);
-        let events = council.get(CLIENT, &format!("/events?caseId={case}")).items().await;
-        assert_eq!(events.last().unwrap()["data"]["restricted"], true);
+        assert!(restricted(&council).await.is_empty());
 
-        council.restrict(&case, false).await;
-        let later = Council::with(database, NEXT_WEEK, AUTOMATIC).await;
+        let later = Council::with(database, NEXT_WEEK, &[]).await;
+        later.0.run_jobs().await.unwrap();
+        assert_eq!(restricted(&later).await, [future]);
         assert_eq!(proposed(&later, HEAD).await.len(), 3);
-        assert!(!is_restricted(&later, &case).await);
     }
 
-    async fn a_first_import_proposes_only_recent_adoptions(database: &TestDatabase) {
+    async fn an_import_seals_at_once_and_can_still_be_undone(database: &TestDatabase) {
         let council = Council::new(database).await;
         let import = council.import(&RETURN).await;
-        let new = id(&council.get(HEAD, "/cases?reference=NEW").items().await[0]);
-        assert_eq!(proposed(&council, HEAD).await, [new]);
-        assert_eq!(council.references(HEAD, "adopted=true").await, ["NEW", "OLD"]);
+        assert!(council.references(Role::LegalAdviser, "").await.is_empty());
+        assert_eq!(restricted(&council).await.len(), 2);
+        assert!(council.get(HEAD, "/tasks?mine=true").items().await.is_empty());
+        undo(&council, &import).await;
+        assert!(council.references(Role::LegalAdviser, "").await.is_empty());
+        assert!(council.get(HEAD, "/tasks?mine=true").items().await.is_empty());
+    }
 
+    async fn an_undo_opens_the_existing_case_that_its_import_sealed(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let in_care = EPISODES.replace("10/02/2026,E12", ",");
+        council.import(&[("header.csv", HEADER), ("episodes.csv", &in_care)]).await;
+        let files = [("header.csv", HEADER), ("episodes.csv", EPISODES)];
+        let import = council.import(&files).await;
+        assert!(council.references(Role::LegalAdviser, "").await.is_empty());
+        undo(&council, &import).await;
+        assert_eq!(council.references(Role::LegalAdviser, "status=open").await, ["NEW"]);
+
+        // The server has lifted that seal, and no person.
+        let import = council.import(&files).await;
+        let [new, _] = restricted(&council).await.try_into().unwrap();
+        council.restrict(&new, true).await;
         let reason = json!({ "reason": "The wrong files." });
-        council.post(CLIENT, &format!("{import}/undo"), reason).await.expect(202);
-        council.by(CLIENT).poll(60, &import, |it| it["undo"]["status"] == "succeeded").await;
-        assert!(proposed(&council, HEAD).await.is_empty());
+        council.post(CLIENT, &format!("{import}/undo"), reason).await.expect(409);
+    }
+
+    async fn the_case_system_exports_a_sealed_child_but_no_restricted_one(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        council.import(&RETURN).await;
+        let table = async |role: Role| council.get(role, "/exports/ssd-permanence").await;
+        let whole = table(CLIENT).await;
+        assert_eq!((whole.text.lines().count(), whole.header("export-complete")), (3, "true"));
+        let json = council.get(CLIENT, "/exports/csc-adoptions").ok().await;
+        assert_eq!((json["unsent"].as_array().unwrap().len(), &json["warning"]), (2, &Value::Null));
+        let of_head = table(HEAD).await;
+        assert!(of_head.text.lines().count() == 1 && of_head.text.contains("Incomplete: "));
+        assert_eq!(council.get(HEAD, "/exceptions/summary").ok().await["complete"], true);
+
+        let [new, old] = restricted(&council).await.try_into().unwrap();
+        council.restrict(&new, true).await;
+        let part = table(CLIENT).await;
+        let lines: Vec<&str> = part.text.lines().collect();
+        assert!(lines.len() == 2 && lines[0].contains("Incomplete: ") && lines[1].contains("OLD"));
+        assert!(part.header("content-disposition").contains("_incomplete.csv"));
+        let fixed = council.by(CLIENT).header("accept", "text/csv; columns=fixed");
+        let fixed = fixed.get("/exports/ssd-permanence").await;
+        assert_eq!(fixed.text.lines().next(), whole.text.lines().next());
+        let json = council.get(CLIENT, "/exports/csc-adoptions").ok().await;
+        assert!(
+            text(&json["warning"]).starts_with("Incomplete") && !json.to_string().contains("NEW")
+        );
+
+        let exclusion = json!({ "person": "test-integration_client", "excluded": true, "reason": "A court's order." });
+        council.post(HEAD, &format!("/cases/{old}/access"), exclusion).created().await;
+        assert_eq!(table(CLIENT).await.text.lines().count(), 1);
     }
 
     async fn a_sealed_child_is_still_counted_and_imported(database: &TestDatabase) {
-        let council = Council::with(database, NOW, AUTOMATIC).await;
+        let council = Council::new(database).await;
         // A report hides numbers below five from a caller who cannot see the children.
         let six = |file: &str| {
             let (heading, rows) = file.split_once('\n').unwrap();
@@ -150,9 +251,6 @@ on_both_databases!(
         assert!(proposed(&council, HEAD).await.is_empty());
         assert!(council.references(HEAD, "adopted=true").await.is_empty());
         assert_eq!(counted().await, 6);
-        assert_eq!(council.get(CLIENT, "/exports/csc-adoptions").await.json()["complete"], false);
-        let rows = council.get(CLIENT, "/exports/ssd-permanence").await;
-        assert_eq!(rows.header("export-complete"), "false");
 
         let more = format!("{header}NEXT,1,01/02/2022\n");
         let episodes = format!("{episodes}NEXT,01/02/2026,S,C2,N1,U6,PR1,,\n");
@@ -161,14 +259,13 @@ on_both_databases!(
     }
 
     async fn a_synced_adoption_is_sealed(database: &TestDatabase) {
-        let council = Council::with(database, NOW, AUTOMATIC).await;
+        let council = Council::new(database).await;
         let sync = async |end| {
             let mut event = episode("2024-01-10", end);
             event["id"] = json!("311");
             let child = json!({ "id": "5230", "reference": "CH-1", "dateOfBirth": "2020-05-04", "careEvents": [event] });
             let path = "/external/case_system/cases";
             council.post(CLIENT, path, json!({ "cases": [child] })).await.expect(200);
-            proposed(&council, HEAD).await;
         };
         sync(None).await;
         let case = id(&council.get(HEAD, "/cases").items().await[0]);

@@ -1,24 +1,42 @@
-//! The task that proposes to restrict the case of an adopted child.
+//! The tasks by which a person decides whether a case is sealed.
 
 use permanence_cases::imported::LEFT_CARE;
 use permanence_cases::merged::entered_at;
+use permanence_cases::protections::causes::RestrictionCause;
+use permanence_cases::retention::sealing::Unsealed;
 use permanence_core::contract::code::task::SEAL_CASE;
+use permanence_core::retention::Adopted;
 use permanence_core::tasks::Returns;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 
 use super::{ChildFile, Kind};
 use crate::due_work::children::answers::HISTORY;
-use crate::follow_ups::record::Wanted;
+use crate::follow_ups::record::{CHECK_SEAL, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 
 pub(super) const KIND: Kind =
-    Kind { codes: &[SEAL_CASE], wanted: |file, _| Vec::from_iter(wanted(file)) };
+    Kind { codes: &[SEAL_CASE, CHECK_SEAL], wanted: |file, _| Vec::from_iter(wanted(file)) };
 
 fn wanted(file: &ChildFile<'_>) -> Option<Wanted> {
+    match file.unsealed? {
+        Unsealed::Doubtful(adopted) => proposal(file, adopted),
+        Unsealed::Unfounded if file.is_open() => check(file),
+        Unsealed::Unfounded | Unsealed::Due => None,
+    }
+}
+
+fn check(file: &ChildFile<'_>) -> Option<Wanted> {
+    let sealed_on = file.case.restriction(RestrictionCause::Adoption)?.on;
+    let text = "The adoption for which this case was sealed has been corrected or withdrawn, and the child's team still cannot see the case. If the adoption was a mistake, lift the restriction. Otherwise complete this task.";
+    let draft = Draft::own(CHECK_SEAL, Role::HeadOfService.as_str(), file.today)?.saying(text);
+    Some(draft.since(sealed_on, Origin::from(file.case), Returns::Never))
+}
+
+fn proposal(file: &ChildFile<'_>, adopted: Adopted) -> Option<Wanted> {
     let case = file.case;
     let entered_on = local_day(entered_at(case));
-    let on = file.unsealed?.adopted.day().or(case.closed_on).unwrap_or(entered_on);
+    let on = adopted.day().or(case.closed_on).unwrap_or(entered_on);
     // A first import brings hundreds of these, and no panel member can read a case without a booking.
     let is_history = case.closed_reason.as_deref() == Some(LEFT_CARE)
         && file.bookings.is_empty()

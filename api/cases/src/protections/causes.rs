@@ -1,0 +1,63 @@
+//! The causes of a restriction. A person ends all of them at once, and the server only those that it has set itself.
+
+use std::collections::HashMap;
+
+use chrono::{DateTime, Utc};
+pub use permanence_core::case::{Restriction, RestrictionCause};
+use permanence_service::access::store::excluded_case_ids;
+use permanence_service::{Caller, ServiceError, Unit};
+use permanence_store::ids::CaseId;
+use permanence_store::of_cases::CASES;
+use permanence_store::{Conn, StoreError, Tx};
+
+use crate::protections::access::service::RESTRICT;
+use crate::record::{Case, merged_into};
+use crate::store::case_list_by_ids;
+
+/// The reason in the audit log for [`RestrictionCause::CaseSystem`].
+pub const BY_CASE_SYSTEM: &str = "The case system restricts this record.";
+
+/// Stores a case whose restrictions have changed. Followers of the feed, the destruction log and the seal know such a change by its
+/// operation.
+pub async fn store_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    now: DateTime<Utc>,
+    case: Case,
+    why: &str,
+) -> Result<Case, ServiceError> {
+    let caller = Caller { operation: RESTRICT, ..caller.clone() };
+    Unit::new(tx, &caller, now).update(case, Some(why.to_owned())).await
+}
+
+/// Whether a case is restricted only until a list clears it.
+#[must_use]
+pub fn is_waiting(case: &Case) -> bool {
+    case.is_restricted_only_by(RestrictionCause::AwaitingList)
+}
+
+/// The cases that only these causes hide from the caller, with their merged duplicates.
+pub async fn hidden_only_by(
+    conn: &mut Conn,
+    caller: &Caller,
+    causes: &[RestrictionCause],
+    now: DateTime<Utc>,
+) -> Result<Vec<CaseId>, StoreError> {
+    let (council, mut cases) = (&caller.council, HashMap::new());
+    for ids in caller.scope.hidden.chunks(CASES) {
+        cases.extend(case_list_by_ids(conn, council, ids).await?.into_iter().map(|it| (it.id, it)));
+    }
+    if cases.is_empty() {
+        return Ok(Vec::new());
+    }
+    let excluded = excluded_case_ids(conn, council, &caller.actor.id, now).await?;
+    let has_no_other = |case: &&Case| {
+        let merges = std::iter::successors(Some(*case), |it| cases.get(&merged_into(it)?));
+        merges.take(cases.len()).last().is_some_and(|remaining| {
+            let all = &remaining.restrictions;
+            !all.is_empty() && all.iter().all(|it| causes.contains(&it.cause))
+        })
+    };
+    let ids = cases.values().filter(has_no_other).map(|it| it.id);
+    Ok(ids.filter(|id| !excluded.contains(id)).collect())
+}

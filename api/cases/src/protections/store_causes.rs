@@ -1,0 +1,87 @@
+//! Finds cases by the causes of their restrictions, and the changes of these in the audit log.
+
+use chrono::{DateTime, Utc};
+use diesel::dsl::sql;
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+use permanence_core::CouncilCode;
+use permanence_service::audit::kinds::CASE;
+use permanence_store::audit::imports::audit_changes_of_cases;
+use permanence_store::audit::record::CaseEvent;
+use permanence_store::ids::CaseId;
+use permanence_store::schema::cases;
+use permanence_store::{Conn, Row as _, StoreError, load};
+use serde::Deserialize;
+
+use super::causes::Restriction;
+use crate::protections::access::service::RESTRICT;
+use crate::record::{Case, merged_into};
+use crate::store::CaseRow;
+
+/// A change of a case's restrictions, with the state after it.
+#[derive(Debug)]
+pub(crate) struct RestrictionChange {
+    pub(crate) at: DateTime<Utc>,
+    pub(crate) by: String,
+    pub(crate) why: Option<String>,
+    pub(crate) restricted: bool,
+    pub(crate) restrictions: Vec<Restriction>,
+}
+
+/// The changes of one case's restrictions, oldest first.
+pub(crate) async fn restriction_changes(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: CaseId,
+) -> Result<Vec<RestrictionChange>, StoreError> {
+    #[derive(Default, Deserialize)]
+    #[serde(default)]
+    struct State {
+        restricted: bool,
+        restrictions: Vec<Restriction>,
+    }
+    let mut changes = Vec::new();
+    for CaseEvent { event, .. } in audit_changes_of_cases(conn, council, &[id]).await? {
+        let is_change = event.operation == RESTRICT && event.subject_kind == CASE.name;
+        let Some(document) = event.document.filter(|_| is_change) else { continue };
+        let State { restricted, restrictions } = serde_json::from_str(&document)?;
+        let (at, by, why) = (event.occurred_at, event.actor.id, event.why);
+        changes.push(RestrictionChange { at, by, why, restricted, restrictions });
+    }
+    Ok(changes)
+}
+
+/// The restricted cases that wait for a list, or that an import has taken from staff.
+pub async fn restricted_by_imports(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<Case>, StoreError> {
+    let by_import = "(CAST(restrictions AS TEXT) LIKE '%awaiting_list%' OR (CAST(restrictions AS TEXT) LIKE '%case_system%' \
+        AND CAST(restrictions AS TEXT) LIKE '%hiddenByImport%'))";
+    restricted_where(conn, council, by_import).await
+}
+
+/// The cases that a version before 2.0 has restricted.
+pub(super) async fn restricted_without_cause(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<Case>, StoreError> {
+    restricted_where(conn, council, "CAST(restrictions AS TEXT) = '[]'").await
+}
+
+/// Without merged duplicates, which are hidden exactly when the remaining case is.
+async fn restricted_where(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    condition: &'static str,
+) -> Result<Vec<Case>, StoreError> {
+    let rows: Vec<CaseRow> = load!(
+        conn,
+        cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(cases::restricted)
+            .filter(sql::<Bool>(condition))
+            .select(CaseRow::as_select())
+    )?;
+    Ok(CaseRow::records(rows).into_iter().filter(|it| merged_into(it).is_none()).collect())
+}
