@@ -10,6 +10,7 @@ use sha2::{Digest as _, Sha256};
 use crate::record::Import;
 use crate::tables::Request;
 use crate::work::counts::Counts;
+use crate::work::restrictions::verdict::{ListVerdict, Lists};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -42,6 +43,8 @@ pub struct Progress {
     pub(crate) verdict: Option<Verdict>,
     /// The council's latest large SSD extract. Each import of files passes it on, as it does the coverage, so an undo restores it.
     pub(crate) last_extract: Option<LastExtract>,
+    /// Passed on in the same way. Versions before 2.0 did not store it.
+    pub(crate) lists: Option<Lists>,
 }
 
 /// What waits for a confirmation. A worker that resumes the import must not judge again: it skips the children before the
@@ -52,6 +55,8 @@ pub(crate) struct Verdict {
     /// Why the list of restricted records holds back the whole import.
     pub(crate) held_because: Option<String>,
     pub(crate) held_tables: BTreeMap<String, String>,
+    /// `None` if the council sends no list of restricted records.
+    pub(crate) list: Option<ListVerdict>,
 }
 
 /// What has been written, up to the last transaction.
@@ -105,6 +110,7 @@ impl Progress {
             "confirmed": self.confirmed,
             "declared": self.declared,
             "lastExtract": self.last_extract,
+            "lists": self.lists,
         })
     }
 }

@@ -11,7 +11,7 @@ use diesel::{
 use permanence_core::CouncilCode;
 use permanence_store::bulk::{columns, insertion};
 use permanence_store::ids::{CaseId, ImportId};
-use permanence_store::schema::import_issues;
+use permanence_store::schema::{import_issues, imports};
 use permanence_store::types::Uid;
 use permanence_store::{Conn, Filters as _, Prepared, Row as _, StoreError, Tx, load, on, row};
 
@@ -164,6 +164,24 @@ pub(crate) async fn import_issue_list_general(
             .limit(limit)
             .select(ImportIssue::as_select())
     )
+}
+
+/// Whether an import that was no dry run has an issue with this rule.
+pub(crate) async fn import_issue_exists(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    rule: &str,
+) -> Result<bool, StoreError> {
+    let real = imports::table
+        .filter(imports::council.eq(council.as_str()))
+        .filter(imports::dry_run.eq(false))
+        .select(imports::id);
+    let issues = import_issues::table
+        .filter(import_issues::council.eq(council.as_str()))
+        .filter(import_issues::import_id.eq_any(real))
+        .filter(import_issues::rule.eq(rule));
+    let found: Vec<ImportId> = load!(conn, issues.select(import_issues::import_id).limit(1))?;
+    Ok(!found.is_empty())
 }
 
 /// The number of an import's issues with this rule that are about a case.

@@ -6,14 +6,19 @@
 //! - A record that has changed since blocks the undo, unless its content is the same as the import left it.
 //! - A case created by the import cannot be undone while other records need it, such as bookings, decisions and forms. Withdrawn
 //!   records and facts do not block.
+//! - A restriction is no part of the import, and stays. Only the seal that the import set on an existing case is lifted.
 
 use std::collections::BTreeMap;
 
+use chrono::{DateTime, Utc};
 use itertools::Itertools as _;
 use permanence_cases::imported::{BLANKED, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
+use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_core::contract::code::task::SEAL_CASE;
-use permanence_service::{Caller, Fault, ServiceError, Services};
+use permanence_panel::follow_ups::record::ABOUT_ACCESS;
+use permanence_service::access::record::Grant;
+use permanence_service::{Caller, Fault, JOBS_ACTOR, ServiceError, Services};
 use permanence_store::audit::imports::{
     audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,
 };
@@ -79,10 +84,11 @@ pub async fn undo(
     id: ImportId,
     reason: String,
 ) -> Result<Followed, ServiceError> {
+    let now = services.now();
     let found = services.work(caller).list(async move |conn, caller| {
         let Followed { import, undo: known } = with_undo(conn, caller, id).await?;
         if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
-            may_be_undone(conn, caller, &import).await?;
+            may_be_undone(conn, caller, &import, now).await?;
         }
         Ok::<_, ServiceError>((import, known))
     });
@@ -140,6 +146,7 @@ async fn may_be_undone(
     conn: &mut Conn,
     caller: &Caller,
     import: &Import,
+    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
     let conflict = |text: &str| Err(ServiceError::Conflict(text.to_owned()));
     if import.kind == SYNC {
@@ -151,7 +158,7 @@ async fn may_be_undone(
     if [ImportStatus::Queued, ImportStatus::Running].contains(&import.status) {
         return conflict("This import has not ended yet. Undo it afterwards.");
     }
-    if changed_hidden_case(conn, caller, import.id).await? {
+    if changed_hidden_case(conn, caller, import.id, now).await? {
         return conflict(
             "This import changed a case that you may not read. Only a caller with access to all its cases can undo it. Ask someone with the permission access.manage.",
         );
@@ -193,16 +200,20 @@ async fn may_be_undone(
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::BuiltOn(faults)) }
 }
 
-/// Whether an import changed a case that is hidden from the caller.
+/// Whether an import changed a case that is hidden from the caller, other than by the server's own doing.
 async fn changed_hidden_case(
     conn: &mut Conn,
     caller: &Caller,
     id: ImportId,
+    now: DateTime<Utc>,
 ) -> Result<bool, ServiceError> {
+    let own = [RestrictionCause::Adoption, RestrictionCause::AwaitingList];
+    let by_server = hidden_only_by(conn, caller, &own, now).await?;
+    let is_hidden = |id: &CaseId| caller.scope.hidden.contains(id) && !by_server.contains(id);
     let mut after = 0;
     loop {
         let cases = audit_cases_of_import(conn, &caller.council, id, after, STRIDE).await?;
-        if cases.iter().any(|(_, case_id)| caller.scope.hidden.contains(case_id)) {
+        if cases.iter().any(|(_, case_id)| is_hidden(case_id)) {
             return Ok(true);
         }
         let Some((last, _)) = cases.last() else { return Ok(false) };
@@ -327,13 +338,15 @@ impl<'a> Undoing<'a> {
     }
 }
 
-/// The content of a record, without the members that change with every update.
+/// The content of a record, without the members that change with every update, and without the restrictions of a case.
 fn content(event: &AuditEvent) -> Option<Value> {
     let mut record: Value = serde_json::from_str(event.document.as_deref()?).ok()?;
     if let Value::Object(members) = &mut record {
         members.remove("version");
         members.remove("updatedAt");
         members.remove("recordedAt");
+        members.remove("restricted");
+        members.remove("restrictions");
     }
     Some(record)
 }
@@ -347,7 +360,9 @@ fn is_in_use(event: &AuditEvent) -> bool {
     let status = record.get("status").and_then(Value::as_str);
     let is_over = matches!(status, Some("withdrawn" | "removed_from_list" | "cancelled"));
     let is_fact = ["case_fact", SOURCE_FACTS].contains(&event.subject_kind.as_str());
-    // The server proposes this by itself, and cancels it when the adoption is gone.
-    let is_proposal = record.get("code").is_some_and(|code| code == SEAL_CASE);
-    !is_fact && !is_proposal && !ended && !is_over && !has_left(event)
+    // The server adds these to a case that is or should be sealed.
+    let text = |name: &str| record.get(name).and_then(Value::as_str);
+    let is_of_seal = text("code").is_some_and(|it| it == SEAL_CASE || ABOUT_ACCESS.contains(&it))
+        || text("grantedBy").is_some_and(|it| Grant::from(it.to_owned()).by == JOBS_ACTOR);
+    !is_fact && !is_of_seal && !ended && !is_over && !has_left(event)
 }

@@ -8,7 +8,9 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
+use permanence_cases::protections::service::log_changes;
 use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::retention::sealing::undo_seals_in_txn;
 use permanence_core::CouncilCode;
 use permanence_service::{Audited as _, Caller, ServiceError, Services};
 use permanence_store::audit::imports::{audit_cases_of_import, audit_changes_of_cases};
@@ -188,18 +190,23 @@ impl Work<'_> {
             updated_at: permanence_store::clock::Clock::System.now(),
             ..self.request.clone()
         };
-        let council = self.council.clone();
+        let (council, now) = (self.council.clone(), self.services.now());
+        let ids: Vec<CaseId> = restored.changes.history.iter().map(|it| it.case_id).collect();
         let written = self.services.store.write_once(async move |tx: &mut Tx| {
             let begun = Instant::now();
             let Some(held) = import_undo_update_in_txn(tx, &council, request).await? else {
                 return Ok(None);
             };
-            restored.changes.write_in_txn(tx, &council).await?;
-            Ok::<_, ServiceError>(Some((held, begun)))
+            let has_sealed = restored.changes.write_in_txn(tx, &council).await?;
+            let has_lifted = undo_seals_in_txn(tx, &council, now, &ids, held.import_id).await?;
+            Ok::<_, ServiceError>(Some((held, begun, has_sealed || has_lifted)))
         });
-        let Some((held, begun)) = written.await? else {
+        let Some((held, begun, has_changed_seals)) = written.await? else {
             return Ok(false);
         };
+        if has_changed_seals {
+            log_changes(self.services, &self.council).await;
+        }
         self.pace.learn(count, begun.elapsed());
         self.request = held;
         self.progress = progress;
@@ -258,8 +265,13 @@ impl Restored {
                 closed_reason: Some(IMPORT_UNDONE.to_owned()),
                 ..document(now)?
             };
-            let version = closed.version + 1;
-            let case = Case { version, updated_at: at, ..before.map_or(Ok(closed), document)? };
+            let case = Case {
+                version: closed.version + 1,
+                updated_at: at,
+                restricted: closed.restricted,
+                restrictions: closed.restrictions.clone(),
+                ..before.map_or(Ok(closed), document)?
+            };
             logged = for_history(&case)?;
             changes.changed_cases.push(case);
         } else if now.subject_kind == SOURCE_FACTS {

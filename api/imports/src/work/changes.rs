@@ -20,6 +20,7 @@ use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, details_of, is_imported
 use permanence_cases::owners::sent_for;
 use permanence_cases::protections::returned::protect_in_txn;
 use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::retention::sealing::seal_in_txn;
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
 use permanence_core::care::{Coverage, SourceState, Teller};
@@ -41,7 +42,7 @@ use super::extract::Unmatched;
 use super::matching::Matched;
 use super::officer::{OFFICER, officer_of};
 use super::particulars::{WORKER, deleted_involvement};
-use super::restrictions::list::Restricted;
+use super::restrictions::{Judged, Ruling};
 use super::standing::{is_in_care, known_to};
 use super::stored::{SOURCES, Stored};
 use crate::report::{Line, of_rule, outdated};
@@ -60,7 +61,8 @@ pub(crate) struct Context {
     pub(crate) redacted: Redacted,
     pub(crate) disposed: Disposed,
     pub(crate) staff: Arc<Staff>,
-    pub(crate) restricted: Option<Arc<Restricted>>,
+    /// `None` unless the council sends lists of restricted records.
+    pub(crate) restricted: Option<Arc<Judged>>,
 }
 
 #[derive(Debug, Default)]
@@ -81,8 +83,8 @@ pub(crate) struct Changes {
     pub(crate) absent: Vec<CaseId>,
     /// The ids in `ssd_involvements` that no current member of staff has, for open cases.
     pub(crate) unmatched: Vec<Unmatched>,
-    /// The cases to restrict once the other changes are stored.
-    pub(crate) to_restrict: Vec<CaseId>,
+    /// The restrictions to change once the other changes are stored.
+    pub(crate) rulings: HashMap<CaseId, Ruling>,
 }
 
 /// The comparison of one child with its case.
@@ -99,7 +101,7 @@ pub(super) struct Update<'a> {
 
 impl Changes {
     pub(crate) fn is_empty(&self) -> bool {
-        self.history.is_empty() && self.lines.is_empty()
+        self.history.is_empty() && self.lines.is_empty() && self.rulings.is_empty()
     }
 
     /// Compares a child with the stored records.
@@ -113,10 +115,7 @@ impl Changes {
             update.identify(matched.may_rename)?;
             update.compare()?;
             let id = update.case.id;
-            if update.follow_restrictions()? {
-                update.changes.to_restrict.push(id);
-                update.changes.counts.cases_restricted += 1;
-            }
+            update.follow_restrictions()?;
             if update.case.status != CaseStatus::Open {
                 update.changes.unmatched.retain(|it| it.case != id);
             }
@@ -198,7 +197,7 @@ impl Changes {
         Ok(())
     }
 
-    /// Stores the changes with their history.
+    /// Stores the changes with their history, and seals the cases of adopted children. Returns whether it sealed any.
     ///
     /// # Errors
     /// [`ServiceError::Stale`] if a record has changed since it was compared.
@@ -206,7 +205,10 @@ impl Changes {
         self,
         tx: &mut Tx,
         council: &CouncilCode,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<bool, ServiceError> {
+        let first = self.history.first().map(|it| (it.occurred_at, it.import_id));
+        let (new, known): (Vec<CaseId>, Vec<CaseId>) = (self.history.iter().map(|it| it.case_id))
+            .partition(|id| self.new_cases.iter().any(|case| case.id == *id));
         case_create_all_in_txn(tx, council, &self.new_cases).await?;
         care_event_create_in_txn(tx, council, &self.new_events).await?;
         if !(case_update_all_in_txn(tx, council, &self.changed_cases).await?
@@ -221,7 +223,10 @@ impl Changes {
         if let Some(now) = cases.clone().map(|it| it.updated_at).max() {
             protect_in_txn(tx, council, &cases.collect::<Vec<_>>(), now).await?;
         }
-        Ok(())
+        let Some((now, import)) = first else { return Ok(false) };
+        // An undo leaves a case that the import created, so that one stays sealed.
+        let has_new = seal_in_txn(tx, Caller::of_jobs(council), now, &new, None).await?;
+        Ok(seal_in_txn(tx, Caller::of_jobs(council), now, &known, import).await? || has_new)
     }
 }
 
@@ -391,6 +396,7 @@ pub(super) fn new_case(context: &Context, child: &Child) -> Case {
         created_at: context.now,
         updated_at: context.now,
         restricted: false,
+        restrictions: Vec::new(),
     }
 }
 

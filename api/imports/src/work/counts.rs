@@ -10,6 +10,9 @@ pub(crate) struct Counts {
     pub(crate) cases_closed: u32,
     pub(crate) cases_reopened: u32,
     pub(crate) cases_restricted: u32,
+    /// New cases that no list of restricted records has cleared.
+    pub(crate) cases_waiting: u32,
+    pub(crate) cases_cleared: u32,
     pub(crate) events_created: u32,
     pub(crate) events_changed: u32,
     pub(crate) events_withdrawn: u32,
@@ -24,6 +27,8 @@ impl Counts {
         self.cases_closed += other.cases_closed;
         self.cases_reopened += other.cases_reopened;
         self.cases_restricted += other.cases_restricted;
+        self.cases_waiting += other.cases_waiting;
+        self.cases_cleared += other.cases_cleared;
         self.events_created += other.events_created;
         self.events_changed += other.events_changed;
         self.events_withdrawn += other.events_withdrawn;

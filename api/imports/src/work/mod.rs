@@ -51,8 +51,10 @@ use self::children::{Children, Compared, READING, Step};
 use self::ended::Ended;
 use self::matching::{Matcher, child_with};
 use self::outcome::result_of;
+use self::restrictions::Judged;
 use self::restrictions::list::Restricted;
 use self::restrictions::review::{self, Review};
+use self::restrictions::verdict::{self, ListVerdict, Lists};
 use self::writer::Writer;
 use crate::content::{Folder, remove, unpack, unpacked};
 use crate::latest::rules_to_confirm;
@@ -163,15 +165,20 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     unpack(writer.services, &writer.council, &writer.import, &folder).await?;
     writer.import = without_content(writer.import.clone());
     let council = writer.council.clone();
-    let coverage = async move |conn: &mut Conn| import_coverage(conn, &council).await;
-    let earlier = writer.services.store.list(coverage).await?;
+    let before = async move |conn: &mut Conn| {
+        Ok::<_, StoreError>((
+            import_coverage(conn, &council).await?,
+            Lists::load(conn, &council).await?,
+        ))
+    };
+    let (earlier, lists) = writer.services.store.list(before).await?;
     writer.progress.last_extract = extract::last(writer).await?;
     let matcher = Matcher::new(writer.services, writer.council.clone()).await?;
     let (has_cases, confirmed) = (!matcher.known.is_empty(), writer.progress.confirmed);
     let declared = writer.progress.declared;
     let mut reader = open(writer, &folder, &earlier, &matcher, declared.into()).await?;
     let mut sheets = reader.take_plain();
-    let restricted = Restricted::take(&mut sheets).map(Arc::new);
+    let restricted = Restricted::take(&mut sheets);
     if restricted.is_none()
         && !sheets.iter().any(|it| review::is_named_as_list(&it.file))
         && let Some(line) = review::unreadable(&writer.import.files, reader.sections())
@@ -179,20 +186,31 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         writer.hold(line).await?;
         return close_held(writer).await;
     }
-    let mut review = restricted.as_deref().map(Review::new);
-    let mut verdict = Verdict::default();
+    let mut review = restricted.as_ref().and_then(Review::of);
+    let is_missing = restricted.is_none() && lists != Lists::NotSent;
+    let mut verdict =
+        Verdict { list: is_missing.then_some(ListVerdict::MISSING), ..Verdict::default() };
     if has_cases || declared.complete || review.is_some() {
         let holds = trial::holds(writer, matcher.clone(), reader, &earlier, &mut review).await?;
         verdict.held_tables = holds.held_tables();
         reader = open(writer, &folder, &earlier, &matcher, holds).await?;
     }
-    let mut doubts = Vec::new();
+    let (mut unlistable, has_list) = (None, review.is_some());
     if let Some(mut review) = review {
         review.add_the_rest(writer).await?;
         verdict.held_because = review.hold().filter(|_| !confirmed);
-        (doubts, writer.unnamed) = (review.doubts(), review.unnamed);
+        verdict.list = Some(review.verdict(lists, confirmed));
+        (unlistable, writer.unnamed) = (review.unlistable(), review.unnamed);
     }
-    let held_because = writer.progress.verdict.get_or_insert(verdict).held_because.clone();
+    // An import that an earlier version began has no verdict on its list.
+    let of_list = verdict.list;
+    let first = writer.progress.verdict.get_or_insert(verdict);
+    first.list = first.list.or(of_list);
+    let (held_because, of_list) = (first.held_because.clone(), first.list);
+    writer.progress.lists = Some(lists.after(restricted.as_ref(), of_list));
+    let list_sections = restricted.as_ref().map(|it| it.sections.clone()).unwrap_or_default();
+    let restricted =
+        of_list.map(|verdict| Arc::new(Judged { list: restricted.unwrap_or_default(), verdict }));
     // It is the report's first issue, so a report with any issue has it.
     if let Some(message) = held_because.filter(|_| writer.progress.checkpoint.lines == 0) {
         // It goes on without storing anything, so that its report has all that a confirmation would accept.
@@ -240,11 +258,14 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if lacks_many && !confirmed {
         writer.lines(vec![Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()]).await?;
     }
-    let mut lines = doubts;
-    if let Some(list) = &context.restricted {
-        lines.extend(list.refused.iter().cloned());
-        let restricted = writer.progress.checkpoint.counts.cases_restricted;
-        lines.push(review::total(list, if writer.held_because.is_some() { 0 } else { restricted }));
+    let mut lines = Vec::from_iter(unlistable);
+    if let Some(Judged { list, verdict }) = context.restricted.as_deref() {
+        let mut counts = writer.progress.checkpoint.counts;
+        if writer.held_because.is_some() {
+            counts = counts::Counts::default();
+        }
+        lines.extend(verdict::lines(*verdict, &counts).into_iter().chain(list.refused.clone()));
+        lines.extend(has_list.then(|| review::total(list, counts.cases_restricted)));
     }
     lines.extend(extract::lines(reader, &children.unmatched));
     writer.lines(lines).await?;
@@ -257,7 +278,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if writer.held_because.is_some() {
         return close_held(writer).await;
     }
-    sections.extend(context.restricted.iter().flat_map(|list| list.sections.clone()));
+    sections.extend(list_sections);
     let result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);
     let mut import = writer.import.clone();
     import.status = ImportStatus::Succeeded;

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::time::Instant;
 
-use permanence_cases::protections::service::logged;
+use permanence_cases::protections::service::log_changes;
 use permanence_core::CouncilCode;
 use permanence_returns::{PlanText, reference_key};
 use permanence_service::{Caller, ServiceError, Services};
@@ -13,7 +13,7 @@ use super::changes::Changes;
 use super::children::{Compared, Step};
 use super::ended::Ended;
 use super::pace::Pace;
-use super::restrictions::restrict_in_txn;
+use super::restrictions::rule_in_txn;
 use crate::progress::{Checkpoint, Progress};
 use crate::record::{Import, ImportStatus};
 use crate::report::{Line, Places};
@@ -117,26 +117,25 @@ impl<'a> Writer<'a> {
         import.progress = progress.document();
         import.updated_at = permanence_store::clock::Clock::System.now();
         let (council, dry_run) = (self.council.clone(), self.stores_nothing());
-        let to_restrict = std::mem::take(&mut changes.to_restrict);
-        let is_protected = !dry_run && !to_restrict.is_empty();
+        let rulings = std::mem::take(&mut changes.rulings);
         let (caller, now) = (self.caller(), self.services.now());
         let outcome = self.services.store.write_once(async move |tx: &mut Tx| {
             let begun = Instant::now();
             if !import_touch_in_txn(tx, &council, &mut import).await? {
                 return Ok::<_, ServiceError>(None);
             }
+            let mut is_protected = false;
             if !dry_run {
-                changes.write_in_txn(tx, &council).await?;
-                restrict_in_txn(tx, &caller, &to_restrict, now).await?;
+                is_protected = changes.write_in_txn(tx, &council).await? || !rulings.is_empty();
+                rule_in_txn(tx, &caller, &rulings, now).await?;
             }
             import_issues_add_in_txn(tx, &council, import.id, lines).await?;
-            Ok(Some((import, begun)))
+            Ok(Some((import, begun, is_protected)))
         });
-        let outcome = match is_protected {
-            true => logged(self.services, &self.council, outcome).await,
-            false => outcome.await,
-        };
-        let (import, begun) = outcome?.ok_or(Ended::Lost)?;
+        let (import, begun, is_protected) = outcome.await?.ok_or(Ended::Lost)?;
+        if is_protected {
+            log_changes(self.services, &self.council).await;
+        }
         self.pace.learn(count, begun.elapsed());
         self.import.version = import.version;
         self.progress = progress;

@@ -13,6 +13,7 @@ mod minutes;
 pub(crate) mod overdue;
 pub mod postponed;
 pub mod restored;
+mod restrictions;
 mod status;
 pub(crate) mod store;
 mod syncs;
@@ -110,6 +111,7 @@ pub fn catch_up<'a>(
                 crate::duties::actions::settle(context, as_of).await?;
                 Box::pin(syncs::settle(context)).await?;
                 Box::pin(chairs::settle(context)).await?;
+                Box::pin(restrictions::settle(context)).await?;
             }
             done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
         }

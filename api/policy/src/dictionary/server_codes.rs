@@ -170,7 +170,7 @@ const LISTS: &[List] = &[
             SW05STG1 SW13STG1 action_finished allocation_ahead allocation_not_usable already_used
             archive_not_readable archive_too_large before_care came_into_care care_breaks_off care_leaver
             care_start_moved case_ambiguous case_closed case_merged case_restricted case_similar case_unknown
-            cases_restricted
+            cases_cleared cases_restricted cases_waiting
             cell_error cell_merged child_ambiguous child_disposed child_missing child_not_a_reference
             child_not_in_care child_not_in_extract child_not_in_return child_not_linked child_not_usable
             child_other_birth child_repeated child_shortened code_not_that_year code_unknown column_empty

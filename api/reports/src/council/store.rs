@@ -8,7 +8,7 @@ use permanence_core::contract::code::task::{
     APPROVE_MINUTES, CHASING, FOR_EACH_POST, SUBMIT_PAPERS,
 };
 use permanence_panel::bookings::record::BookingStatus;
-use permanence_panel::follow_ups::record::ABOUT_ACCESS;
+use permanence_panel::follow_ups::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS};
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{bookings, follow_ups, sittings};
 use permanence_store::{Conn, StoreError, load};
@@ -77,6 +77,7 @@ pub async fn report_action_list(
             ]))
             .filter(follow_ups::code.ne_all(FOR_EACH_POST))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
+            .filter(follow_ups::code.ne_all(ABOUT_RESTRICTIONS))
             .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::RESTORE_SYNC))
             .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::CHECK_RESTORED))
             .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))

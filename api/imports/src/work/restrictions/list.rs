@@ -17,8 +17,13 @@ use crate::tables::mapping::key;
 /// In the order of [`Child::ssd_ids`].
 pub(super) const HEADINGS: [&str; 2] = ["restricted_person_id", "restricted_legacy_id"];
 
+/// The only heading of a file by which a council says that it sends no list.
+pub(super) const NO_LIST: &str = "no_restricted_list";
+
 #[derive(Debug, Default)]
 pub(crate) struct Restricted {
+    /// Whether the files say that the council sends no list.
+    pub(super) is_declined: bool,
     /// The keys of the ids under each heading.
     ids: [HashSet<String>; 2],
     pub(crate) rows_used: u32,
@@ -35,7 +40,7 @@ fn place_of(heading: &str, row: &[String]) -> Option<usize> {
 
 /// Whether a row is the heading of the list.
 pub(crate) fn is_heading(row: &[String]) -> bool {
-    HEADINGS.iter().any(|heading| place_of(heading, row).is_some())
+    HEADINGS.iter().chain([&NO_LIST]).any(|heading| place_of(heading, row).is_some())
 }
 
 impl Restricted {
@@ -43,7 +48,8 @@ impl Restricted {
     pub(crate) fn take(sheets: &mut Vec<Sheet>) -> Option<Self> {
         let mut list = None;
         for sheet in sheets.extract_if(.., |it| is_heading(&it.headings)) {
-            list.get_or_insert_with(Self::default).add(&sheet);
+            let first = || Self { is_declined: true, ..Self::default() };
+            list.get_or_insert_with(first).add(&sheet);
         }
         list
     }
@@ -56,6 +62,7 @@ impl Restricted {
         };
         for (heading, ids) in HEADINGS.into_iter().zip(&mut self.ids) {
             let Some(place) = place_of(heading, &sheet.headings) else { continue };
+            self.is_declined = false;
             for (number, cells) in &sheet.rows {
                 let text = plain::text(cells.get(place).map_or("", String::as_str));
                 let id = text.and_then(|it| {
@@ -89,6 +96,12 @@ impl Restricted {
     pub(super) fn has_only_legacy_ids(&self) -> bool {
         let [person, legacy] = &self.ids;
         person.is_empty() && !legacy.is_empty()
+    }
+
+    /// Whether the list would have a child's id if the case system restricted them. `known` says which ids the child has here.
+    pub(super) fn could_name(&self, known: [bool; 2]) -> bool {
+        self.is_empty()
+            || self.ids.iter().zip(known).any(|(ids, is_known)| is_known && !ids.is_empty())
     }
 
     pub(super) fn keys(&self) -> impl Iterator<Item = &String> {

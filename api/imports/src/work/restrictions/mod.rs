@@ -1,52 +1,128 @@
-//! Restricts the cases whose records the case system restricts. Neither files nor a sync ever lift a restriction.
+//! Restricts the cases whose records the case system restricts. In a council that sends a list of them, a new case is restricted
+//! too, until a good list has cleared it. That is the only restriction which files lift, and a sync lifts none.
 
 pub(crate) mod list;
 pub(super) mod review;
+pub(crate) mod verdict;
+
+use std::collections::HashMap;
 
 use chrono::{DateTime, Utc};
-use permanence_cases::imported::details_of;
-use permanence_cases::protections::access::service::RESTRICT;
-use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
+use permanence_cases::imported::{Imported, details_of};
+use permanence_cases::protections::causes::{
+    BY_CASE_SYSTEM, Restriction, RestrictionCause, is_waiting, store_in_txn,
+};
+use permanence_cases::store::case_list_by_ids;
+use permanence_core::care::{Coverage, Teller};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, ServiceError};
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::{StoreError, Tx};
 
+use self::list::Restricted;
+use self::verdict::{ListVerdict, References};
 use super::changes::Update;
 
+/// The list of an import, in a council that sends one. It is empty if the files lack it.
+#[derive(Debug)]
+pub(crate) struct Judged {
+    pub(crate) list: Restricted,
+    pub(crate) verdict: ListVerdict,
+}
+
+/// What the case system's word means for a case.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Ruling {
+    /// It restricts the record. The import is named if the head of service is to check that.
+    Restricted(Option<ImportId>),
+    /// The case is new, and no good list has cleared it.
+    Waits,
+    Cleared,
+}
+
 impl Update<'_> {
-    /// Notes what the list says about the child, and returns whether the case must be restricted now. A person who has lifted a
-    /// restriction overrides the list until the child leaves it and comes back.
-    pub(super) fn follow_restrictions(&mut self) -> Result<bool, StoreError> {
-        let Some(list) = self.context.restricted.as_ref().filter(|it| !it.is_empty()) else {
-            return Ok(false);
-        };
+    /// Notes what the list says about the child, and what follows for the case. A person who has lifted a restriction overrides
+    /// the list until the child leaves it and comes back.
+    pub(super) fn follow_restrictions(&mut self) -> Result<(), StoreError> {
+        let context = self.context;
+        let Some(Judged { list, verdict }) = context.restricted.as_deref() else { return Ok(()) };
         let mut details = details_of(&self.case)?;
+        let was_listed = details.imported.is_listed_as_restricted;
         let is_listed = list.has_case(self.child, &self.case, &details.imported);
-        if is_listed == details.imported.is_listed_as_restricted {
-            return Ok(false);
+        let is_cleared = !is_listed
+            && verdict.doubt.is_none()
+            && list.could_name(self.known_ids(&details.imported, verdict.references));
+        let waits = self.case.restriction(RestrictionCause::AwaitingList).is_some();
+        let counts = &mut self.changes.counts;
+        let ruling = if is_listed && (!was_listed || waits) {
+            counts.cases_restricted += u32::from(!self.case.restricted || is_waiting(&self.case));
+            let is_news = !self.is_new && context.refresh.earlier != Coverage::default();
+            Some(Ruling::Restricted(context.import.filter(|_| is_news)))
+        } else if is_cleared {
+            counts.cases_cleared += u32::from(waits);
+            waits.then_some(Ruling::Cleared)
+        } else {
+            counts.cases_waiting += u32::from(self.is_new);
+            self.is_new.then_some(Ruling::Waits)
+        };
+        self.changes.rulings.extend(ruling.map(|it| (self.case.id, it)));
+        if (is_listed || is_cleared) && is_listed != was_listed {
+            details.imported.is_listed_as_restricted = is_listed;
+            details.write(&mut self.case.details);
         }
-        details.imported.is_listed_as_restricted = is_listed;
-        details.write(&mut self.case.details);
-        Ok(is_listed && !self.case.restricted)
+        Ok(())
+    }
+
+    /// Whether the child's person id and their legacy id are known.
+    fn known_ids(&self, imported: &Imported, references: References) -> [bool; 2] {
+        let has_both = imported.ssd_person_id.is_some() || imported.other_reference.is_some();
+        match &self.child.ssd_ids {
+            _ if references == References::OnlyId => [true; 2],
+            [None, None] if has_both => [true; 2],
+            // A child from the SSD who has no legacy id has their person id as the reference.
+            [None, None] if Teller::of(&self.case.source) == Teller::Ssd => [true, false],
+            [None, None] => {
+                [references == References::PersonIds, references == References::LegacyIds]
+            }
+            [_, legacy] => [true, legacy.is_some()],
+        }
     }
 }
 
-/// Restricts cases. The log names the usual operation, so that followers of the feed hide their copies, and no undo reverts it.
-pub(crate) async fn restrict_in_txn(
+/// Stores the rulings. Call it after the other changes, so that a case which they have sealed raises no question.
+pub(crate) async fn rule_in_txn(
     tx: &mut Tx,
     caller: &Caller,
-    ids: &[CaseId],
+    rulings: &HashMap<CaseId, Ruling>,
     now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
-    if ids.is_empty() {
+    if rulings.is_empty() {
         return Ok(());
     }
-    let caller = Caller { operation: RESTRICT, ..caller.clone() };
-    for mut case in case_list_by_ids(tx, &caller.council, ids).await? {
-        (case.restricted, case.updated_at) = (true, now);
-        let case =
-            case_update_in_txn(tx, &caller.council, case).await?.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &case, Some("The case system restricts this record.".to_owned()))?;
+    let (ids, server) = (Vec::from_iter(rulings.keys().copied()), Caller::of_jobs(&caller.council));
+    for mut case in case_list_by_ids(tx, &caller.council, &ids).await? {
+        let Some(ruling) = rulings.get(&case.id) else { continue };
+        let (before, today) = (case.restrictions.clone(), local_day(now));
+        let (by, why) = match ruling {
+            Ruling::Restricted(import) => {
+                let hidden_by_import = import.filter(|_| !case.restricted).map(|it| it.to_string());
+                let cause = RestrictionCause::CaseSystem;
+                case.restrict(Restriction { cause, on: today, hidden_by_import });
+                case.lift(RestrictionCause::AwaitingList);
+                (caller, BY_CASE_SYSTEM)
+            }
+            Ruling::Waits => {
+                case.restrict(Restriction::new(RestrictionCause::AwaitingList, today));
+                (&server, "No good list of restricted records has cleared this new case yet.")
+            }
+            Ruling::Cleared => {
+                case.lift(RestrictionCause::AwaitingList);
+                (&server, "The list of restricted records has cleared this case.")
+            }
+        };
+        if case.restrictions != before {
+            store_in_txn(tx, by, now, case, why).await?;
+        }
     }
     Ok(())
 }

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use permanence_cases::imported::details_of;
+use permanence_cases::protections::causes::is_waiting;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_returns::report::{Action, Issue, Rule, Section, Severity};
 use permanence_returns::{Child, is_majority, is_many, reference_key};
@@ -10,6 +11,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
 use super::list::{HEADINGS, Restricted};
+use super::verdict::{Doubt, ListVerdict, Lists, References};
 use crate::record::ImportFile;
 use crate::report::Line;
 use crate::summary::{RESTRICTED_COLUMN, counted};
@@ -18,6 +20,9 @@ use crate::work::stored::{SOURCES, next_cases};
 use crate::work::writer::Writer;
 
 pub(crate) const RESTRICTS_MANY: &str = "restricts_many";
+
+/// The notice that each import with a list has.
+pub(super) const TOTAL: &str = "cases_restricted";
 
 /// The name that the export gives the list.
 const FILE: &str = "restricted.csv";
@@ -35,8 +40,11 @@ pub(crate) struct Review<'a> {
     in_care: Share,
     /// Whether an id belongs to a case, or to anyone in the files.
     has_match: bool,
-    /// Whether an earlier list had a child. The first list brings the restrictions of many years.
-    has_earlier: bool,
+    /// The number of children whom an earlier list had. The first list brings the restrictions of many years.
+    earlier: usize,
+    /// Those of them whom this list lacks.
+    dropped: usize,
+    references: References,
     /// The numbers of children in care with and without a legacy id.
     legacy_ids: (usize, usize),
     seen: HashSet<CaseId>,
@@ -45,21 +53,32 @@ pub(crate) struct Review<'a> {
 }
 
 impl<'a> Review<'a> {
-    pub(crate) fn new(list: &'a Restricted) -> Self {
-        Self {
+    /// `None` if the files say that the council sends no list.
+    pub(crate) fn of(list: &'a Restricted) -> Option<Self> {
+        (!list.is_declined).then(|| Self {
             list,
             all: Share::default(),
             in_care: Share::default(),
             has_match: false,
-            has_earlier: false,
+            earlier: 0,
+            dropped: 0,
+            references: References::OnlyId,
             legacy_ids: (0, 0),
             seen: HashSet::new(),
             unnamed: list.keys().cloned().collect(),
-        }
+        })
     }
 
     /// Call it for everyone in the files, also if they get no case.
     pub(crate) fn add_person(&mut self, child: &Child) {
+        if let [Some(person), Some(legacy)] =
+            child.ssd_ids.each_ref().map(|it| it.as_deref().map(reference_key))
+            && person != legacy
+        {
+            let is_legacy = legacy == reference_key(&child.reference);
+            let own = if is_legacy { References::LegacyIds } else { References::PersonIds };
+            self.references = self.references.max(own);
+        }
         if self.list.has_child(child) {
             self.has_match = true;
             self.unnamed.insert(reference_key(&child.reference));
@@ -78,8 +97,14 @@ impl<'a> Review<'a> {
                 let is_listed = self.list.has_case(child, case, &imported);
                 self.seen.insert(case.id);
                 self.has_match |= is_listed;
-                self.has_earlier |= imported.is_listed_as_restricted;
-                let is_new = is_listed && !imported.is_listed_as_restricted && !case.restricted;
+                self.earlier += usize::from(imported.is_listed_as_restricted);
+                self.dropped += usize::from(imported.is_listed_as_restricted && !is_listed);
+                self.references = self.references.max(match &imported {
+                    it if it.ssd_person_id.is_some() => References::LegacyIds,
+                    it if it.other_reference.is_some() => References::PersonIds,
+                    _ => References::OnlyId,
+                });
+                let is_new = is_listed && !imported.is_listed_as_restricted && !is_closed_off(case);
                 (is_new, case.status == CaseStatus::Open)
             }
             None => {
@@ -90,7 +115,7 @@ impl<'a> Review<'a> {
         };
         match &child.ssd_ids {
             [Some(_), Some(_)] if is_in_care => self.legacy_ids.0 += 1,
-            [Some(_), None] if is_in_care && !case.is_some_and(|it| it.restricted) => {
+            [Some(_), None] if is_in_care && !case.is_some_and(is_closed_off) => {
                 self.legacy_ids.1 += 1
             }
             _ => {}
@@ -120,7 +145,7 @@ impl<'a> Review<'a> {
     /// Why the whole import is held back, if the list would restrict too many.
     pub(crate) fn hold(&self) -> Option<String> {
         let is_implausible = |Share { new, of }: &Share| {
-            is_majority(*new, *of) || (is_many(*new, *of) && (self.has_earlier || new * 4 > *of))
+            is_majority(*new, *of) || (is_many(*new, *of) && (self.earlier > 0 || new * 4 > *of))
         };
         let Share { new, of } = self.all;
         [self.all, self.in_care].iter().any(is_implausible).then(|| {
@@ -130,31 +155,35 @@ impl<'a> Review<'a> {
         })
     }
 
-    /// The warnings about a list that may leave a restricted record open.
-    pub(crate) fn doubts(&self) -> Vec<Line> {
-        let (with_id, without) = self.legacy_ids;
-        let unlistable = (self.list.has_only_legacy_ids() && with_id > 0 && without > 0).then(|| {
-            format!(
-                "Children in care without a pers_legacy_id: {without}. The list of restricted records cannot name them, so their cases are open. Have that id filled in, or let the query return {}.",
-                HEADINGS[0]
-            )
-        });
-        let warning = |message: String| {
-            line(Severity::Warning, Action::ValueNotUsed).saying("restrictions_unmatched", &message)
+    /// Whether the list can clear new cases. `lists` is the state before this import.
+    pub(crate) fn verdict(&self, lists: Lists, is_confirmed: bool) -> ListVerdict {
+        let doubt = match self.list.is_empty() {
+            _ if !self.list.refused.is_empty() => Some(Doubt::Refused),
+            true => (!is_confirmed && lists != Lists::Empty).then_some(Doubt::Empty),
+            false if !self.has_match => Some(Doubt::Unmatched),
+            false => {
+                (!is_confirmed && is_majority(self.dropped, self.earlier)).then_some(Doubt::Shrunk)
+            }
         };
-        self.mismatch().into_iter().chain(unlistable).map(warning).collect()
+        ListVerdict { doubt, references: self.references }
     }
 
-    fn mismatch(&self) -> Option<String> {
-        Some(match self.list.is_empty() {
-            true if self.has_earlier => "The list of restricted records is empty, but an earlier list had children. Check the query: until it is fixed, a record that the case system restricts is open here.".to_owned(),
-            false if !self.has_match => format!(
-                "No id in the list of restricted records belongs to anyone in the files or to a case, so nothing was restricted. Check that the query returns the id that its heading names: {} or {}.",
-                HEADINGS[0], HEADINGS[1]
-            ),
-            _ => return None,
+    /// The warning about children in care whom the list cannot name.
+    pub(crate) fn unlistable(&self) -> Option<Line> {
+        let (with_id, without) = self.legacy_ids;
+        (self.list.has_only_legacy_ids() && with_id > 0 && without > 0).then(|| {
+            let message = format!(
+                "Children in care without a pers_legacy_id: {without}. The list of restricted records cannot name them, so it neither restricts nor clears their cases. Have that id filled in, or let the query return {}.",
+                HEADINGS[0]
+            );
+            line(Severity::Warning, Action::ValueNotUsed).saying("restrictions_unmatched", &message)
         })
     }
+}
+
+/// Whether a case has a restriction that no list can lift.
+fn is_closed_off(case: &Case) -> bool {
+    case.restricted && !is_waiting(case)
 }
 
 pub(crate) fn restricts_many(message: &str) -> Line {
@@ -185,7 +214,7 @@ pub(crate) fn total(list: &Restricted, restricted: u32) -> Line {
     line(Severity::Notice, Action::KeptAsItStands).saying("cases_restricted", &message)
 }
 
-fn line(severity: Severity, action: Action) -> Line {
+pub(super) fn line(severity: Severity, action: Action) -> Line {
     let issue = Issue::of_file("", Rule::TableUnused, action).in_column(RESTRICTED_COLUMN);
     Line::from(Issue { severity, ..issue })
 }

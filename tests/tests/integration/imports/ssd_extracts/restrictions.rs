@@ -3,6 +3,8 @@
 use super::*;
 use crate::on_both_databases;
 
+mod waiting;
+
 const BY_LEGACY_ID: &str = "restricted_legacy_id";
 pub(super) const BY_PERSON_ID: &str = "restricted_person_id";
 
@@ -98,6 +100,7 @@ on_both_databases!(
 
         // Only those who manage access get the list, and not a case from which they are excluded.
         council.get(Role::PanelAdministrator, "/restricted-cases").await.expect(403);
+        council.by(Role::HeadOfService).person("aunt", "Hollis Invented").create().await;
         let exclusion = json!({ "person": "aunt", "excluded": true, "reason": "A relative." });
         council.post(Role::HeadOfService, &format!("{path}/access"), exclusion).created().await;
         let aunt = council.0.user("bradford", "aunt", Role::HeadOfService, &[]);
@@ -118,10 +121,10 @@ on_both_databases!(
         assert_eq!(council.restricted().await, ["2", "4", "7", "9"]);
     }
 
-    async fn a_list_is_doubted_only_if_it_has_no_one_whom_the_files_know(database: &TestDatabase) {
+    async fn a_list_is_doubted_if_it_has_no_one_whom_the_files_know(database: &TestDatabase) {
         let council = Council::empty(database, &[]).await;
         for (day, (ids, is_doubted)) in
-            (2..).zip([(&[][..], false), (&["901", "5555"], false), (&["5555", "NULL"], true)])
+            (2..).zip([(&[][..], true), (&["901", "5555"], false), (&["5555", "NULL"], true)])
         {
             let report = council.partial(&children(4).restricting(BY_LEGACY_ID, ids), day).await;
             assert_eq!(report.has("restrictions_unmatched"), is_doubted, "{ids:?}");

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::protections::causes::is_waiting;
 use permanence_core::Code;
 use permanence_core::contract::code::task::{ALLOCATE_WORKER, GIVE_ACCESS};
 use permanence_core::contract::code::{
@@ -56,6 +57,10 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
     let is_to_come =
         |it: &&Booking| it.is_listed() && file.panel.held_on(it.sitting_id) >= Some(today);
     let booked = file.bookings.iter().rfind(is_to_come).filter(|_| case.restricted);
+    // One task is about all cases that wait for a list.
+    if booked.is_none() && is_waiting(case) {
+        return None;
+    }
     let chair = Chair::of_panel(
         booked.and_then(|it| Some(file.panel.sittings.get(&it.sitting_id)?.panel.clone())),
         None,

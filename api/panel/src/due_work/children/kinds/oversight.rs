@@ -1,6 +1,7 @@
 //! The tasks by which those who manage access learn that a case has a new reader, or that a restricted child is overdue.
 
 use itertools::Itertools as _;
+use permanence_cases::protections::causes::is_waiting;
 use permanence_core::tasks::{Closer, Returns};
 use permanence_service::access::readers::Guard;
 use permanence_service::fact_sheet::local_day;
@@ -25,7 +26,9 @@ const READERS: &str = "readers";
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
     let case = file.case;
     let mut wanted = emergency::wanted(file);
-    let Some(guard) = file.panel.guards.get(&case.id).filter(|_| case.restricted) else {
+    // One task is about all cases that wait for a list.
+    let is_restricted = case.restricted && !is_waiting(case);
+    let Some(guard) = file.panel.guards.get(&case.id).filter(|_| is_restricted) else {
         return wanted;
     };
     let task = |code: &str, operation: &str, text: String, returns: Returns| {

@@ -1,0 +1,83 @@
+//! The head of service's tasks about the cases that imports have restricted. They name no child, because others can list them too.
+
+use std::collections::BTreeMap;
+
+use chrono::{Days, NaiveDate};
+use permanence_cases::protections::causes::{RestrictionCause, is_waiting};
+use permanence_cases::protections::store_causes::restricted_by_imports;
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_core::tasks::{Closer, Returns, SERVER, SUBJECT};
+use permanence_core::weekly::long_date;
+use permanence_service::rights::Role;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::{Conn, StoreError};
+use serde_json::json;
+
+use crate::follow_ups::engine::{self, Lock, own_work};
+use crate::follow_ups::record::{CHECK_IMPORTED, CHECK_WAITING, Verdict, Wanted};
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::actions_with_code;
+
+/// A weekend's faulty lists raise no task.
+const WAIT: Days = Days::new(3);
+
+/// Creates the tasks, and completes those whose cases are all open again.
+pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
+    let (council, today) = (&context.caller.council, context.services.today());
+    let cases = async |conn: &mut Conn| restricted_by_imports(conn, council).await;
+    let tasks = async |conn: &mut Conn| {
+        let mut tasks = actions_with_code(conn, council, CHECK_WAITING).await?;
+        tasks.extend(actions_with_code(conn, council, CHECK_IMPORTED).await?);
+        Ok::<_, StoreError>(tasks)
+    };
+    let (cases, tasks) = context.read(async |conn, _| conn.both(cases, tasks).await).await?;
+    let mut wanted = by_import(&cases, today);
+    wanted.extend(waiting(&cases, today));
+    let mut plan = engine::plan(tasks, context.services.now());
+    plan.want(&wanted, |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
+    engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await.map(drop)
+}
+
+fn waiting(cases: &[Case], today: NaiveDate) -> Option<Wanted> {
+    let cases: Vec<&Case> = cases.iter().filter(|it| is_waiting(it)).collect();
+    let is_open = |case: &&Case| case.status == CaseStatus::Open;
+    let lacks_worker = |case: &&Case| is_open(case) && case.social_worker.is_none();
+    let asked_on = |case: &&Case| {
+        let on = case.restriction(RestrictionCause::AwaitingList)?.on;
+        if lacks_worker(case) { Some(on) } else { on.checked_add_days(WAIT) }
+    };
+    let since = cases.iter().filter_map(asked_on).filter(|on| *on <= today).max()?;
+    let text = format!(
+        "New cases that stay restricted until the case system's list of restricted records clears them: {}. Children in care among them who have no social worker: {}. Their managers cannot see them. Ask your IT service to mend the list; the import's report says what is wrong. Until then, find them under the restricted cases, and lift the restriction of each one that the case system does not restrict.",
+        cases.len(),
+        cases.iter().copied().filter(lacks_worker).count()
+    );
+    // No one waits to work on a closed case.
+    let returns = if cases.iter().any(is_open) { Returns::AfterAWeek } else { Returns::Never };
+    let task = task(CHECK_WAITING, "awaiting_list", text, today)?;
+    Some(Wanted { since: Some(since), returns, ..task })
+}
+
+fn by_import(cases: &[Case], today: NaiveDate) -> Vec<Wanted> {
+    let mut imports: BTreeMap<&String, (NaiveDate, usize)> = BTreeMap::new();
+    for it in cases.iter().filter_map(|case| case.restriction(RestrictionCause::CaseSystem)) {
+        if let Some(import) = &it.hidden_by_import {
+            imports.entry(import).or_insert((it.on, 0)).1 += 1;
+        }
+    }
+    let of_import = |(import, (on, count)): (&String, (NaiveDate, usize))| {
+        let text = format!(
+            "Cases that staff could open until the import of {} restricted them: {count}. They have left their managers' lists. Find them under the restricted cases by that day. Lift each restriction that is wrong, and complete this task.",
+            long_date(on)
+        );
+        task(CHECK_IMPORTED, import, text, today)
+    };
+    imports.into_iter().filter_map(of_import).collect()
+}
+
+fn task(code: &str, subject: &str, text: String, today: NaiveDate) -> Option<Wanted> {
+    let mut draft = Draft::own(code, Role::HeadOfService.as_str(), today)?.saying(text);
+    draft.details.insert(SUBJECT.to_owned(), json!(subject));
+    let task = draft.wanted(Origin::default());
+    Some(Wanted { ended_by: Some(Closer::Server), updates_details: true, ..task })
+}
