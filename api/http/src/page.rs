@@ -36,7 +36,7 @@ pub(super) fn wants_table(request: &HttpRequest) -> bool {
 }
 
 /// Whether a request asks for no other columns than those of the schema: `Accept: text/csv; columns=fixed`.
-fn wants_fixed_columns(request: &HttpRequest) -> bool {
+pub fn wants_fixed_columns(request: &HttpRequest) -> bool {
     let headers = request.headers().get_all(ACCEPT).filter_map(|value| value.to_str().ok());
     let mut parts = headers.flat_map(|text| text.split([',', ';']));
     parts.any(|part| part.trim().replace('"', "").eq_ignore_ascii_case("columns=fixed"))

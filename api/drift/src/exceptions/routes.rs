@@ -267,7 +267,9 @@ async fn get_exception_summary(
     drop(cases);
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, set_aside, OverdueSummary::from(&lists), as_of);
-    summary.complete = reader.as_ref().is_none_or(Authz::sees_all);
+    // A closed case, such as a sealed one, adds to no number.
+    let omitted = reader.map(|it| it.limits().omitted.clone()).unwrap_or_default();
+    summary.complete = !crate::weekly::service::has_open(&context, omitted).await?;
     if is_rounded {
         summary.round();
     }

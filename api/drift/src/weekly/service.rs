@@ -167,7 +167,7 @@ async fn lists(
 }
 
 /// Whether one of these cases is open.
-pub(super) async fn has_open(
+pub(crate) async fn has_open(
     context: &CouncilContext,
     ids: Vec<CaseId>,
 ) -> Result<bool, ServiceError> {

@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use chrono::{Datelike as _, Months, NaiveDate};
 use permanence_api_macros::{dto, op};
+use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_cases::service::visible;
 use permanence_core::calendar::Period;
 use permanence_core::rejection::with_choices;
@@ -12,6 +13,8 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::problem::ProblemCode;
 use permanence_http::{About, Heading, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
+use permanence_service::access::chairs::Chairing;
+use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
 use super::calculation::{calculate, codes, usual_start};
@@ -136,7 +139,7 @@ async fn calculated(
     let forms = who
         .if_permitted::<scope::FormsRead>()
         .await?
-        .is_some_and(|it| it.chairing().map_or(it.reach().council, |it| it.is_appointed));
+        .is_some_and(|it| it.chairing().map_or(it.reach().council, Chairing::is_in_office));
     let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
         return Ok((report, Reader { rounded, forms, ..Reader::default() }));
     };
@@ -144,8 +147,16 @@ async fn calculated(
     let behind: BTreeSet<CaseId> =
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
     let caller = reading.caller();
-    let all = caller.scope.is_whole_council();
+    let counted = behind.len();
     let found = visible(who.services(), &caller, behind.into_iter().collect()).await?;
+    // Every council has sealed cases. They hide nothing in a report that does not count them.
+    let now = who.services().now();
+    let only_sealed = who.services().work(&caller).list(async move |conn, caller| {
+        let sealed = hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await?;
+        Ok::<_, StoreError>(caller.scope.hidden.iter().all(|id| sealed.contains(id)))
+    });
+    let all = caller.scope.is_whole_council()
+        || (caller.scope.all && found.len() == counted && only_sealed.await?);
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
     let mut texts: HashSet<CaseId> = HashSet::new();
     if (report.reasons.is_some() || !report.notes.is_empty())

@@ -4,9 +4,13 @@ use actix_web::body::BoxBody;
 use actix_web::http::header::{HeaderName, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_api_macros::{dto, op};
+use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::openapi::{Answers, Sketch};
-use permanence_http::{About, Heading, Json, Reply, Routes, Spreadsheet};
+use permanence_http::{About, Heading, Json, Reply, Routes, Spreadsheet, wants_fixed_columns};
+use permanence_pages::{Cell, csv};
+use permanence_service::CouncilContext;
+use permanence_service::rights::Role;
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -42,6 +46,10 @@ pub struct AdoptionExport {
     /// The children who are missing from this export or from `exportPermanenceRows`, with one entry for each cause.
     #[rule(items(0, 100000))]
     pub unsent: Vec<UnsentChild>,
+    /// Says that the export leaves out cases which are hidden from the caller; null if it leaves out none.
+    #[rule(len(1, 500))]
+    #[schema(example = json!(null))]
+    pub warning: Option<String>,
 }
 
 /// One request to the department.
@@ -86,10 +94,13 @@ impl UnsentChild {
     }
 }
 
+const LACKS_CASES: &str = "Incomplete: this export leaves out the cases that are restricted or outside your scope. Report those children in another way, or ask the head of service for access.";
+const LACKS_REFERENCES: &str = "Incomplete: this table leaves out the children whose reference it cannot hold. exportAdoptions names them.";
+
 /// A table that says whether it covers all cases of the council.
 struct Rows {
-    table: Spreadsheet<Self>,
-    complete: bool,
+    rows: Vec<Vec<Cell>>,
+    warning: Option<&'static str>,
 }
 
 impl Heading for Rows {
@@ -100,8 +111,19 @@ impl Responder for Rows {
     type Body = BoxBody;
 
     fn respond_to(self, request: &HttpRequest) -> HttpResponse {
-        let mut response = self.table.respond_to(request);
-        let complete = HeaderValue::from_static(if self.complete { "true" } else { "false" });
+        let (name, complete) = match self.warning {
+            None => ("ssd_permanence", "true"),
+            Some(_) => ("ssd_permanence_incomplete", "false"),
+        };
+        // A heading shows also in a table without rows, and adds no row that could be loaded as a child.
+        let warning = self.warning.filter(|_| !wants_fixed_columns(request));
+        let headings: Vec<&str> = Self::COLUMNS.iter().copied().chain(warning).collect();
+        let rows = self.rows.into_iter().map(|mut row| {
+            row.extend(warning.map(|_| Cell::Empty));
+            row
+        });
+        let mut response = Spreadsheet::new(name, csv(&headings, rows)).respond_to(request);
+        let complete = HeaderValue::from_static(complete);
         response.headers_mut().insert(HeaderName::from_static("export-complete"), complete);
         response
     }
@@ -122,25 +144,49 @@ impl Answers for Rows {
 ///
 /// Returns the rows of the table `ssd_permanence` of the Standard Safeguarding Dataset for all cases within the caller's scope: the
 /// decision that a child should be placed for adoption, and the steps after it. Columns that this system does not hold are empty.
-/// `perm_person_id` is the reference of the case, unchanged. The header `Export-Complete` is `false` if children may be missing;
-/// `unsent` of `exportAdoptions` names those whose reference the table cannot hold.
+/// `perm_person_id` is the reference of the case, unchanged. The role `integration_client` also gets the children whose case only
+/// the server's seal restricts.
+///
+/// If children may be missing, the header `Export-Complete` is `false`, the file's name ends in `_incomplete`, and the heading of a
+/// further, empty column says why. `Accept: text/csv; columns=fixed` leaves that column out. `unsent` of `exportAdoptions` names
+/// the children whose reference the table cannot hold.
 ///
 /// Each decision on adoption has one row, even if it was reversed. A date is empty if the step was taken on an unknown day
 /// before the first episode on record.
 #[op(get "/v1/councils/{council}/exports/ssd-permanence", tag = "Integration")]
 async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Rows>> {
-    let who = who.without_sealed_cases();
-    let steps = list(&who.context()?).await?;
-    let rows = steps.iter().filter(|one| permanence::accepts(one)).map(permanence::row);
-    let table = Spreadsheet::of("ssd_permanence", rows);
-    let complete = who.caller().scope.is_whole_council() && steps.iter().all(permanence::accepts);
-    Ok(About::cases(steps.iter().filter_map(|one| one.case_id), Rows { table, complete }))
+    let context = for_export(who).await?;
+    let steps = list(&context).await?;
+    let rows = steps.iter().filter(|one| permanence::accepts(one)).map(permanence::row).collect();
+    let lacks_references = !steps.iter().all(permanence::accepts);
+    let warning = lacks_cases(&context).or(lacks_references.then_some(LACKS_REFERENCES));
+    Ok(About::cases(steps.iter().filter_map(|one| one.case_id), Rows { rows, warning }))
+}
+
+/// The case system has sent the adoptions itself, so the server's seal does not hide them from its exports.
+async fn for_export(who: Authz<scope::CasesRead>) -> Reply<CouncilContext> {
+    let is_case_system = who.principal().roles.contains(&Role::IntegrationClient);
+    let mut context = who.without_sealed_cases().context()?;
+    if is_case_system {
+        let now = context.services.now();
+        let sealed = context.work().list(async move |conn, caller| {
+            hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await
+        });
+        let sealed = sealed.await?;
+        context.caller.scope.hidden.retain(|id| !sealed.contains(id));
+    }
+    Ok(context)
+}
+
+fn lacks_cases(context: &CouncilContext) -> Option<&'static str> {
+    (!context.caller.scope.is_whole_council()).then_some(LACKS_CASES)
 }
 
 /// Export adoptions
 ///
 /// Returns the steps to adoption of all cases within the caller's scope as the objects that the department's API for children's social
 /// care accepts. After a decision was reversed, withdrawn or deleted, the object has `purge`, which asks that API to remove it.
+/// The role `integration_client` also gets the children whose case only the server's seal restricts.
 ///
 /// `la_child_id` is the reference of the case. `social_care_episode_id` is `details.referral` of the care events, which an SSD
 /// extract or a payload fills. To supply either id yourself, call `putExternalCase` with the id's name as the system, and the
@@ -151,8 +197,8 @@ async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Row
 /// referral. A child without valid ids is in `unsent`, with the cause and the remedy.
 #[op(get "/v1/councils/{council}/exports/csc-adoptions", tag = "Integration")]
 async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<AdoptionExport>>> {
-    let who = who.without_sealed_cases();
-    let steps = with_withdrawn(&who.context()?).await?;
+    let context = for_export(who).await?;
+    let steps = with_withdrawn(&context).await?;
     let (mut children, mut unsent) = (Vec::new(), Vec::new());
     for (child, object) in adoptions::children(&steps) {
         match object {
@@ -162,7 +208,8 @@ async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<Adop
             }
         }
     }
-    let complete = who.caller().scope.is_whole_council() && unsent.is_empty();
+    let warning = lacks_cases(&context).map(str::to_owned);
+    let complete = warning.is_none() && unsent.is_empty();
     let mut no_row: Vec<&Steps> =
         steps.iter().filter(|one| !one.is_withdrawn && !permanence::accepts(one)).collect();
     no_row.dedup_by_key(|one| one.case_id);
@@ -172,6 +219,6 @@ async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<Adop
     let batches = batches.map(|batch| AdoptionBatch { children: batch.to_vec() }).collect();
     Ok(About::cases(
         steps.iter().filter_map(|one| one.case_id),
-        Json(AdoptionExport { children, complete, batches, unsent }),
+        Json(AdoptionExport { children, complete, batches, unsent, warning }),
     ))
 }
