@@ -69,7 +69,7 @@ export function wayOfTask({ nextOperation, followUp }: Api["TaskView"]): Way | u
   return way && { ...way, choice: nextOperation === "createBooking" ? details.requestType : undefined };
 }
 
-const ABOUT_ACCESS = new Set(["give_case_access", "check_case_access", "oversee_restricted_child"]);
+const ABOUT_ACCESS = new Set(["give_case_access", "check_case_access", "check_seal", "oversee_restricted_child"]);
 
 /** The page of a task's child. A task about access reaches people from whom the child is hidden. */
 export function pageOfChild({ code, caseId }: Api["FollowUpView"]): string {

@@ -7,10 +7,11 @@ import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day, joined } from "../../format";
 import { useRestriction } from "./AccessPage";
+import { whyRestricted } from "./causes";
 import { kindOf, useEntries, useNames } from "./entries";
 
 export function CaseAccess(): ReactElement {
-  const { caseId, reference, restricted, access, exclusions, openTo } = useRestriction();
+  const { caseId, reference, restricted, restrictions, access, exclusions, openTo } = useRestriction();
   const entries = useEntries(caseId);
   const nameOf = useNames();
   const current = [...access, ...exclusions];
@@ -26,6 +27,7 @@ export function CaseAccess(): ReactElement {
         {restricted ? "The case is restricted." : "The case is not restricted."}{" "}
         {isHidden ? "To open it, give yourself access." : <Link to={`/children/${caseId}`}>Open the child's page</Link>}
       </p>
+      {restricted && <p>{whyRestricted(restrictions)}</p>}
       <div className="govuk-button-group">
         <Button to="restriction" isMain={!restricted}>
           {restricted ? "Lift the restriction" : "Restrict the case"}

@@ -2,25 +2,37 @@ import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { useRead } from "../../api/read";
+import type { Api } from "../../api/types";
 import { Page } from "../../components/Page";
-import { count } from "../../format";
+import { Table } from "../../components/Table";
+import { count, day } from "../../format";
+import { causeOf } from "./causes";
+
+function latest({ restrictions }: Api["RestrictedCase"]): string {
+  return restrictions.at(-1)?.restrictedOn ?? "";
+}
 
 export function RestrictedCases(): ReactElement {
   const cases = useRead("cases", () => all((page) => api.GET("/restricted-cases", { params: { query: page } })));
-  const sorted = cases.toSorted((one, other) => one.reference.localeCompare(other.reference, "en", { numeric: true }));
+  const sorted = cases.toSorted(
+    (one, other) =>
+      latest(other).localeCompare(latest(one)) || one.reference.localeCompare(other.reference, "en", { numeric: true }),
+  );
   return (
     <Page title="Restricted and sealed cases" back={["/access", "Access to cases"]}>
       <p>
-        You manage access to {count(cases.length, "such case", "such cases")}. Choose a reference to see who can open
-        the case, to give access, or to lift the restriction.
+        You manage access to {count(cases.length, "such case", "such cases")}, newest first. Choose a reference to see
+        who can open the case, to give access, or to lift the restriction.
       </p>
-      <ul className="govuk-list inline">
-        {sorted.map(({ caseId, reference }) => (
-          <li key={caseId}>
-            <Link to={`/access/${caseId}`}>{reference}</Link>
-          </li>
-        ))}
-      </ul>
+      <Table
+        rows={sorted}
+        empty="No case is restricted."
+        columns={{
+          Reference: ({ caseId, reference }) => <Link to={`/access/${caseId}`}>{reference}</Link>,
+          Why: ({ restrictions }) => restrictions.map(causeOf).join("; "),
+          Since: (one) => day(latest(one)),
+        }}
+      />
     </Page>
   );
 }
