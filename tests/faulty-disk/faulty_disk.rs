@@ -6,6 +6,8 @@
 //! - Whenever a file is synced, its content is copied to `disk/` there. After a power failure at the worst moment, a real disk
 //!   holds exactly these copies.
 //! - While the file `fault` exists there, operations fail as it says: `full`, `read-only`, `broken` or `broken-sync`.
+//! - With `broken-blocks` a sync fails too, and the part by which the file has grown since its last sync stays empty on the
+//!   disk. Later writes and syncs of that part succeed, and change nothing there until the file is emptied or created again.
 #![allow(missing_docs)]
 #![allow(unsafe_code, reason = "these functions replace those of the C library")]
 
@@ -99,6 +101,7 @@ pub unsafe extern "C" fn open64(path: *const c_char, flags: c_int, mode: c_uint)
         match write_fault(path) {
             Some(Errno::NOSPC) if !flags.contains(OFlags::CREATE) || path.exists() => {}
             Some(error) => return small(answer::<isize>(Err(error))),
+            None if !path.exists() => forget_lost_part(path),
             None => {}
         }
     }
@@ -166,7 +169,10 @@ pub unsafe extern "C" fn pwrite(
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn fdatasync(file: c_int) -> c_int {
     let path = path_of(file);
-    if fault(&path).is_some_and(|fault| fault.starts_with("broken")) {
+    if let Some(fault) = fault(&path).filter(|fault| fault.starts_with("broken")) {
+        if fault == "broken-blocks" {
+            note_lost_part(&path);
+        }
         return small(answer::<isize>(Err(Errno::IO)));
     }
     let outcome = rustix::fs::fdatasync(borrowed(file));
@@ -183,6 +189,56 @@ pub unsafe extern "C" fn fdatasync(file: c_int) -> c_int {
 pub unsafe extern "C" fn fsync(file: c_int) -> c_int {
     // SAFETY: the same argument.
     unsafe { fdatasync(file) }
+}
+
+/// # Safety
+///
+/// As for the function of the C library.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn ftruncate64(file: c_int, length: i64) -> c_int {
+    let outcome = rustix::fs::ftruncate(borrowed(file), u64::try_from(length).unwrap_or(0));
+    if outcome.is_ok() && length == 0 {
+        forget_lost_part(&path_of(file));
+    }
+    small(answer(outcome.map(|()| 0_isize)))
+}
+
+/// # Safety
+///
+/// As for the function of the C library.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn ftruncate(file: c_int, length: i64) -> c_int {
+    // SAFETY: the same arguments.
+    unsafe { ftruncate64(file, length) }
+}
+
+/// The note of a file's lost part, which outlasts the process, and the file's copy.
+fn lost_part_files(path: &Path) -> Option<(PathBuf, PathBuf)> {
+    let setup = setup().filter(|setup| path.starts_with(&setup.files))?;
+    let name = path.file_name()?;
+    let note = setup.control.join(format!("lost-{}", name.display()));
+    Some((note, setup.control.join("disk").join(name)))
+}
+
+fn note_lost_part(path: &Path) {
+    let Some((note, copy)) = lost_part_files(path) else { return };
+    let length = |file: &Path| file.metadata().map_or(0, |it| it.len());
+    let _ = std::fs::write(note, format!("{} {}", length(&copy), length(path)));
+}
+
+fn forget_lost_part(path: &Path) {
+    if let Some((note, _)) = lost_part_files(path) {
+        let _ = std::fs::remove_file(note);
+    }
+}
+
+/// Fills the lost part of a file with zeros in its copy.
+fn empty_lost_part(path: &Path, copy: &Path) -> Option<()> {
+    let note = std::fs::read_to_string(lost_part_files(path)?.0).ok()?;
+    let (start, end) = note.split_once(' ')?;
+    let mut bytes = std::fs::read(copy).ok()?;
+    bytes.get_mut(start.parse::<usize>().ok()?..end.parse().ok()?)?.fill(0);
+    std::fs::write(copy, bytes).ok()
 }
 
 /// Copies a synced file, and gives the copy its name only when it is complete.
@@ -203,6 +259,7 @@ fn record(path: &Path) {
     } else if let Some(name) = path.file_name() {
         let unfinished = setup.control.join("unfinished");
         if std::fs::create_dir_all(&disk).is_ok() && std::fs::copy(path, &unfinished).is_ok() {
+            empty_lost_part(path, &unfinished);
             let _ = std::fs::rename(&unfinished, disk.join(name));
         }
     }

@@ -146,8 +146,14 @@ pub(super) fn is_damage(message: &str) -> bool {
 /// Whether the database cannot use its files at the moment. Its messages are fixed, and diesel does not pass on its codes.
 pub(super) fn is_storage_failure(message: &str) -> bool {
     is_access_failure(message)
-        || ["database or disk is full", "disk I/O error"].contains(&message)
+        || is_io_failure(message)
+        || message == "database or disk is full"
         || message.ends_with("No space left on device")
+}
+
+/// Whether a read, a write or a sync of SQLite has failed. A write to a full disk has another message.
+pub(super) fn is_io_failure(message: &str) -> bool {
+    message == "disk I/O error"
 }
 
 /// Whether SQLite could not open its files for writing.

@@ -9,7 +9,7 @@ use diesel::result::Error as DieselError;
 use diesel::{Connection as _, QueryResult, SqliteConnection};
 
 use crate::StoreError;
-use crate::error::{is_access_failure, is_damage, is_storage_failure};
+use crate::error::{is_access_failure, is_damage, is_io_failure, is_storage_failure};
 
 /// Settings of every connection. With `FULL`, SQLite syncs the log before it shows a commit to any reader.
 /// With `secure_delete`, it overwrites what it deletes.
@@ -28,8 +28,10 @@ pub(super) enum Fault {
     Damage,
     /// It could not be opened for writing.
     Access,
-    /// Its disk is full, or has failed to read, write or sync.
-    Disk,
+    /// Its disk has failed to read, write or sync.
+    Io,
+    /// Its disk is full.
+    Full,
 }
 
 pub(crate) fn connect(path: &Path) -> Result<SqliteConn, StoreError> {
@@ -71,7 +73,8 @@ impl SqliteConn {
         let found = match message {
             _ if is_damage(message) => Fault::Damage,
             _ if is_access_failure(message) => Fault::Access,
-            _ if is_storage_failure(message) => Fault::Disk,
+            _ if is_io_failure(message) => Fault::Io,
+            _ if is_storage_failure(message) => Fault::Full,
             _ => return,
         };
         let copy = DieselError::DatabaseError(*kind, Box::new(message.to_owned()));

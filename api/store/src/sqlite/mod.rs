@@ -3,6 +3,7 @@
 //! The planner's statistics are written in migrations, because collected ones would change the plans of a running server.
 
 mod connection;
+mod log;
 mod overwrite;
 mod rebuild;
 mod writer;
@@ -23,6 +24,7 @@ use super::work::{Movable, Outcome, Work, typed};
 use connection::Fault;
 pub use connection::SqliteConn;
 pub(crate) use connection::connect;
+use log::LogState;
 pub(crate) use overwrite::require_room;
 use writer::{IN_USE, Queue};
 
@@ -48,8 +50,9 @@ pub(crate) struct SqlitePool {
     /// The write connection; `None` after a failure.
     writer: Arc<tokio::sync::Mutex<Option<SqliteConn>>>,
     queue: Queue,
+    log: Mutex<LogState>,
     /// A connection that stays open after a fault of the disk. The log can then end in a commit whose sync failed, which the next
-    /// write overwrites. But if all connections were closed, SQLite would read the log again and accept that commit.
+    /// write discards. But if all connections were closed, SQLite would read the log again and accept that commit.
     witness: Mutex<Option<SqliteConn>>,
     last_write: Mutex<Option<Instant>>,
     /// Whether the file is known not to be a backup whose restore has still to be recorded.
@@ -68,6 +71,7 @@ impl SqlitePool {
             readers: Mutex::default(),
             writer: Arc::new(tokio::sync::Mutex::new(Some(writer))),
             queue: Queue::default(),
+            log: Mutex::new(if is_temporary { LogState::Sound } else { LogState::Inherited }),
             witness: Mutex::default(),
             last_write: Mutex::default(),
             is_in_use: AtomicBool::new(false),
@@ -138,7 +142,10 @@ impl SqlitePool {
         match conn.fault().map(|(fault, _)| *fault) {
             None => return Some(conn),
             Some(Fault::Damage) => self.note_damage(),
-            Some(Fault::Disk) => {
+            Some(fault @ (Fault::Io | Fault::Full)) => {
+                if fault == Fault::Io {
+                    self.distrust_log();
+                }
                 // It must hold no lock. This fails if SQLite has already ended the transaction.
                 drop(conn.batch_execute("ROLLBACK"));
                 self.witness.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(conn);

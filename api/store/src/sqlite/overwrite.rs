@@ -8,23 +8,16 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use diesel::RunQueryDsl as _;
 use diesel::connection::SimpleConnection as _;
-use diesel::sql_types::Integer;
 
-use super::{SqliteConn, SqlitePool, rebuild};
+use super::connection::Fault;
+use super::{SqlitePool, log, rebuild};
 use crate::StoreError;
 
 const MIB: u64 = 1 << 20;
 
 /// The free space that is left for other work.
 const RESERVE: u64 = 2 * MIB;
-
-#[derive(diesel::QueryableByName)]
-struct Checkpoint {
-    #[diesel(sql_type = Integer)]
-    busy: i32,
-}
 
 impl SqlitePool {
     /// See [`Store::overwrite_deleted`](crate::Store::overwrite_deleted).
@@ -39,15 +32,19 @@ impl SqlitePool {
             // The writers of this process wait here, where they have no time limit.
             let _alone = pool.writer.blocking_lock();
             // If the log has no commit, it can be emptied after a failure even on a full disk.
-            if !truncate_log(&mut conn)? || size > rebuild_up_to {
+            if !log::truncate(&mut conn)? || size > rebuild_up_to {
                 return Ok(false);
             }
             pool.require_room_to_rebuild(size)?;
             let mut own = pool.connect()?;
             pool.is_rebuilding.store(true, Ordering::Relaxed);
             let rebuilt = rebuild::run(&mut own);
+            let rebuilt = own.noted(rebuilt);
+            if matches!(own.fault(), Some((Fault::Io, _))) {
+                pool.distrust_log();
+            }
             drop(own);
-            let emptied = truncate_log(&mut conn);
+            let emptied = log::truncate(&mut conn);
             pool.is_rebuilding.store(false, Ordering::Relaxed);
             rebuilt?;
             emptied
@@ -73,7 +70,7 @@ impl SqlitePool {
             // This does most of the work while writers go on.
             conn.batch_execute("PRAGMA busy_timeout = 100; PRAGMA wal_checkpoint(PASSIVE)")?;
             let _alone = pool.writer.blocking_lock();
-            truncate_log(&mut conn)
+            log::truncate(&mut conn)
         });
         work.await.unwrap_or(Err(StoreError::Abandoned))
     }
@@ -88,10 +85,4 @@ pub(crate) fn require_room(file: &Path, bytes: u64) -> Result<(), StoreError> {
     let (free, needed) = (free / MIB, needed.div_ceil(MIB));
     let cause = format!("its disk has {free} MiB free, and {needed} MiB are needed");
     Err(StoreError::from(io::Error::new(io::ErrorKind::StorageFull, cause)).in_path(file))
-}
-
-/// Returns false if a read still needs the log.
-fn truncate_log(conn: &mut SqliteConn) -> Result<bool, StoreError> {
-    let query = diesel::sql_query("PRAGMA wal_checkpoint(TRUNCATE)");
-    Ok(query.get_result::<Checkpoint>(&mut **conn)?.busy == 0)
 }

@@ -138,6 +138,7 @@ impl SqlitePool {
     }
 
     async fn begin_on(&self, conn: SqliteConn) -> Result<Tx, StoreError> {
+        self.require_sound_log()?;
         // Use diesel's transaction manager, so that a batch insert opens a savepoint and not a second transaction.
         let begin = |conn: &mut SqliteConnection| {
             AnsiTransactionManager::begin_transaction_sql(conn, "BEGIN IMMEDIATE")

@@ -5,6 +5,7 @@ use std::os::unix::fs::FileExt as _;
 use std::path::Path;
 
 use diesel::RunQueryDsl as _;
+use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use futures_util::future::join_all;
 use permanence_api::auth::Role;
@@ -55,6 +56,60 @@ async fn a_change_whose_sync_fails_is_never_visible_and_harms_no_other() {
     let file = disk.home().join("data/permanence.db");
     assert_eq!(ask(&file, "SELECT * FROM pragma_integrity_check"), "ok");
     assert_eq!(references(&disk.serve()).await, acknowledged);
+}
+
+/// A sync fails, and the disk then ignores that part of the write-ahead log.
+async fn loses_nothing_after_a_failed_sync(restarts: bool) {
+    let disk = FaultyDisk::new();
+    let mut server = disk.serve();
+    let mut acknowledged = create_together(&server, "before", 201).await;
+    // While another program has the file open, the end of a process leaves the log as it is.
+    let mut other = crate::databases::open_sqlite(disk.home().join("data/permanence.db"));
+    other.batch_execute("SELECT count(*) FROM cases").expect("a read");
+    disk.fail("broken-blocks");
+    for reference in ["during", "still during"] {
+        server.create_case(reference).await.problem(503, "unavailable");
+    }
+    assert_eq!(server.get("/health/ready").await.status, 503);
+    if restarts {
+        server.kill();
+        disk.mend();
+        server = disk.serve();
+    } else {
+        disk.mend();
+    }
+    acknowledged.extend(create_together(&server, "after", 201).await);
+    server.kill();
+    drop(other);
+    disk.lose_power();
+
+    assert_eq!(references(&disk.serve()).await, acknowledged);
+}
+
+#[tokio::test]
+async fn a_power_failure_loses_no_change_that_follows_a_failed_sync() {
+    loses_nothing_after_a_failed_sync(false).await;
+}
+
+#[tokio::test]
+async fn a_power_failure_loses_no_change_that_follows_a_failed_sync_and_a_restart() {
+    loses_nothing_after_a_failed_sync(true).await;
+}
+
+#[tokio::test]
+async fn after_a_failed_sync_changes_wait_for_a_reader_of_the_former_log() {
+    let disk = FaultyDisk::new();
+    let server = disk.serve();
+    server.create_case("before").await.expect(201);
+    let mut reader = crate::databases::open_sqlite(disk.home().join("data/permanence.db"));
+    reader.batch_execute("BEGIN; SELECT count(*) FROM cases").expect("a read");
+    disk.fail("broken-blocks");
+    server.create_case("during").await.problem(503, "unavailable");
+    server.logs("the database's disk has reported an error");
+    disk.mend();
+    server.create_case("while it reads").await.problem(503, "unavailable");
+    reader.batch_execute("COMMIT").expect("the read ends");
+    server.recovers("after").await;
 }
 
 #[tokio::test]
