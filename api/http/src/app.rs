@@ -79,6 +79,7 @@ pub enum StartError {
 impl AppState {
     /// Opens everything that the configuration names. `compile` reads rulebooks in YAML.
     pub async fn open(config: Config, compile: Option<Compile>) -> Result<Self, StartError> {
+        config.check_clock()?;
         let key = match config.is_development() {
             true => {
                 Some(DevelopmentKey::open(&config.auth.development_key).map_err(StartError::Key)?)
@@ -94,11 +95,12 @@ impl AppState {
         let clock = config.clock()?;
         let mut state = Self::new(config, clock, auth, store, loaded.councils)?;
         state.services.secrets = Arc::new(SecretKeys::load(&state.config.secrets)?);
+        state.services.checkpoints = state.config.destruction_log();
         rules::record_start(&state.services).await?;
         Ok(state)
     }
 
-    /// Builds the state from its parts.
+    /// Builds the state from its parts, as for a temporary database: without a destruction log or keys for secrets.
     pub fn new(
         config: Config,
         clock: Clock,
@@ -131,7 +133,7 @@ impl AppState {
             webhooks: Arc::new(config.webhooks.clone()),
             mail: Arc::new(config.mail.clone()),
             scratch: config.database.scratch_folder(),
-            checkpoints: config.database.checkpoints_folder(),
+            checkpoints: None,
         };
         Ok(Self {
             config,

@@ -102,7 +102,7 @@ pub struct Services {
     pub mail: Arc<Mail>,
     /// Folder in which the worker stores the files of an import while reading them.
     pub scratch: PathBuf,
-    /// Folder for what is kept outside the database, such as the checkpoints of the audit log.
+    /// Folder of the destruction log and the checkpoints; `None` for a copy or a temporary database.
     pub checkpoints: Option<PathBuf>,
 }
 

@@ -28,7 +28,7 @@ pub(super) struct Disk {
 }
 
 pub(super) fn alerts(config: &Config) -> Vec<Alert> {
-    let mut alerts = Vec::from_iter(config.warnings().map(|it| Alert::new("test_setting", it)));
+    let mut alerts = Vec::from_iter(config.copy_warning().map(|it| Alert::new("test_setting", it)));
     alerts.extend(backup(config).filter(|_| !config.copy));
     alerts.extend(full_disks(config));
     for folder in &config.imports.folders {
@@ -91,7 +91,7 @@ pub(super) fn disks(config: &Config) -> Vec<Disk> {
         database,
         Some(config.database.reads_folder()),
         Some(config.database.scratch_folder()),
-        config.database.checkpoints_folder(),
+        config.destruction_log(),
         backups,
     ];
     let watched = config.imports.folders.iter().map(|it| it.path.clone());

@@ -271,7 +271,7 @@ pub fn restore(
     }
     private::give_to_owner_of(&database, &reads)?;
     writeln!(out, "Restored {} from {}.", database.display(), given.display())?;
-    let log = if config.database.checkpoints_folder().is_some() { "" } else { " SAVED_LOG" };
+    let log = if config.copy { " LIVE_LOG" } else { "" };
     writeln!(
         out,
         "If data was removed, restricted or put on hold after the backup, run `permanence redactions review{log}` now."

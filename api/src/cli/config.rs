@@ -31,9 +31,9 @@ enum Command {
     /// Check the settings, the rulebooks, the database, the folders and the mail server, and list the alerts
     ///
     /// The command prints a line for each part: the configuration's keys, the identity providers, the rulebooks (as
-    /// `plugins`), the database and the read journal. If they are configured, it also checks the folder
-    /// `database.checkpoints`, the mail server, the secrets and the recipients of backups. It fails if a part cannot be
-    /// used, or if the database may have lost an entry of the destruction log.
+    /// `plugins`), the database, the read journal and the folder `database.checkpoints`. If they are configured, it also
+    /// checks the mail server, the secrets and the recipients of backups. It fails if a part cannot be used, or if the
+    /// database may have lost an entry of the destruction log.
     ///
     /// Each alert, such as a failed backup, is a warning, and does not make the command fail. docs/operations.md lists them.
     ///
@@ -68,7 +68,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     let secrets = secrets::checked(config, has_database).map(|outcome| ("secrets", outcome));
     let backups = backup::encryption(config, &[], &[]).transpose();
     let backups = backups.map(|found| ("backups", found.map(|_| "encrypted with age".to_owned())));
-    let folder = config.database.checkpoints_folder().map(|it| ("checkpoints", writable(&it)));
+    let folder = config.destruction_log().map(|it| ("checkpoints", writable(&it)));
     for (part, outcome) in parts.into_iter().chain(folder).chain(mail).chain(secrets).chain(backups)
     {
         match outcome {

@@ -86,6 +86,8 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
             })?;
         let address = format!("http://{}", listener.local_addr()?);
         let mut state = AppState::open(config, Some(compile)).await?;
+        // Invented children stay out of the destruction log that the configuration may name.
+        state.services.checkpoints = None;
         // Mail completes notices, so the demo starts it only when its records are there.
         let mail_url = std::mem::take(&mut state.config.mail.url);
         let services = state.services.clone();
@@ -153,7 +155,6 @@ fn configuration(options: &Options, file: Option<&Path>, folder: &Path) -> Resul
         ("MODE", "development".to_owned()),
         ("DATABASE__URL", options.database.clone().unwrap_or_else(|| own("permanence.db"))),
         ("DATABASE__READS", own("reads")),
-        ("DATABASE__CHECKPOINTS", String::new()),
         ("AUTH__DEVELOPMENT_KEY", own("development-key.pem")),
         ("SERVER__PORT", options.port.to_string()),
         // The due work would change the records that people look at.

@@ -18,8 +18,6 @@ use permanence_store::{Conn, Location, Store, contents};
 use super::backup::explain;
 use super::{Failure, in_use, runtime};
 
-const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would bring removed data back and lift later restrictions and holds";
-
 /// Fails if the database is missing.
 pub(super) fn require_database(url: &str) -> Result<(), Failure> {
     if runtime()?.block_on(contents::is_missing(url))? {
@@ -40,7 +38,7 @@ fn refusal(folder: &Path, problems: &[String]) -> String {
 
 /// Fails if the database is missing, and other files show that there was one.
 pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), Failure> {
-    let logs = config.database.checkpoints_folder().and_then(|folder| folder.read_dir().ok());
+    let logs = config.destruction_log().and_then(|folder| folder.read_dir().ok());
     let mut logs = logs.into_iter().flatten().flatten().map(|entry| entry.path());
     let log = logs
         .find(|it| [ENDING, ".checkpoints"].iter().any(|end| it.to_string_lossy().ends_with(end)));
@@ -56,17 +54,8 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
 }
 
 /// Applies whatever protects before the first request, and fails if removed data may be back, unless it is to `repair` that.
-pub(super) async fn before_serving(
-    config: &Config,
-    services: &Services,
-    repair: bool,
-) -> Result<(), Failure> {
-    let Some(folder) = &services.checkpoints else {
-        if !config.is_development() && !config.copy {
-            tracing::warn!("{NO_LOG}");
-        }
-        return Ok(());
-    };
+pub(super) async fn before_serving(services: &Services, repair: bool) -> Result<(), Failure> {
+    let Some(folder) = &services.checkpoints else { return Ok(()) };
     let mut problems = Vec::new();
     for council in services.store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
         match watch::start(services, &council, folder).await {
@@ -102,10 +91,7 @@ pub(super) async fn compare(
     may_write: bool,
     warnings: &mut Vec<String>,
 ) -> Result<(), Failure> {
-    let Some(folder) = config.database.checkpoints_folder() else {
-        warnings.extend((!config.is_development() && !config.copy).then(|| NO_LOG.to_owned()));
-        return Ok(());
-    };
+    let Some(folder) = config.destruction_log() else { return Ok(()) };
     if may_write {
         notice_recovery(store).await?;
     }
@@ -142,7 +128,7 @@ pub(super) async fn compare(
 pub(super) async fn require_nothing_waiting(config: &Config, store: &Store) -> Result<(), Failure> {
     notice_recovery(store).await?;
     compare(config, store, true, &mut Vec::new()).await?;
-    let Some(folder) = config.database.checkpoints_folder() else { return Ok(()) };
+    let Some(folder) = config.destruction_log() else { return Ok(()) };
     for council in store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
         let review = Review::of(&Log::read(&folder, &council)?, store, &council, false).await?;
         if review.undecided().next().is_some() {
@@ -163,7 +149,7 @@ pub(super) async fn drop_those_of_copies(
     checkpoints: &mut Vec<Checkpoint>,
 ) -> Result<usize, Failure> {
     let has_periods = checkpoints.iter().any(|it| it.period.is_some());
-    let Some(folder) = config.database.checkpoints_folder().filter(|_| has_periods) else {
+    let Some(folder) = config.destruction_log().filter(|_| has_periods) else {
         return Ok(0);
     };
     let periods = Log::read(&folder, council)?.periods(council);

@@ -134,8 +134,7 @@ enum Command {
     /// your database. Check --config and `database.url`.
     ///
     /// If an upgrade says "its destruction log is missing", you have also moved the database, such as with a dump.
-    /// Bring the old folder `database.checkpoints` along. If there never was one, and this is your latest data, run
-    /// `permanence redactions review --accept-loss`.
+    /// Bring the old folder `database.checkpoints` along.
     Migrate {
         /// Create an empty database, also if these settings have had one before
         #[arg(long)]

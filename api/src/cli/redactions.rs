@@ -147,8 +147,8 @@ enum Source {
 impl Source {
     fn of(given: &[PathBuf], config: &Config) -> Result<Self, Failure> {
         if given.is_empty() {
-            let unset = "`database.checkpoints` is not set, or `copy` is, so name the log's file or folder: `permanence redactions apply PATH`";
-            return Ok(Self::Own(config.database.checkpoints_folder().ok_or(unset)?));
+            let none = "`copy` is set, so name the live log's file or folder: `permanence redactions apply PATH`";
+            return Ok(Self::Own(config.destruction_log().ok_or(none)?));
         }
         let mut log = Log::default();
         for path in given {

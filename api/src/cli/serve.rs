@@ -2,6 +2,7 @@
 
 use std::net::TcpListener;
 
+use permanence_cases::protections::start::protect_all;
 use permanence_events::mail::Mailer;
 use permanence_http::app::{AppState, StartError};
 use permanence_imports::service::release_all;
@@ -21,7 +22,7 @@ pub(super) fn run(
     read: impl Fn() -> Result<Config, ConfigError> + 'static,
 ) -> Result<(), Failure> {
     log(&config)?;
-    for warning in config.warnings() {
+    if let Some(warning) = config.copy_warning() {
         tracing::warn!("{warning}");
     }
     config.check_serving()?;
@@ -47,15 +48,16 @@ pub(super) fn run(
             }
         }
         let services = state.services.clone();
-        losses::before_serving(&state.config, &services, repair).await?;
-let _in_use = in_use::mark(&state.config)?;
+        losses::before_serving(&services, repair).await?;
+        protect_all(&services).await?;
+        let _in_use = in_use::mark(&state.config)?;
         secrets::protect(&state.config, &services).await?;
         actix_web::rt::spawn(reload::on_signal(hangup, services.clone(), state.config.clone(), read));
         let server = build_server(state, listener)?;
         permanence_service::return_free_memory();
         tracing::info!(%address, docs = format!("http://{address}/docs/"), "serving");
         server.await?;
-losses::check_logs(&services).await;
+        losses::check_logs(&services).await;
         release_all(&services).await;
         // The folder may end with this process, as that of a container does.
         if let Err(cause) = services.reads.drain(&services.store).await {

@@ -53,8 +53,7 @@ pub(super) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
     let compared = with_store(config, async |store| {
         losses::compare(config, store, false, &mut warnings).await
     });
-    // Only `config check` and the start warn that there is no log.
-    for warning in warnings.iter().filter(|_| config.database.checkpoints_folder().is_some()) {
+    for warning in warnings {
         writeln!(out, "Warning: {warning}.")?;
     }
     compared.and(broken(faults.councils))

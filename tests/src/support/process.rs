@@ -295,7 +295,7 @@ impl FaultyDisk {
         Process::start(self.home(), &[&disk, settings].concat())
     }
 
-    /// Lets operations fail: `full`, `read-only`, `broken` or `broken-sync`.
+    /// Lets operations fail: `full`, `read-only`, `broken`, `broken-sync` or `broken-blocks`.
     pub fn fail(&self, fault: &str) {
         std::fs::write(self.home().join("control/fault"), fault).expect("a file");
     }
@@ -308,6 +308,11 @@ impl FaultyDisk {
     /// Replaces the files by what a power failure at this moment would leave.
     pub fn lose_power(&self) {
         let (data, disk) = (self.home().join("data"), self.home().join("control/disk"));
+        // The disk records no folders, and the server syncs each line of the destruction log.
+        let log = "permanence.db.checkpoints";
+        if data.join(log).exists() {
+            std::fs::rename(data.join(log), disk.join(log)).expect("the log");
+        }
         std::fs::remove_dir_all(&data).expect("the files");
         std::fs::rename(disk, data).expect("something was synced");
     }

@@ -82,8 +82,8 @@ impl Review {
         if let Some(checkpoints) = &log.checkpoints {
             let (own_line, is_new) = (lineage.last_own_line(), database.periods.is_empty());
             is_lost = !is_new && own_line.is_none();
-            let is_empty = log.lines.is_empty() && checkpoints.is_empty();
-            doubts.extend(((is_lost || is_empty) && !database.is_intact()).then_some(Doubt::NoLog));
+            // A database without periods may come from a version that needed no log.
+            doubts.extend((is_lost && !database.is_intact()).then_some(Doubt::NoLog));
             is_behind =
                 !is_running && has_lost_events(checkpoints, &lineage, &database, store).await?;
             doubts.extend(

@@ -159,7 +159,7 @@ impl FromStr for Checkpoint {
     }
 }
 
-/// Writes a checkpoint of the council's last event to the log, and to its file if a folder is configured.
+/// Writes a checkpoint of the council's last event to the log, and to its file.
 pub async fn write_checkpoint(
     services: &Services,
     council: &CouncilCode,

@@ -37,7 +37,7 @@ impl Services {
         all.any(|(key, it)| names(key, council.as_str()) && it.emergency_outside_scope)
     }
 
-    /// How long a council keeps its cases, and whether it seals them.
+    /// How long a council keeps its cases.
     #[must_use]
     pub fn retention(&self, council: &CouncilCode) -> RetentionSettings {
         let own = self.council_settings.iter().filter(|(key, _)| names(key, council.as_str()));

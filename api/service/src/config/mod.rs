@@ -99,7 +99,7 @@ pub struct Database {
     pub reads: String,
     /// Folder for the files of imports in progress; empty for the default.
     pub scratch: String,
-    /// Folder for the checkpoints of the audit log; empty for none.
+    /// Folder for the destruction log and the checkpoints of the audit log; empty for the default.
     pub checkpoints: String,
 }
 
@@ -123,8 +123,21 @@ impl Database {
         }
     }
 
-    pub fn checkpoints_folder(&self) -> Option<PathBuf> {
-        (!self.checkpoints.is_empty()).then(|| PathBuf::from(&self.checkpoints))
+    /// The folder of the destruction log. By default it is next to the read journal's folder, and named like it.
+    ///
+    /// It is not inside that folder, which a restore replaces.
+    pub fn checkpoints_folder(&self) -> PathBuf {
+        if !self.checkpoints.is_empty() {
+            return PathBuf::from(&self.checkpoints);
+        }
+        let reads = self.reads_folder();
+        let Some(name) = reads.file_name().map(|name| name.to_string_lossy()) else {
+            return reads.join("checkpoints");
+        };
+        reads.with_file_name(match name.strip_suffix("reads") {
+            Some(stem) => format!("{stem}checkpoints"),
+            None => format!("{name}.checkpoints"),
+        })
     }
 
     /// The folder for the files of imports. By default it is the parent of the read journal's folder.
@@ -196,7 +209,7 @@ pub struct ImportFolder {
     pub store_names: bool,
     /// `false` deletes the files even during a hold; `true` is refused.
     pub keep_files: Option<bool>,
-    /// Days for which the reports stay in the folder; for ever if absent.
+    /// Days for which the reports stay in the folder. The default applies to no import from before version 2.0.
     pub keep_days: Option<u16>,
 }
 
@@ -336,8 +349,12 @@ impl Config {
         self.mode == Mode::Development
     }
 
+    /// The folder of the destruction log; `None` only for a copy, whose changes must not reach the live server.
+    pub fn destruction_log(&self) -> Option<PathBuf> {
+        (!self.copy).then(|| self.database.checkpoints_folder())
+    }
+
     fn cut_off_from_live_server(&mut self) {
-        self.database.checkpoints.clear();
         if !self.database.reads.is_empty() {
             self.database.reads += "/copy";
         }

@@ -5,37 +5,48 @@ use toml::{Table, Value};
 use super::{ConfigError, bad};
 
 struct RemovedKey {
-    /// Its path. A name with `[]` stands for each table of that array.
+    /// Its path. A name with `[]` stands for each table of that array, and `*` for each section.
     key: &'static str,
     /// The only value that is accepted, and what to say about any other; `None` if the value does not matter.
     only: Option<(Value, &'static str)>,
 }
 
-const REMOVED: [RemovedKey; 3] = [
-    RemovedKey {
-        key: "strict",
-        only: Some((
-            Value::Boolean(true),
-            "only `true` is accepted, because the server has one behaviour since version 2.0. The other let every chair read every \
+fn removed() -> [RemovedKey; 4] {
+    [
+        RemovedKey {
+            key: "strict",
+            only: Some((
+                Value::Boolean(true),
+                "only `true` is accepted, because the server has one behaviour since version 2.0. The other let every chair read every \
              booked child's papers, and let users sign for posts that they do not hold. Delete this key, or the variable \
              PERMANENCE__STRICT. Then run `permanence migrate`, and appoint a chair for each panel that it names. \
              docs/upgrading.md says who loses access",
-        )),
-    },
-    RemovedKey { key: "access.strict", only: None },
-    RemovedKey {
-        key: "auth.issuers[].refuse_id_tokens",
-        only: Some((
-            Value::Boolean(true),
-            "only `true` is accepted, because the server always refuses ID tokens since version 2.0. An ID token proves a sign-in \
+            )),
+        },
+        RemovedKey { key: "access.strict", only: None },
+        RemovedKey {
+            key: "auth.issuers[].refuse_id_tokens",
+            only: Some((
+                Value::Boolean(true),
+                "only `true` is accepted, because the server always refuses ID tokens since version 2.0. An ID token proves a sign-in \
              to a client, and gives no right to call this API. Make each client send its access token, and delete this key",
-        )),
-    },
-];
+            )),
+        },
+        RemovedKey {
+            key: "councils.*.retention.sealing",
+            only: Some((
+                Value::from("automatic"),
+                "only \"automatic\" is accepted, because the server always seals an adopted child's case since version 2.0. The other \
+             values left the birth name open to every role that covers all cases. Delete this key. The head of service can lift \
+             the seal of a single case",
+            )),
+        },
+    ]
+}
 
 /// Takes these keys out of a configuration.
 pub(super) fn discard(whole: &mut Table) -> Result<(), ConfigError> {
-    for RemovedKey { key, only } in REMOVED {
+    for RemovedKey { key, only } in removed() {
         for (path, value) in take(whole, key) {
             if let Some((accepted, advice)) = &only
                 && value != *accepted
@@ -47,7 +58,9 @@ pub(super) fn discard(whole: &mut Table) -> Result<(), ConfigError> {
     Ok(())
 }
 
-/// Removes a key, and its section if nothing else is in it. Returns each value with its path, such as `auth.issuers[0].name`.
+/// Removes a key, and its section if nothing else is in it, but not a table of sections.
+///
+/// Returns each value with its path, such as `auth.issuers[0].name`.
 fn take(table: &mut Table, key: &str) -> Vec<(String, Value)> {
     let Some((name, rest)) = key.split_once('.') else {
         return Vec::from_iter(table.remove(key).map(|value| (key.to_owned(), value)));
@@ -64,9 +77,15 @@ fn take(table: &mut Table, key: &str) -> Vec<(String, Value)> {
                 found.extend(below(&format!("{name}[{at}]"), section));
             }
         }
+    } else if name == "*" {
+        for (name, item) in table.iter_mut() {
+            if let Value::Table(section) = item {
+                found.extend(below(name, section));
+            }
+        }
     } else if let Some(Value::Table(section)) = table.get_mut(name) {
         found = below(name, section);
-        if section.is_empty() {
+        if section.is_empty() && !rest.starts_with('*') {
             table.remove(name);
         }
     }

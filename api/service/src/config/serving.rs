@@ -20,7 +20,8 @@ const NO_ISSUER: &str = "no identity provider is configured, so no caller could 
   Add yours to the configuration file under `[[auth.issuers]]`; docs/deployment.md has examples to copy.
   To see the API without one, run `permanence sandbox`";
 
-const FIXED_CLOCK: &str = "`clock.fixed` is set in production mode, so no further child becomes overdue and changes get the wrong time; remove it";
+const FIXED_CLOCK: &str = "production mode needs the real time, because with a fixed clock no further child becomes overdue, and \
+    changes get the wrong time. Delete this key. For a training server, set `copy = true`";
 
 const COPY: &str = "`copy` is set, so mail, webhooks, watched folders and the destruction log are off; remove it if this is the live server";
 
@@ -31,6 +32,7 @@ impl Config {
     ///
     /// The key that must be set.
     pub fn check_serving(&self) -> Result<(), ConfigError> {
+        self.check_clock()?;
         self.mail.check(self.is_development())?;
         if self.is_development() {
             return Ok(());
@@ -41,10 +43,15 @@ impl Config {
         require(!self.auth.issuers.is_empty(), "auth.issuers", NO_ISSUER)
     }
 
-    /// Warns of settings that a live server must not have.
-    pub fn warnings(&self) -> impl Iterator<Item = &'static str> {
-        let is_fixed = !self.is_development() && !self.clock.fixed.is_empty();
-        is_fixed.then_some(FIXED_CLOCK).into_iter().chain(self.copy.then_some(COPY))
+    /// Refuses a fixed clock for work on real cases. A command without a database, such as `report`, may have one.
+    pub fn check_clock(&self) -> Result<(), ConfigError> {
+        let is_live = !self.is_development() && !self.copy;
+        require(!is_live || self.clock.fixed.is_empty(), "clock.fixed", FIXED_CLOCK)
+    }
+
+    /// The warning that this is not a live server.
+    pub fn copy_warning(&self) -> Option<&'static str> {
+        self.copy.then_some(COPY)
     }
 
     /// A file that was last modified when the newest backup was complete. It has the folder of that backup, or is empty.

@@ -70,6 +70,8 @@ async fn a_backup_of_a_busy_server_is_complete_and_can_be_restored() {
     let other = tempfile::tempdir().expect("a folder");
     let said = succeeds(other.path(), &["restore", &folder]).await;
     assert!(said.contains("derby: the audit log is intact"), "{said}");
+    // The destruction log has stayed on the first machine.
+    succeeds(other.path(), &["redactions", "review", "--accept-loss"]).await;
     let restored = Process::start(other.path(), &[]);
     restored.ask(Role::HeadOfService, Method::GET, &first).send().await.expect(200);
     restored.create_case("later").await.expect(201);

@@ -161,7 +161,7 @@ on_both_databases!(
             let mut command = permanence(home.path(), &["jobs", "run", "--as-of", "2026-03-11"]);
             command
                 .env("PERMANENCE__DATABASE__URL", database.url())
-                .env("PERMANENCE__DATABASE__READS", home.path());
+                .env("PERMANENCE__DATABASE__READS", home.path().join("reads"));
             command.args(council.into_iter().flat_map(|code| ["--council", code]));
             run(command)
         };

@@ -76,23 +76,47 @@ fn a_copy_has_no_mail_and_watches_no_folder() {
         Config::load(None, variables.map(|(name, value)| (name.into(), value.into())).into_iter())
             .unwrap();
     assert!(!config.mail.is_on() && config.imports.folders.is_empty());
-    assert!(config.warnings().any(|it| it.contains("`copy` is set")));
+    assert!(config.destruction_log().is_none());
+    assert!(config.copy_warning().is_some_and(|it| it.contains("`copy` is set")));
 }
 
 #[test]
-fn a_fixed_clock_is_a_warning_only_in_production() {
+fn a_fixed_clock_is_refused_in_production_unless_the_server_is_a_copy() {
     let home = tempfile::tempdir().unwrap();
-    for (command, mode, fixed, warns) in [
-        (&["config", "check"][..], "production", NOW, true),
-        (&["config", "check"], "production", "", false),
-        (&["config", "check"], "development", NOW, false),
-        // It ends after the warning, because it has no identity provider.
-        (&["serve"], "production", NOW, true),
+    for (command, mode, fixed, copy, is_refused) in [
+        (&["serve"][..], "production", NOW, "false", true),
+        (&["jobs", "run"], "production", NOW, "false", true),
+        (&["config", "check"], "production", NOW, "false", true),
+        (&["config", "check"], "production", "", "false", false),
+        (&["config", "check"], "development", NOW, "false", false),
+        // It ends later, because it has no identity provider.
+        (&["serve"], "production", NOW, "true", false),
     ] {
-        let settings = [("PERMANENCE__MODE", mode), ("PERMANENCE__CLOCK__FIXED", fixed)];
-        let (Ok(text) | Err(text)) = run(home.path(), command, &settings);
-        let is_warning = |line: &str| line.contains("warn") && line.contains("`clock.fixed`");
-        assert_eq!(text.to_lowercase().lines().any(is_warning), warns, "{text}");
+        let settings = [
+            ("PERMANENCE__MODE", mode),
+            ("PERMANENCE__CLOCK__FIXED", fixed),
+            ("PERMANENCE__COPY", copy),
+        ];
+        let text = run(home.path(), command, &settings).unwrap_err();
+        let refusal = "`clock.fixed`: production mode needs the real time";
+        assert_eq!(text.contains(refusal), is_refused, "{command:?}: {text}");
+    }
+}
+
+#[test]
+fn the_destruction_log_is_beside_the_read_journal_by_default() {
+    for (url, reads, expected) in [
+        ("/data/panel.db", "", "/data/panel.db.checkpoints"),
+        ("postgres://127.0.0.1/unused", "", "permanence.checkpoints"),
+        // The folders of the package, also after a move to PostgreSQL.
+        ("/data/panel.db", "/var/lib/permanence/reads", "/var/lib/permanence/checkpoints"),
+        ("postgres://127.0.0.1/unused", "/data/panel.db.reads", "/data/panel.db.checkpoints"),
+        ("panel.db", "/data/journal/", "/data/journal.checkpoints"),
+    ] {
+        let variables = [("URL", url), ("READS", reads), ("CHECKPOINTS", "")]
+            .map(|(key, value)| (format!("PERMANENCE__DATABASE__{key}"), value.to_owned()));
+        let config = Config::load(None, variables.into_iter()).unwrap();
+        assert_eq!(config.destruction_log().unwrap(), Path::new(expected));
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fs;
 
 use permanence_api::auth::Role;
+use permanence_api::config::Config;
 use serde_json::json;
 use tempfile::tempdir;
 
@@ -87,6 +88,46 @@ fn keep_files_is_accepted_only_as_false() {
         fails(home, &["migrate"], &[(key, &folders(true))], "`imports.folders[0].keep_files`");
     assert!(said.contains("Delete this key"), "{said}");
     succeeds(home, &["migrate"], &[(key, &folders(false))]);
+}
+
+#[test]
+fn sealing_is_accepted_only_as_automatic() {
+    let home = tempdir().unwrap();
+    let (home, migrate) = (home.path(), ["--config", "own.toml", "migrate"]);
+    let configure = |value: &str| {
+        let text =
+            format!("[councils.derby.retention]\nsealing = '{value}'\nyears_from_birth = 80");
+        fs::write(home.join("own.toml"), text).unwrap();
+    };
+    let (key, variable) =
+        ("`councils.derby.retention.sealing`", "PERMANENCE__COUNCILS__DERBY__RETENTION__SEALING");
+    for value in ["propose", "off"] {
+        configure(value);
+        assert!(fails(home, &migrate, &[], key).contains("Delete this key"));
+        fails(home, &["migrate"], &[(variable, value)], key);
+    }
+    configure("automatic");
+    succeeds(home, &migrate, &[]);
+    succeeds(home, &["migrate"], &[(variable, "automatic")]);
+}
+
+/// The file has the blocks of that version's `docs/pilot.md`, and its package added the variable.
+#[test]
+fn the_configuration_of_a_pilot_loads_unchanged() {
+    let home = tempdir().unwrap();
+    let text = include_str!("../../../released/01c0ec76/pilot.toml");
+    // The watched folder must exist.
+    let text = text.replace("/var/lib/permanence/import", home.path().to_str().unwrap());
+    let file = home.path().join("own.toml");
+    let load = |text: &str| {
+        fs::write(&file, text).unwrap();
+        let strict = ("PERMANENCE__STRICT".to_owned(), "true".to_owned());
+        let config = Config::load(Some(&file), std::iter::once(strict)).unwrap();
+        config.check_serving().unwrap();
+        config.destruction_log().unwrap()
+    };
+    // Today's page lacks the key, and deleting it does not move the log.
+    assert_eq!(load(&text), load(&text.replace("\ncheckpoints =", "\n# checkpoints =")));
 }
 
 #[test]

@@ -64,7 +64,7 @@ pub(crate) async fn run_jobs(
         .current_dir(home.path())
         .env("PERMANENCE__MODE", "development")
         .env("PERMANENCE__DATABASE__URL", database.url())
-        .env("PERMANENCE__DATABASE__READS", home.path())
+        .env("PERMANENCE__DATABASE__READS", home.path().join("reads"))
         .env("PERMANENCE__PLUGINS__LIBRARIES", pinned(council))
         .env("PERMANENCE__CLOCK__FIXED", now);
     let output = tokio::task::spawn_blocking(move || command.output())

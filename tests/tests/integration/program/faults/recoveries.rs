@@ -51,11 +51,12 @@ async fn feed(server: &Process, since: i64) -> Vec<Value> {
     items(&asked.ok().await)
 }
 
-/// Ends the server, loses its disk, and starts it with a backup.
+/// Ends the server, loses its disk with the destruction log, and starts it with a backup.
 fn restore(server: Process, home: &Path, backup: &str) -> Process {
     server.kill();
     std::fs::remove_dir_all(home.join("data")).expect("the disk is lost");
     run(home, &["restore", backup]);
+    run(home, &["redactions", "review", "--accept-loss"]);
     Process::start(home, &[])
 }
 
@@ -96,7 +97,8 @@ async fn a_follower_of_a_lost_recovery_is_told_to_start_again() {
     let last = create(&server, "last", 1).await;
     let events = feed(&server, position).await;
     assert_eq!(events[0]["type"], RECOVERY);
-    assert_eq!(events[1]["subject"], last[0]);
+    // The task to check the restrictions lies between them.
+    assert_eq!(events.last().expect("events")["subject"], last[0]);
 }
 
 #[tokio::test]

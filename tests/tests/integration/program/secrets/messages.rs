@@ -21,7 +21,7 @@ fn commands_name_the_path() {
     let postgres = [("PERMANENCE__DATABASE__URL", "postgres://localhost/unused")];
     fails(home, &["backup", "new"], &postgres, "docs/restoring.md");
 
-    fails(home, &["redactions", "apply"], &[], "`database.checkpoints` is not set");
+    fails(home, &["redactions", "apply"], &[("PERMANENCE__COPY", "true")], "name the live log");
     fails(home, &["redactions", "apply", "copy"], &[], "copy has no destruction log");
     let said =
         succeeds(home, &["redactions", "apply"], &[("PERMANENCE__DATABASE__CHECKPOINTS", "new")]);

@@ -233,12 +233,16 @@ async fn a_watched_folder_deletes_new_files_at_once_and_earlier_ones_only_by_kee
     let first = scan("2026-03-02T09:00:00Z", "").await;
     assert!(containing(&watched, DISTRICT).is_empty());
 
-    // Versions before 2.0 kept the files beside the report.
+    // Versions before 2.0 kept the files beside the report, and did not mark their folder.
+    std::fs::remove_file(first.with_file_name(".expires")).expect("the mark");
     write_return(first.parent().unwrap());
     let note = first.with_file_name("note.txt");
     std::fs::write(&note, "Added by the operator.").expect("a file");
-    scan("2026-03-31T09:00:00Z", ", keep_days = 30").await;
-    scan("2030-01-01T09:00:00Z", "").await;
+    let second = scan("2026-03-31T09:00:00Z", ", keep_days = 30").await;
+    let third = scan("2026-04-29T09:00:00Z", "").await;
+    assert!(second.exists());
+    scan("2026-04-30T09:00:00Z", "").await;
+    assert!(third.exists() && !second.parent().unwrap().exists());
     assert!(first.exists() && !containing(&watched, DISTRICT).is_empty());
 
     let later = scan("2026-04-01T09:00:00Z", ", keep_days = 30").await;

@@ -75,7 +75,7 @@ async fn after_a_restore() -> BTreeSet<String> {
     let server = Process::start(home.path(), &[]);
     run("backup");
     server.kill();
-    std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
+    std::fs::remove_file(home.path().join("data/permanence.db")).expect("the database is lost");
     run("restore");
     let server = Process::start(home.path(), &[]);
     let below =
