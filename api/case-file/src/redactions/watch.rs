@@ -31,8 +31,12 @@ pub async fn start(
     council: &CouncilCode,
     folder: &Path,
 ) -> Result<Vec<String>, ServiceError> {
-    notice_recovery(&services.store).await?;
+    let noticed = notice_recovery(&services.store).await;
     let found = review(services, council, folder).await?;
+    // A database that cannot be written at the moment is served only if it lacks nothing.
+    if !found.waiting.is_empty() || !found.doubts.is_empty() {
+        noticed?;
+    }
     let problems = found.problems();
     if problems.is_empty() && found.shows_loss() && !found.database.has_recovered {
         tracing::warn!(target: LOG_TARGET, %council, "the database is older than its destruction log: a snapshot was put back, or a clone of this machine has run");
@@ -120,7 +124,7 @@ async fn compare(
         found = review(services, council, folder).await?;
     }
     if let Ok(context) = services.context(Caller::of_jobs(council)) {
-        Box::pin(restored::settle(&context)).await?;
+        Box::pin(restored::settle(&context, found.database.has_recovered)).await?;
     }
     let (has_more, is_complete) =
         (alert(services, &found) || has_protected, found.problems().is_empty());

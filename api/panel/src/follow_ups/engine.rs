@@ -13,7 +13,7 @@ use permanence_service::records::RecordIds;
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit, Work};
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use permanence_store::{ALL_ROWS, CaseScope};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::marks::Marks;
 use super::minutes_steps::Progress;
@@ -30,6 +30,9 @@ use super::store::{
 use super::store_job_runs::job_run_claim_in_txn;
 use crate::bookings::record::Booking;
 use crate::sittings::store::sitting_lock_in_txn;
+
+/// The field of a task's details with the position of the last audit event that it is about.
+pub(crate) const POSITION: &str = "position";
 
 pub(crate) type Changes = permanence_core::tasks::Changes<RecordIds>;
 
@@ -251,6 +254,9 @@ fn claim(task: &Task, as_of: NaiveDate, ran_at: DateTime<Utc>) -> JobRun {
         }
         Cause::Period(_) => run("duty", code, task.due_key),
         Cause::Subject(subject) => run(&code, subject.clone(), as_of),
-        _ => run(&code, String::new(), as_of),
+        // A second restore on one day needs its own task.
+        _ => {
+            run(&code, task.details.get(POSITION).map_or_else(String::new, Value::to_string), as_of)
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Redaction and disposal. `service/access/disposal.rs` tries them on every text and record of the API.
 
 mod crashes;
+mod default_log;
 mod disposed;
 mod imported;
 mod later_changes;
