@@ -1,5 +1,6 @@
 //! Plays steps on a new server, and shortens those that fail.
 
+use permanence_api::demo::Turn;
 use permanence_tests::databases::TestDatabase;
 
 use crate::councils::Council;
@@ -117,7 +118,13 @@ async fn take(
     if is_last || checks == Checks::EveryStep {
         let hides_more = matches!(
             step,
-            Reallocate(_) | Restrict(_) | UndoMerge | Redact(_) | Dispose(_) | Restore
+            Reallocate(_)
+                | Restrict(_)
+                | UndoMerge
+                | Redact(_)
+                | Dispose(_)
+                | Restore
+                | Step::Life(_, Turn::AdoptionOrder)
         );
         invariants::check(driver, copies, is_last || hides_more).await?;
     }

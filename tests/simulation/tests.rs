@@ -240,7 +240,7 @@ const CORRECTED: &[(&str, &str)] = &[
     ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100); GiveAccess(A)"),
     (
         "law",
-        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Restrict(A); Life(A, Enters); Reallocate(A)",
+        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Life(A, Enters); Reallocate(A)",
     ),
     (
         "somerset",
@@ -314,6 +314,13 @@ const ACCESS: &[(&str, &str)] = &[
     ("bradford", "Life(A, Enters); ChairPromotes; Cover(A); Restrict(A); Emergency(A); DoTasks"),
     ("dudley", "Life(A, Enters); OtherPanelSits; SyncAdopted; Wait(200)"),
     ("bradford", "Life(A, Enters); Book(A); Hear; Wait(43); LateFile(A)"),
+    ("law", "Life(A, Enters); TwoOpenRows(A); Wait(14); TwoOpenRows(A); Reallocate(A)"),
+    // The sync names no team for B.
+    ("law", "Use(B, Sync); Life(B, Enters); Reallocate(B); AddFiles(B); Reallocate(B)"),
+    (
+        "law",
+        "Use(B, Sync); Life(B, Enters); Pause(Sync); Reallocate(B); Resume(Sync); Use(B, Files); Reallocate(B)",
+    ),
 ];
 
 fn assert_access_ends(on_postgres: bool) {
@@ -332,6 +339,20 @@ fn access_ends_and_work_passes_on_with_sqlite() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 fn access_ends_and_work_passes_on_with_postgres() {
     assert_access_ends(true);
+}
+
+#[test]
+fn an_adopted_child_is_hidden_at_once_by_each_route() {
+    let life = "Life(A, Enters); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); \
+        Life(A, AdoptionOrder)";
+    for (before, after) in [
+        ("", "; Unrestrict(A); Wait(7)"),
+        ("Use(A, Sync);", "; Wait(7)"),
+        ("Use(A, Files);", "; Life(A, Enters)"),
+    ] {
+        let steps = format!("{before}{life}{after}");
+        assert_passes(&simulation("law"), &steps, &fitting(&steps).unwrap(), Checks::AtTheEnd);
+    }
 }
 
 #[test]

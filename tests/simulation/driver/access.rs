@@ -6,7 +6,7 @@ use permanence_tests::support::pdf;
 use serde_json::{Value, json};
 
 use super::Driver;
-use super::routes::synced;
+use super::routes::{finish, synced};
 use super::server::{items, text};
 use crate::fault::{Outcome, Symptom};
 use crate::model::staff::Person::{
@@ -154,7 +154,33 @@ impl Driver {
         let body = json!({ "cases": [synced("adopted", case, vec![episode])] });
         let sent = self.server.post(System, "/external/archive/cases", body).send().await?;
         let path = format!("/cases/{}", text(&sent["results"][0]["caseId"]));
-        self.must_not_open(Finder, &path, None, "adopted child").await
+        self.must_not_open(Finder, &path, None, "adopted child").await?;
+        self.must_not_open(Officer, &path, None, "adopted child").await
+    }
+
+    pub(super) async fn import_two_open_rows(&mut self, child: Child) -> Outcome {
+        let (today, own) = (self.world.today, self.world.stored.cases[&child].life.worker);
+        let [worker, other] = [own, self.world.workers[usize::from(1 - own % 2)]].map(Worker);
+        let mut content =
+            "invo_person_id,invo_professional_id,invo_professional_role_id,invo_professional_team,\
+            invo_involvement_start_date,invo_involvement_end_date\n"
+                .to_owned();
+        for (person, from) in [(worker, today - Days::new(1)), (other, today)] {
+            let (id, team) = (person.subject(), person.team().expect("a team"));
+            content += &format!("{},{id},CW,{team},{from},\n", child.marker());
+        }
+        let files = [json!({ "name": format!("{today}/involvements.csv"), "content": content })];
+        let body = json!({ "kind": "ssd", "files": files, "again": true });
+        let import = self.server.post(System, "/imports", body).send().await?;
+        finish(&self.server, &format!("/imports/{}", text(&import["id"])), "").await?;
+        self.must_not_open(other, &self.path(child), child.into(), "second open row").await?;
+        // The same two rows are asked about once, and the task ends when the child is reallocated.
+        let id = &self.records.cases[&child];
+        let query = format!("caseId={id}&code=settle_social_worker&status=open&status=cancelled");
+        if self.server.tasks(Officer, &query).await?.is_empty() {
+            self.faults.push(Symptom::WorkNotPassedOn.of(child, "second open row", "no task"));
+        }
+        Ok(())
     }
 
     pub async fn must_not_open(

@@ -7,6 +7,7 @@ pub mod mailbox;
 mod offers;
 mod panel;
 pub mod routes;
+mod seals;
 pub mod server;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -58,6 +59,8 @@ pub struct Records {
     /// What was last entered by hand.
     typed: BTreeMap<Child, (Value, Vec<Value>)>,
     facts: Facts,
+    /// The seals that were checked.
+    seals: BTreeMap<Child, u8>,
     holds: BTreeMap<Child, Value>,
     pub sitting: String,
     bookings: BTreeMap<Child, String>,
@@ -108,6 +111,7 @@ impl Driver {
         match step {
             Step::Damage(child) => damage::check(self, child).await?,
             Step::EnterTwice(child) => self.enter_twice(child).await?,
+            Step::TwoOpenRows(child) => self.import_two_open_rows(child).await?,
             Step::CloseEarly(child) => self.close(child, self.world.today).await?,
             Step::Remark(child) => self.remark(child).await?,
             Step::DoTasks => tasks::complete_all(self).await?,

@@ -25,6 +25,9 @@ impl Driver {
             matches!(step, Step::Mistake(child, _) if world.uses(child, Route::Files));
         self.send(&world, corrects_files).await?;
         for (child, case) in &world.stored.cases {
+            if self.is_being_sealed(*child) {
+                self.check_seal(*child).await?;
+            }
             if !self.records.cases.contains_key(child) {
                 let found = self
                     .server
@@ -93,7 +96,7 @@ impl Driver {
                 Route::Sync if world.is_syncing() => {
                     let cases = lives
                         .iter()
-                        .map(|it| synced(&format!("{:?}", it.child), it.case(), as_written(it)));
+                        .map(|it| synced(&format!("{:?}", it.child), as_sent(it), as_written(it)));
                     sync(&self.server, cases.chain([steady_child(world)]).collect()).await?;
                 }
                 Route::Sync => {}
@@ -142,6 +145,9 @@ impl Driver {
         };
         self.records.cases.insert(child, text(&case["id"]).to_owned());
         let path = self.path(child);
+        if self.is_being_sealed(child) {
+            self.trust(child).await?;
+        }
         if case["socialWorker"] != wanted["socialWorker"] {
             let allocation =
                 json!({ "socialWorker": wanted["socialWorker"], "team": wanted["team"] });
@@ -240,6 +246,15 @@ fn steady_child(world: &World) -> Value {
     let worker = Person::Worker(world.workers[0]).subject();
     let case = json!({ "reference": "STEADY", "dateOfBirth": Child::A.born(), "socialWorker": worker, "team": "north" });
     synced("steady", case, events)
+}
+
+/// The case system names no team for one child, who must then have their worker's.
+fn as_sent(life: &Life) -> Value {
+    let mut case = life.case();
+    if life.child == Child::B {
+        case["team"].take();
+    }
+    case
 }
 
 /// The events as the case system has them: in codes for one child, and in words for the others, as in Liquidlogic's tables.

@@ -14,7 +14,7 @@ use crate::model::world::World;
 pub const REVIEW: &str = "statutory_review";
 pub const PLAN: &str = "permanence_plan";
 
-/// Each child in care has an open case. Their worker can see it; if they have left, any member of staff will do.
+/// Each child in care has an open case in their worker's team. Their worker can see it; if they have left, any member of staff will do.
 pub async fn have_cases(driver: &Driver) -> Outcome<Vec<Fault>> {
     let (world, mut faults) = (&driver.world, Vec::new());
     let open = driver.server.list(Officer, "/cases?status=open").await?;
@@ -25,6 +25,10 @@ pub async fn have_cases(driver: &Driver) -> Outcome<Vec<Fault>> {
             faults.push(Symptom::NoOpenCase.of(child, "case", "it is closed"));
         }
         let (worker, mut readers) = (Worker(case.life.worker), world.staff());
+        let stored = open.iter().find(|it| it["id"] == driver.records.cases[&child]);
+        if let Some(stored) = stored.filter(|it| it["team"].as_str() != worker.team()) {
+            faults.push(Symptom::NoReader.of(child, "team", &stored["team"]));
+        }
         if readers.contains(&worker) {
             readers = vec![worker];
         }

@@ -13,7 +13,7 @@ use crate::driver::routes::{finish, synced};
 use crate::driver::server::{Server, day, items, new_clock, text};
 use crate::fault::{Outcome, Symptom};
 use crate::model::life::Life;
-use crate::model::staff::Person::{Clerk, Officer, System};
+use crate::model::staff::Person::{Clerk, Head, Officer, System};
 use crate::model::step::{Child, Route};
 use crate::model::world::FIRST_DAY;
 
@@ -65,10 +65,14 @@ impl Trial<'_> {
     async fn by_hand(&mut self) -> Outcome {
         let case = self.server.post(Clerk, "/cases", self.life.case()).send().await?;
         let (case, events) = (format!("/cases/{}", text(&case["id"])), self.life.events());
+        // An adoption seals the case, whether it is true or a mistake.
+        let grant = json!({ "person": Clerk.subject(), "reason": "Keeps the records." });
+        self.server.post(Head, &format!("{case}/access"), grant).send().await?;
         let mut paths = Vec::new();
         for event in &events {
             paths.push(self.enter(&case, event.clone()).await?);
         }
+        self.lift_seal().await?;
         let withdrawal = json!({ "withdrawnOn": self.today });
         for _ in 0..MISTAKES {
             let mistake = self.mistake(&events);
@@ -268,7 +272,22 @@ impl Trial<'_> {
         Err(Symptom::HiddenByMistake.of(self.life.child, "tracker", format!("{mistake:?}")))
     }
 
+    /// A correction lifts no seal, so the head of service must be asked to.
+    async fn lift_seal(&self) -> Outcome {
+        let Some(case) = self.server.list(Head, "/restricted-cases").await?.pop() else {
+            return Ok(());
+        };
+        let asked = self.server.list(Head, "/tasks?mine=true&code=check_seal").await?;
+        if asked.is_empty() && self.life.adoptions() == 0 {
+            return Err(Symptom::HiddenByMistake.of(self.life.child, "seal", "no one is asked"));
+        }
+        let path = format!("/cases/{}/restriction", text(&case["caseId"]));
+        let open = json!({ "restricted": false, "reason": "The child is in care." });
+        self.server.put(Head, &path, open).version("*").send().await.map(drop)
+    }
+
     async fn is_settled(&self, mistake: &impl std::fmt::Debug) -> Outcome {
+        self.lift_seal().await?;
         let question = self.row("questions").await?.filter(|it| it["reason"]["basis"] == "records");
         if question.is_none() && self.row("tracker").await?.is_some() {
             return Ok(());

@@ -118,6 +118,13 @@ pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
             text = without_references_to_grant(&text);
         }
         let mut words = forbidden(&driver.world, to);
+        // The case system sent these records, and must report each adoption.
+        if to == System && place.starts_with("GET /exports/") {
+            let is_sealed = |child: &Child| {
+                driver.world.stored.cases.get(child).is_some_and(|it| it.work.is_only_sealed)
+            };
+            words.retain(|(child, word)| *word != child.marker() || !is_sealed(child));
+        }
         if is_during_step {
             words.retain(|word| forbidden(&driver.before, to).contains(word));
         }

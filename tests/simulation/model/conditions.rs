@@ -18,6 +18,7 @@ impl World {
         turn != Turn::LeavesAsAdult
             && (turn != Turn::Review || last_review.is_none_or(|on| on + Days::new(7) < tomorrow))
             && !self.disposed.contains_key(&child)
+            && (turn != Turn::AdoptionOrder || !self.is_merged(child))
             && self.lives[&child].invented.can_take(turn, tomorrow)
     }
 
@@ -109,11 +110,13 @@ impl World {
             }
             DeputyChaired => self.last_hearing().is_some() && self.stored.merge.is_none(),
             ChairPromotes | OtherPanelSits | SyncAdopted => !self.stored.cases.is_empty(),
-            Cover(child) => {
+            Cover(child) | TwoOpenRows(child) => {
                 is_open(child)
                     && is_plain(child)
                     && self.is_current(child)
                     && self.workers.contains(&self.stored.cases[&child].life.worker)
+                    // The model has no SSD tables beside another feed.
+                    && (step == Cover(child) || self.uses(child, Route::Hand))
             }
             LateFile(child) => {
                 let heard_on = self.case(child).and_then(|case| case.work.heard_on);
@@ -124,7 +127,8 @@ impl World {
                 has(child, |case| case.work.restricted_to.is_some())
             }
             Merge(kept, other) => {
-                kept != other && self.stored.merge.is_none() && is_plain(kept) && is_plain(other)
+                let fits = |child| is_plain(child) && life(child).adoptions() == 0;
+                kept != other && self.stored.merge.is_none() && fits(kept) && fits(other)
             }
             UndoMerge => self.stored.merge.is_some(),
             Hold(child) => has(child, |case| !case.work.is_held),

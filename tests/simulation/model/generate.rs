@@ -102,15 +102,10 @@ fn weight(world: &World, step: Step) -> u32 {
         Drop(_) | Resend(_) => 15,
         Use(_, Route::Files) | Life(_, Turn::Dies | Turn::Transfers) => 2,
         Life(_, Turn::Remand | Turn::Sentenced) => 20,
-        ChairPromotes | OtherPanelSits | SyncAdopted | Cover(_) => 2,
+        ChairPromotes | OtherPanelSits | SyncAdopted | Cover(_) | TwoOpenRows(_) => 2,
         StandDown(_) | DeputyChaired | Emergency(_) | LateFile(_) => 10,
         Damage(_) => 12,
         UndoMerge => 120,
-        Restrict(child)
-            if world.lives[&child].turns.iter().any(|it| it.1 == Turn::AdoptionOrder) =>
-        {
-            40
-        }
         Resume(_) | Hear => 70,
         Restore | Redact(_) | EndPlan(_) | DoTasks | MoveSitting(_) | UseOffers(_) => 20,
         Book(_) | Use(..) | Dispose(_) | Unrestrict(_) | Release(_) => 10,

@@ -69,6 +69,10 @@ impl Life {
         self.turns.last().is_some_and(|(_, turn)| *turn == Turn::ShortBreak)
     }
 
+    pub fn adoptions(&self) -> usize {
+        self.turns.iter().filter(|(_, turn)| *turn == Turn::AdoptionOrder).count()
+    }
+
     pub fn last_day_of(&self, wanted: Turn) -> Option<NaiveDate> {
         self.turns.iter().rfind(|(_, turn)| *turn == wanted).map(|(day, _)| *day)
     }

@@ -62,6 +62,8 @@ pub enum Step {
     Reallocate(Child),
     /// The child's worker leaves, and a new one takes all their children.
     WorkerLeaves(Child),
+    /// An SSD table has open rows of the child's worker and, since today, of the other team's.
+    TwoOpenRows(Child),
     /// The child goes home, and the worker closes the case before a source says so.
     CloseEarly(Child),
     /// The worker gets an action with a remark on the child.
@@ -95,7 +97,7 @@ pub enum Step {
     /// Another system sends a child who was adopted long ago, and names their family finder.
     SyncAdopted,
 
-    /// The worker keeps access. After an adoption this seals the case.
+    /// The worker keeps access. The server does the same when it learns of an adoption.
     Restrict(Child),
     Unrestrict(Child),
     /// All staff get a grant for the restricted case.
@@ -128,7 +130,7 @@ impl Step {
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
         let of_records =
             [Application, EndPlan, AddFiles, Drop, Resend, Damage, UndoImport, EnterTwice];
-        let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
+        let of_work = [Reallocate, WorkerLeaves, TwoOpenRows, CloseEarly, Remark, Book, UseOffers];
         let of_privacy =
             [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose, Rehearse];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
@@ -156,7 +158,7 @@ impl Step {
             | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
             | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_)
             | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_) | Emergency(_)
-            | OtherPanelSits | LateFile(_) | SyncAdopted | MoveDatabase => false,
+            | OtherPanelSits | LateFile(_) | SyncAdopted | TwoOpenRows(_) | MoveDatabase => false,
         }
     }
 }

@@ -73,6 +73,10 @@ pub struct Work {
     pub granted: BTreeSet<Person>,
     /// The latest remark before an adoption order.
     pub sealed_remark: Option<String>,
+    /// How often the server has sealed the case.
+    pub seals: u8,
+    /// Whether a seal is the only cause of the restriction.
+    pub is_only_sealed: bool,
     pub was_entered_twice: bool,
 }
 
@@ -274,6 +278,7 @@ impl World {
             Restrict(child) => {
                 let worker = self.stored.cases[&child].life.worker;
                 self.work(child).restricted_to = Some(worker);
+                self.work(child).is_only_sealed = false;
                 self.work(child).granted.insert(Person::Worker(worker));
             }
             Unrestrict(child) => self.work(child).restricted_to = None,
@@ -295,7 +300,8 @@ impl World {
             Restore => self.stored = self.backup.take().expect("a backup"),
             Wait(_) | Rehearse(_) | Repeat | Mistake(..) | Damage(_) | UndoImport(_) | DoTasks
             | UseOffers(_) | Hear | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_)
-            | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted | MoveDatabase => {}
+            | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted | TwoOpenRows(_)
+            | MoveDatabase => {}
         }
         // What was removed stays removed, also after a restore.
         self.stored.cases.retain(|child, _| !self.disposed.contains_key(child));
@@ -348,16 +354,22 @@ impl World {
             let lives: Vec<Life> = self.delivered_by(route).into_iter().cloned().collect();
             for life in lives {
                 let earlier = self.stored.cases.remove(&life.child);
-                let orders = |life: &Life| {
-                    life.turns.iter().filter(|it| it.1 == Turn::AdoptionOrder).count()
-                };
                 let is_adopted =
-                    earlier.as_ref().is_some_and(|it| orders(&it.life) < orders(&life));
+                    earlier.as_ref().map_or(0, |it| it.life.adoptions()) < life.adoptions();
                 let (mut sources, mut work) =
                     earlier.map(|it| (it.sources, it.work)).unwrap_or_default();
                 sources.insert(route);
                 if is_adopted {
                     work.sealed_remark = work.remark.clone();
+                }
+                // A feed brings a return to care together with the order, and staff enter one after the other.
+                let is_back = life.left_on() != life.last_day_of(Turn::AdoptionOrder);
+                if is_adopted && (!is_back || route == Route::Hand) {
+                    work.seals += 1;
+                    if work.restricted_to.is_none() {
+                        (work.restricted_to, work.is_only_sealed) = (Some(life.worker), true);
+                        work.granted.insert(Person::Worker(life.worker));
+                    }
                 }
                 self.stored
                     .cases

@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 /// The rows and tasks whose step the pilot cannot take, each with the reason.
-const EXCUSED: [(&str, &str); 2] = [
-    ("ratify_urgent_decision", "The sitting that hears the item ends this task."),
-    ("seal_adopted_case", "The pilot's head of service must read every case, so none is sealed."),
-];
+const EXCUSED: [(&str, &str); 1] =
+    [("ratify_urgent_decision", "The sitting that hears the item ends this task.")];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Problem {

@@ -12,7 +12,7 @@ use crate::driver::routes::{finish, sync, synced};
 use crate::driver::server::{Server, text};
 use crate::fault::Outcome;
 use crate::model::life::{episode, event, option};
-use crate::model::staff::Person::{ReviewingOfficer, System, Worker};
+use crate::model::staff::Person::{self, ReviewingOfficer, System, Worker};
 use crate::pilot::case_system::Child;
 
 pub async fn send_sync(server: &Server, lives: &Lives) -> Outcome {
@@ -21,9 +21,15 @@ pub async fn send_sync(server: &Server, lives: &Lives) -> Outcome {
 
 pub async fn send_tables(server: &Server, lives: &Lives, today: NaiveDate) -> Outcome {
     let mut tables: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
-    for (table, row) in lives.children.iter().flat_map(|it| rows(it, lives.start_of_row(it))) {
-        tables.entry(table).or_default().push(row);
+    for child in lives.children.iter().chain([&lives.restricted]) {
+        for (table, row) in rows(child, lives.start_of_row(child)) {
+            tables.entry(table).or_default().push(row);
+        }
+        let handover = lives.handovers.get(&child.reference).copied();
+        tables.entry("involvements").or_default().extend(involvements(child, handover));
     }
+    tables
+        .insert("restricted", vec![json!({ "restricted_person_id": lives.restricted.reference })]);
     let file = |(table, rows): (&str, Vec<Value>)| json!({ "name": format!("{today}/{table}.csv"), "content": csv_of(&rows) });
     let files: Vec<Value> = tables.into_iter().map(file).collect();
     let body = json!({ "kind": "ssd", "complete": true, "storeNames": true, "files": files });
@@ -117,12 +123,25 @@ fn rows(child: &Child, plan_started_on: Option<NaiveDate>) -> Vec<(&'static str,
             "perm_decision_reversed_reason": it.reversal_reason,
         })));
     }
-    let worker = Worker(child.worker);
-    all.extend([(worker, "CW"), (ReviewingOfficer, "IRO")].map(|(person, role)| ("involvements", json!({
-        "invo_person_id": id, "invo_professional_id": person.subject(), "invo_professional_role_id": role,
-        "invo_professional_team": person.team(), "invo_involvement_start_date": episodes[0].started_on,
-        "invo_involvement_end_date": null,
-    }))));
+    all
+}
+
+/// The row that follows a handover names no team, so the server must take the worker's.
+fn involvements(child: &Child, handover: Option<(u8, NaiveDate)>) -> Vec<Value> {
+    let row = |person: Person, team: Option<&str>, from: NaiveDate, to: Option<NaiveDate>| {
+        json!({
+            "invo_person_id": child.reference, "invo_professional_id": person.subject(),
+            "invo_professional_role_id": if person == ReviewingOfficer { "IRO" } else { "CW" },
+            "invo_professional_team": team, "invo_involvement_start_date": from, "invo_involvement_end_date": to,
+        })
+    };
+    let (since, worker) = (child.invented.episodes()[0].started_on, Worker(child.worker));
+    let first = handover.map_or(worker, |(former, _)| Worker(former));
+    let mut all = vec![
+        row(ReviewingOfficer, None, since, None),
+        row(first, first.team(), since, handover.map(|(_, on)| on)),
+    ];
+    all.extend(handover.map(|(_, on)| row(worker, None, on, None)));
     all
 }
 

@@ -1,6 +1,6 @@
 //! The children of both servers, and what happens to them in a week.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{Days, NaiveDate};
 use permanence_api::demo::{Plan, Turn};
@@ -9,6 +9,7 @@ use permanence_tests::support::Random;
 
 use crate::model::world::FIRST_DAY;
 use crate::pilot::case_system::Child;
+use crate::pilot::office::WORKERS;
 
 const AT_THE_START: usize = 20;
 const PLANS: [Plan; 5] =
@@ -28,6 +29,10 @@ const OTHER_TURNS: [Turn; 10] = [
 
 pub struct Lives {
     pub children: Vec<Child>,
+    /// The one child whose record the case system restricts. They have left care, so only the tables have them.
+    pub restricted: Child,
+    /// The former worker of some children, with the day of the handover.
+    pub handovers: BTreeMap<String, (u8, NaiveDate)>,
     /// The plans that a worker has changed in the child's present form, which keeps its start.
     changed_in_place: BTreeSet<(String, NaiveDate)>,
 }
@@ -35,10 +40,14 @@ pub struct Lives {
 impl Lives {
     pub fn invent(random: &mut Random) -> Self {
         let children = (0..AT_THE_START).map(|number| Child::with_history(number, random));
-        Self { children: children.collect(), changed_in_place: BTreeSet::new() }
+        let children = children.collect();
+        let mut restricted = Child::new(999, 9, &mut Random::of(0));
+        restricted.take(Turn::Enters, FIRST_DAY - Days::new(100));
+        restricted.take(Turn::GoesHome, FIRST_DAY - Days::new(90));
+        Self { children, restricted, handovers: BTreeMap::new(), changed_in_place: BTreeSet::new() }
     }
 
-    /// The week up to a Monday: reviews, two new plans, two other turns, and in some weeks a new child.
+    /// The week up to a Monday: reviews, two new plans, two other turns, a handover, and in some weeks a new child.
     pub fn live_until(&mut self, monday: NaiveDate, random: &mut Random) {
         let ago = |days| monday - Days::new(days);
         for child in self.children.iter_mut().filter(|it| it.is_in_care()) {
@@ -60,6 +69,12 @@ impl Lives {
         // The tables show such a change only by its extract, so it is made on that day.
         if let Some(child) = self.take(Turn::Plan(*random.one_of(&PLANS)), monday, random) {
             self.changed_in_place.insert((child, monday));
+        }
+        let is_next =
+            |it: &&mut Child| it.is_in_care() && !self.handovers.contains_key(&it.reference);
+        if let Some(child) = self.children.iter_mut().find(is_next) {
+            self.handovers.insert(child.reference.clone(), (child.worker, ago(3)));
+            child.worker = (child.worker + 1) % WORKERS;
         }
         if random.below(2) == 0 {
             let age = 1 + random.below(14) as u32;

@@ -6,7 +6,7 @@ mod comparison;
 mod feeds;
 mod lives;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{Datelike as _, NaiveDate, Weekday};
 use permanence_tests::support::Random;
@@ -15,15 +15,25 @@ use serde_json::Value;
 pub use self::comparison::Comparison;
 use self::comparison::Item;
 use self::lives::Lives;
-use super::case_system::CaseSystem;
+use super::case_system::{CaseSystem, Child};
 use super::rows::{LISTS, path_of, reasons};
 use super::steps::Row;
 use super::{Pilot, runtime};
 use crate::councils::Council;
 use crate::driver::server::{items, text};
 use crate::fault::{Outcome, Symptom};
+use crate::model::life::episode;
 use crate::model::staff::Person::Head;
 use crate::model::world::FIRST_DAY;
+
+/// The tasks that only a faulty or doubtful feed may raise.
+const ABOUT_THE_FEED: [&str; 5] = [
+    "check_waiting_cases",
+    "check_imported_restrictions",
+    "check_seal",
+    "settle_social_worker",
+    "allocate_team",
+];
 
 struct Twins {
     by_sync: Pilot,
@@ -107,6 +117,33 @@ impl Twins {
             }
             let jobs = pilot.server.app.run_jobs().await;
             jobs.map_err(|cause| Symptom::Failed.of(None, "daily work", cause))?;
+        }
+        self.check_ordinary_work().await
+    }
+
+    /// With good lists, only the listed child and adopted children are restricted, and no one is asked about the feed.
+    async fn check_ordinary_work(&self) -> Outcome {
+        let (server, listed) = (&self.by_ssd.server, &self.lives.restricted);
+        let is_adopted = |it: &&Child| {
+            let last = it.invented.episodes().last();
+            last.is_some_and(|it| episode(it)["details"]["end"] == "E11")
+        };
+        let wanted = self.lives.children.iter().filter(is_adopted).chain([listed]);
+        let wanted: BTreeSet<&str> = wanted.map(|it| it.reference.as_str()).collect();
+        let restricted = server.list(Head, "/restricted-cases").await?;
+        let found: BTreeSet<&str> = restricted.iter().map(|it| text(&it["reference"])).collect();
+        if found != wanted {
+            let detail = format!("{found:?} in place of {wanted:?}");
+            return Err(Symptom::HiddenByMistake.of(None, "restricted cases", detail));
+        }
+        for pilot in [&self.by_sync, &self.by_ssd] {
+            for path in ["/tasks", "/tasks?mine=true"] {
+                let tasks = pilot.server.list(Head, path).await?;
+                let mut codes = tasks.iter().map(|it| text(&it["followUp"]["code"]));
+                if let Some(code) = codes.find(|it| ABOUT_THE_FEED.contains(it)) {
+                    return Err(Symptom::QuestionStays.of(None, code, "in an ordinary week"));
+                }
+            }
         }
         Ok(())
     }
