@@ -143,12 +143,13 @@ pub(super) const STAFF: [&str; 16] = [
 #[rustfmt::skip]
 pub(super) const TECHNICAL: &[&str] = &[
     "hasRefusedRow",
+    "restrictions",
     "siblingCarers",
     "accepted", "because", "byClause", "certainty", "clauses", "complete", "completeKinds", "completedByRecord", "createdAt", "dueKey",
     "edition", "effect", "error", "factsKnownTo", "file", "fileType", "followsWorker", "knownTo", "line", "mentionOn", "merge",
     "minutesRequired", "missingFields", "missingRecipients", "occasionOn", "operation",
     "outcomes", "permitted", "pluginDigest", "pluginId", "pluginVersion", "issuedSha256", "quorum", "recordedAt", "requestHash",
-    "setByPanel", "severity", "sha256", "silent", "size", "sourceKey", "table", "updatedAt", "version",
+    "setByPanel", "severity", "sha256", "silent", "size", "sourceKey", "table", "textVersion", "updatedAt", "version",
 ];
 
 /// What imports and rules note for themselves. It can have free text, so it is marked in the data file.

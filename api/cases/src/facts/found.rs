@@ -3,6 +3,8 @@
 use std::collections::{HashMap, HashSet};
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_core::Code;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{
     DECISION_ON, FIRST_SAVED_ON, HISTORY, MINUTES_RECEIVED_ON, Record, RecordKind, day,
@@ -15,8 +17,10 @@ use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
 use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{Document, Moment, StoreError};
+use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
+use super::paper_text::approvals_in_force;
 use super::stated::{Completed, Heard, Named, Outcome, Stated};
 use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
@@ -137,11 +141,13 @@ impl Found {
         Ok(())
     }
 
+    /// The papers are oldest first.
     pub(super) fn papers(&mut self, papers: Vec<Paper>) {
-        for paper in papers {
+        let in_force = approvals(&papers);
+        for (paper, approvals) in papers.into_iter().zip(in_force) {
             let record = Record::new(RecordKind::Paper, local_day(paper.received_at.utc()))
                 .with("document", paper.document)
-                .with("approved_by", paper.approvals.0)
+                .with("approved_by", approvals)
                 .with("contents", paper.contents.0);
             self.record(paper.case_id, Some(paper.booking_id), paper.updated_at, record);
         }
@@ -288,4 +294,20 @@ pub(super) fn tracker_records(entry: TrackerEntry) -> Vec<Record> {
 fn dated<'a>(list: &'a Value, member: &'a str) -> impl Iterator<Item = (NaiveDate, &'a Value)> {
     let items = list.as_array().into_iter().flatten();
     items.filter_map(move |item| Some((day(item.get(member)?)?, item)))
+}
+
+/// The approvals that count for each paper. One that was added after the decision, such as a signed copy, ends none.
+fn approvals(papers: &[Paper]) -> Vec<Vec<Code>> {
+    let read = |it: &Paper| Vec::<Code>::deserialize(&it.approvals.0).unwrap_or_default();
+    let all = papers.iter().map(|it| (it, read(it))).collect_vec();
+    let before_decision =
+        all.iter().enumerate().filter(|(_, it)| it.0.details.0.get("afterDecision").is_none());
+    let of_type = before_decision.into_group_map_by(|(_, it)| (it.0.case_id, &it.0.document));
+    let in_force = all.iter().enumerate().map(|(place, (paper, own))| {
+        let same = of_type.get(&(paper.case_id, &paper.document)).into_iter().flatten();
+        let later = same.filter(|it| it.0 > place);
+        let later = later.map(|(_, it)| (&it.0.details.0, it.1.as_slice())).collect_vec();
+        approvals_in_force((&paper.details.0, own), &later)
+    });
+    in_force.collect()
 }

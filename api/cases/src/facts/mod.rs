@@ -13,6 +13,7 @@ mod listed_plans;
 pub(crate) mod of_case;
 mod of_records;
 mod on_demand;
+pub mod paper_text;
 mod plans;
 pub mod record;
 pub mod reports;

@@ -57,7 +57,7 @@ excerpts! {
 
     Paper in paperwork {
         booking_id: BookingId, document: String, received_at: Moment, approvals: Document,
-        contents: Document,
+        contents: Document, details: Document,
     }
 
     Advice in legal_advice {

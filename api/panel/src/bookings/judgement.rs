@@ -16,7 +16,7 @@ use super::approvals::unconfirmed;
 use super::item::Item;
 use super::terms::PAPERS_DUE;
 use super::unknown_papers;
-use crate::papers::record::Paper;
+use crate::papers::record::{Paper, text_version};
 use crate::posts::record::OnBehalf;
 use crate::sittings::deadlines::in_date_order;
 
@@ -58,6 +58,14 @@ impl Judgement {
     #[must_use]
     pub fn papers(&self) -> &[Paper] {
         &self.papers
+    }
+
+    /// The version of the text of the papers for these entries of the checklist.
+    pub(crate) fn text_version<'a>(&self, entries: impl IntoIterator<Item = &'a Code>) -> String {
+        let papers = entries.into_iter().flat_map(|entry| {
+            self.papers.iter().filter(move |it| Papers::serves(&it.document, entry))
+        });
+        text_version(papers)
     }
 
     /// For an item that is heard earlier than planned. All that depends on a deadline is as on the day that was `given`.

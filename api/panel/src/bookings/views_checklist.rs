@@ -50,6 +50,13 @@ pub struct ChecklistEntryView {
     /// Whether the entry needs nothing more. A paper that was received does not count while it `awaits` an approval, is too old, or lacks a part.
     #[value(entry.received_at.is_some() && awaits(entry, judged).is_none() && !judged.judgement.missing_papers.iter().flatten().any(|it| *it == entry.document))]
     pub counts: bool,
+    /// Version of the text of a paper that `awaits` an approval. Send it with the approval, so that a paper that has changed in
+    /// the meantime is not approved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(len(1, 80))]
+    #[schema(example = "9f86d081884c7d65")]
+    #[value(awaits(entry, judged).map(|_| judged.judgement.text_version([&entry.document])))]
+    pub text_version: Option<String>,
 }
 
 /// Status of a paper.

@@ -1,6 +1,8 @@
 //! The record of a paper.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
+use permanence_cases::facts::paper_text::approvals_in_force;
 use permanence_core::Code;
 use permanence_core::case::EXTERNAL_REFS;
 use permanence_core::contract::record::RecordKind;
@@ -8,7 +10,8 @@ use permanence_core::life_cycle::{LifeCycle as _, PaperMove, PaperState};
 use permanence_core::panel::details;
 use permanence_store::ids::{BookingId, CaseId, FileId, PaperworkId};
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
+use sha2::{Digest as _, Sha256};
 
 /// The type of document whose files are legally privileged.
 pub const PRIVILEGED_DOCUMENT: &str = "written_legal_advice";
@@ -118,19 +121,10 @@ impl Paper {
     /// The approvals that count among the papers of its booking. After a later paper of its type with another text, these are
     /// only the ones that the latest has too.
     pub(crate) fn approvals_in_force(&self, all: &[Self]) -> Vec<Code> {
-        let digest = |it: &Self| it.file().map(|file| file.sha256);
-        let has_other_text = |it: &Self| {
-            (it.file().is_some() && digest(it) != digest(self))
-                || (it.link().is_some() && it.link() != self.link())
-                || (it.reference().is_some() && it.reference() != self.reference())
-        };
-        let later = || all.iter().filter(|it| it.document == self.document && it.id > self.id);
-        let mut approvals = self.approvals.clone();
-        if !approvals.is_empty() && later().any(has_other_text) {
-            let latest = later().max_by_key(|it| it.id);
-            approvals.retain(|post| latest.is_some_and(|it| it.approvals.contains(post)));
-        }
-        approvals
+        let later = all.iter().filter(|it| it.document == self.document && it.id > self.id);
+        let later =
+            later.sorted_by_key(|it| it.id).map(|it| (&it.details, it.approvals.as_slice()));
+        approvals_in_force((&self.details, &self.approvals), &later.collect_vec())
     }
 
     /// Whether it was added after the decision, so that the panel did not have it.
@@ -170,6 +164,26 @@ impl Paper {
         };
         state.allows(wanted)
     }
+}
+
+/// A value that changes whenever the text of these papers does, and not with an approval. An approver sends the one that they saw.
+pub(crate) fn text_version<'a>(papers: impl IntoIterator<Item = &'a Paper>) -> String {
+    let parts = papers.into_iter().flat_map(|it| {
+        let file = it.file().map(|file| file.sha256);
+        let contents = Some(&it.contents).filter(|it| !it.is_empty());
+        let saved_at = it.record().map(|_| it.updated_at);
+        [
+            json!(file),
+            json!(it.link()),
+            json!(it.reference()),
+            json!(it.written_on()),
+            json!(contents),
+            json!(saved_at),
+        ]
+        .map(|part| (!part.is_null()).then(|| format!("{} {part}", it.document)))
+    });
+    let text = parts.flatten().unique().join("\n");
+    hex::encode(Sha256::digest(text).split_at(8).0)
 }
 
 /// Takes the files, the reference, the link and the ids of other systems out of a paper's details. Returns whether it had any.

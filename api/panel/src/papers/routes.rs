@@ -63,6 +63,11 @@ pub struct PaperSubmission {
     /// The paper's own date. Where the policy limits its age, a paper without one counts from its receipt.
     #[schema(example = "2026-02-20")]
     pub written_on: Option<NaiveDate>,
+    /// For an approval: the `textVersion` that the paper's entry in the checklist had when the approver read the paper. If the
+    /// paper has changed since, the response is 409.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub text_version: Option<String>,
 }
 
 /// Path of a paper.
@@ -111,8 +116,8 @@ pub struct RemovalOverride {
 /// If the paper came in time but was not entered, send `receivedAt`: a removed booking then returns to the agenda. A paper of
 /// an unknown type is accepted with the warning `unknown_document`.
 ///
-/// To approve a paper that has arrived, send only its `document` and your post in `approvals`; the approval is added to that
-/// paper. An approval after the deadline is stored as a second paper, so that the record shows it was late. When you approve
+/// To approve a paper that has arrived, send only its `document`, its `textVersion`, and your post in `approvals`; the approval
+/// is added to that paper. An approval after the deadline is stored as a second paper, so that the record shows it was late. When you approve
 /// late, also name the posts that have already approved. An approver without the permission `panel.book` approves by completing
 /// their task `approve_paper`.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/papers", tag = "Panel", also(409, 503))]
@@ -123,8 +128,9 @@ async fn submit_paperwork(
     body: Json<PaperSubmission>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
+    let (id, seen) = (path.booking_id.into(), body.0.text_version.clone());
     let new = new_paper(body.0)?;
-    let submit = async |once| service::submit(&context, path.booking_id.into(), new, once).await;
+    let submit = async |once| service::submit_seen(&context, id, (new, seen), once).await;
     let checks = checks_of_stored(&context, path.booking_id.into()).await?;
     BookingView::created_by(&context, &key, Arc::new(checks.into()), submit).await
 }

@@ -5,7 +5,7 @@ use std::slice::from_ref;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::contract::code::task::APPROVE_PAPER;
-use permanence_core::contract::fact;
+use permanence_core::contract::{Papers, fact};
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::{Due, Maintained};
 use permanence_core::{Capability, Code};
@@ -90,8 +90,33 @@ pub async fn submit(
     new: impl Into<DatedPaper>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    let work = context.work();
-    let planned = plan(context, id, new.into(), work.now).await;
+    submit_seen(context, id, (new.into(), None), once).await
+}
+
+/// The same, unless the text of the booking's paper of this type no longer has the version that the caller has `seen`.
+pub(crate) async fn submit_seen(
+    context: &CouncilContext,
+    id: BookingId,
+    (new, seen): (DatedPaper, Option<String>),
+    once: Idempotent<Judged>,
+) -> Result<Creation<Judged>, ServiceError> {
+    let (work, document) = (context.work(), new.0.document.clone());
+    let planned = async {
+        let planned = Box::pin(plan(context, id, new, work.now)).await?;
+        // This follows the plan, so that it also finds a change that the plan has read.
+        if let Some(seen) = seen {
+            let item = Box::pin(load_as_stored(context, id)).await?;
+            let judgement = Box::pin(item.judge(context, context.services.today())).await?;
+            let has_document = |entry: &&Code| Papers::serves(&document, entry);
+            let entry = judgement.checklist.iter().map(|it| &it.document).find(has_document);
+            if judgement.text_version([entry.unwrap_or(&document)]) != seen {
+                let message = "The paper has changed since you opened it. Read it again before you approve it.";
+                return Err(ServiceError::conflict_at("/textVersion", "version_conflict", message));
+            }
+        }
+        Ok(planned)
+    };
+    let planned = planned.await;
     work.create(once, async move |unit| store_in_txn(unit, planned?).await).await
 }
 

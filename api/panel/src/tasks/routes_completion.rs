@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::service::get as case;
+use permanence_core::contract::code::task::APPROVE_PAPER;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::problem::{Problem, ProblemCode};
@@ -20,6 +21,7 @@ use crate::follow_ups::record::{
     CHECK_ACCESS, Disclosure, FollowUp, FollowUpDetails, FollowUpKind,
 };
 use crate::follow_ups::routes::{FollowUpPath, shown};
+use crate::follow_ups::service::get as up_to_date;
 use crate::follow_ups::views::FollowUpView;
 use crate::letters::issuing::{LetterDraft, issue};
 use crate::minutes::sign_off::take_step;
@@ -88,6 +90,9 @@ pub struct Evidence {
 /// People who only get a copy of a letter do not keep it open. Completing a sitting's task on its minutes takes that step: the
 /// minutes go to the chair, the chair approves them, or they are distributed.
 ///
+/// Completing `approve_paper` approves its papers. The task's version changes with their text, so send as `If-Match` the one from
+/// before the approver read them.
+///
 /// Completion after the due date is accepted and reported as late. The response is 422 with the clause if the policy forbids the
 /// completion: for example, a letter lacks required content, or the chair has not approved the minutes.
 ///
@@ -101,7 +106,11 @@ async fn complete_task(
     body: Json<TaskCompletion>,
 ) -> Reply<Tagged<FollowUpView>> {
     let (id, body, admits) = (path.follow_up_id.into(), body.0, admits(version));
-    let (context, task) = permitted(&who, id).await?;
+    let (context, mut task) = permitted(&who, id).await?;
+    // The version of this task follows the text of its papers.
+    if task.code == *APPROVE_PAPER {
+        task = Box::pin(up_to_date(&context, id)).await?;
+    }
     body.fits(task.kind)?;
     let sent_to = match body.sent_to.filter(|roles| !roles.is_empty()) {
         Some(roles) => codes("/sentTo", &roles)?,

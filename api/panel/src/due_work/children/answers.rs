@@ -64,6 +64,8 @@ pub(super) struct MissingPapers {
     pub(super) documents: Vec<Code>,
     /// Each paper that awaits an approval, with the post that has to give it.
     pub(super) approvals: Vec<(Code, Code)>,
+    /// The version of the text of those that await each post.
+    pub(super) text_versions: Vec<(Code, String)>,
     pub(super) due_on: Option<NaiveDate>,
     /// The lawyer's post, if the item has a finding for it.
     pub(super) advice_from: Option<Code>,
@@ -124,6 +126,10 @@ impl Answers {
     ) -> Result<(), ServiceError> {
         let (said, booking_id) =
             (Box::pin(item.judge(context, file.today)).await?, item.booking.id);
+        let awaited = || said.awaited_approvals.iter();
+        let of_post =
+            |post: &Code| said.text_version(awaited().filter(|it| it.1 == *post).map(|it| &it.0));
+        let text_versions = awaited().map(|(_, post)| (post.clone(), of_post(post))).collect();
         let (mut documents, approvals) =
             (said.missing_papers.unwrap_or_default(), said.awaited_approvals);
         documents.retain(|entry| !approvals.iter().any(|(paper, _)| Papers::serves(paper, entry)));
@@ -140,6 +146,7 @@ impl Answers {
                 booking_id,
                 documents,
                 approvals,
+                text_versions,
                 due_on: said.papers_due_on,
                 advice_from,
             });

@@ -82,6 +82,30 @@ on_both_databases!(
 );
 
 #[tokio::test]
+async fn a_file_that_is_swapped_while_the_manager_reads_is_not_approved() {
+    let day = Day::at(&TestDatabase::sqlite(), "bradford", EARLY).await;
+    let (_, booking) = booked(&day).await;
+    let paper = submit(&day, WORKER, &booking, json!({ "document": REPORT })).await;
+    upload(&day, &paper, AUNT).await;
+    let (task, seen) = (tasks(&day).await.remove(0), entry(&day, &booking, REPORT).await);
+    upload(&day, &paper, ADOPTED).await;
+
+    let completion = format!("/follow-ups/{}/completion", id(&task["followUp"]));
+    let etag = task["etag"].as_str().unwrap();
+    day.post(MANAGER, &completion, json!({})).if_match(etag).await.expect(412);
+    let approve = |entry: &Value| {
+        let body = json!({ "document": REPORT, "approvals": ["team_manager"], "textVersion": entry["textVersion"] });
+        day.post(MANAGER, &format!("/bookings/{booking}/papers"), body)
+    };
+    approve(&seen).await.expect(409);
+    let now = entry(&day, &booking, REPORT).await;
+    assert_eq!(now["awaits"], "team_manager");
+
+    approve(&now).created().await;
+    assert!(tasks(&day).await.is_empty());
+}
+
+#[tokio::test]
 async fn a_late_approval_does_not_pass_to_another_file() {
     let database = TestDatabase::sqlite();
     let day = Day::at(&database, "bradford", EARLY).await;
@@ -175,4 +199,28 @@ async fn a_changed_form_needs_the_signatures_of_others_again() {
     assert_eq!(signed_after(WORKER, reason(AUNT)).await, [true, true]);
     assert_eq!(signed_after(WORKER, reason(ADOPTED)).await, [true, false]);
     assert_eq!(signed_after(MANAGER, sign).await, [true, true]);
+}
+
+#[tokio::test]
+async fn a_new_business_case_is_not_signed_by_the_approvals_of_the_earlier_one() {
+    let day = Day::at(&TestDatabase::sqlite(), "dudley", EARLY).await;
+    let (clerk, child) = (day.by(Role::PanelAdministrator), case(&day, "CH-1").await);
+    let episode =
+        json!({ "start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR4" });
+    let plan = json!({ "option": "permanent_fostering" });
+    for (kind, details) in [("episode", episode), ("permanence_plan", plan)] {
+        let event = json!({ "kind": kind, "startedOn": "2026-03-02", "details": details });
+        clerk.post(&format!("/cases/{child}/care-events"), event).created().await;
+    }
+    let sitting = clerk.sitting("2026-05-12").set("panel", "fostering_panel").id().await;
+    let booking = clerk.booking(&child, &sitting, MATCH).id().await;
+    let is_signed_after = async |reference: &str, approvals: &[&str]| {
+        let paper = json!({ "document": "arp_business_case", "reference": reference, "approvals": approvals });
+        submit(&day, Role::PanelAdministrator, &booking, paper).await;
+        clerk.all("/exceptions?code=arp_sign_off_missing").await.is_empty()
+    };
+    let both = ["head_of_service_lac", "chief_officer"];
+    assert!(is_signed_after("doc-1", &both).await);
+    assert!(!is_signed_after("doc-2", &[]).await);
+    assert!(is_signed_after("doc-2", &both).await);
 }

@@ -22,11 +22,14 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
         let to_submit = (Output::MissingPapers.name(), missing.documents.iter().collect());
         all.extend(task(file, missing, (SUBMIT_PAPERS, SOCIAL_WORKER), to_submit));
         all.extend(advice(file, missing));
-        for post in missing.approvals.iter().map(|(_, post)| post).unique() {
+        for (post, text_version) in missing.text_versions.iter().unique() {
             let own = missing.approvals.iter().filter(|(_, it)| it == post);
             let to_approve = ("documents", own.map(|(paper, _)| paper).collect());
             let approval = task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve);
-            all.extend(approval.map(|it| asked_again(it, tasks)));
+            let Some(mut approval) = approval else { continue };
+            // So the task gets a new version with its text, and a completion with an earlier `If-Match` fails.
+            approval.details.insert("textVersion".to_owned(), json!(text_version));
+            all.push(asked_again(approval, tasks));
         }
     }
     all

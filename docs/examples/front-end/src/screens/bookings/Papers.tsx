@@ -133,6 +133,21 @@ export function Papers({
   );
 }
 
+/** The papers as they are when the page opens. The server refuses their approval if they change after that. */
+export function ToApprove({ papers, documents }: { papers: Api["PaperView"][]; documents: string[] }): ReactElement {
+  const own = papers.filter(({ document }) => documents.includes(document));
+  return (
+    <>
+      {own.map((paper) => (
+        <p key={paper.id}>
+          {paperName(paper.document)}: <PaperFile paper={paper} />
+          {paper.files.length > 1 && <strong> This file has replaced an earlier one. Read it before you approve.</strong>}
+        </p>
+      ))}
+    </>
+  );
+}
+
 function status(entry: Entry): ReactElement | string {
   if (entry.status === "missing" && !entry.required) return "Optional";
   const lack = entry.awaits

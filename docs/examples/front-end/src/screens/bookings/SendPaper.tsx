@@ -8,7 +8,7 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, type Fields, object, oneOf, type Schema, text, without } from "../../forms/schema";
 import { BookingPage } from "./BookingPage";
-import { paperName } from "./Papers";
+import { paperName, ToApprove } from "./Papers";
 import { useUpload } from "./useUpload";
 
 const PLACE = {
@@ -47,7 +47,7 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
   const to = `/bookings/${bookingId}`;
   const file = useUpload();
   // An approval is about a paper that is already in.
-  const awaits = checklist.find(({ document }) => document === code)?.awaits;
+  const { awaits, textVersion } = checklist.find(({ document }) => document === code) ?? {};
   const isApproval = Boolean(awaits);
   const schema = { ...form, properties: { ...form.properties, ...(!isApproval && PLACE) } };
 
@@ -57,7 +57,7 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
     if (!isApproval && !file.hasFile && !answers.reference) {
       throw mistake("/reference", "Choose a file, or say where the panel can read the paper.");
     }
-    const submission: Api["PaperSubmission"] = { document: code, ...answers };
+    const submission: Api["PaperSubmission"] = { document: code, ...answers, textVersion };
     const { papers } = await body(
       api.POST("/bookings/{bookingId}/papers", { params: { path: { bookingId }, header }, body: submission }),
     );
@@ -77,9 +77,10 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
   return (
     <>
       {isApproval && (
-        <p className="govuk-inset-text">
-          The paper is in. To approve it, tick "{label("roles", awaits)}" under "Approved by". You need no file.
-        </p>
+        <div className="govuk-inset-text">
+          <p>The paper is in. To approve it, tick "{label("roles", awaits)}" under "Approved by". You need no file.</p>
+          <ToApprove papers={before} documents={code.split("|")} />
+        </div>
       )}
       <Form name={code} schema={schema} button="Send the paper" cancel={to} save={save}>
         {file.field}

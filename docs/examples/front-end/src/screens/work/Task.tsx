@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
-import { useStaff, useTask } from "../../api/read";
+import { useRead, useStaff, useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
@@ -16,9 +16,11 @@ import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf } from "../../forms/schema";
 import { hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
+import { ToApprove } from "../bookings/Papers";
 import { ReportRows, useReports } from "../week/Reports";
 
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
+const RESTRICTION_TASKS = ["check_waiting_cases", "check_imported_restrictions"];
 
 export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
@@ -56,6 +58,9 @@ export function Task(): ReactElement {
         <Button to={`/sittings/${sittingId}/minutes`} when={sittingId !== null && MINUTES_TASKS.includes(facts.code)}>
           Open the minutes
         </Button>
+        <Button to="/access/restricted" when={RESTRICTION_TASKS.includes(facts.code) && can("access.manage")}>
+          See the restricted cases
+        </Button>
         <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
         </Button>
@@ -70,6 +75,7 @@ export function Task(): ReactElement {
         </Button>
       </div>
       {isToDo && !caseId && !sittingId && facts.clauses.length > 0 && can("reports.read") && <Figures task={task} />}
+      {isToDo && bookingId && facts.code === "approve_paper" && <PapersOf task={task} bookingId={bookingId} />}
       {kind === "letter" && !isUnwritten && facts.status !== "cancelled" && (
         <p>
           <Download path={`/letters/${id}/page`} name="letter">
@@ -86,6 +92,13 @@ export function Task(): ReactElement {
       )}
     </Page>
   );
+}
+
+function PapersOf({ task, bookingId }: { task: Api["TaskView"]; bookingId: string }): ReactElement {
+  const params = { path: { bookingId } };
+  const { papers } = useRead("booking", () => body(api.GET("/bookings/{bookingId}", { params })));
+  const { documents = [] } = task.followUp.details as { documents?: string[] };
+  return <ToApprove papers={papers} documents={documents} />;
 }
 
 function StaffName({ userId }: { userId: string }): string {

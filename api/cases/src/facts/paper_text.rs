@@ -1,0 +1,24 @@
+//! An approval is for one text of a paper. A booking's checklist and a child's facts both ask here.
+
+use permanence_core::Code;
+use serde_json::Value;
+
+/// The approvals of a paper that count. After a later paper of its type with another text, these are only the ones that the latest
+/// has too. Each paper is given by its details and its approvals, and the `later` ones oldest first.
+#[must_use]
+pub fn approvals_in_force(
+    (details, approvals): (&Value, &[Code]),
+    later: &[(&Value, &[Code])],
+) -> Vec<Code> {
+    let has_other_text = |other: &Value| {
+        text(other).into_iter().zip(text(details)).any(|(it, own)| it.is_some() && it != own)
+    };
+    let latest = later.last().filter(|_| later.iter().any(|it| has_other_text(it.0)));
+    approvals.iter().filter(|post| latest.is_none_or(|it| it.1.contains(post))).cloned().collect()
+}
+
+/// The digest of a paper's latest file, its link and its reference.
+fn text(details: &Value) -> [Option<&str>; 3] {
+    let file = details.get("files").and_then(|it| it.as_array()?.last()?.get("sha256"));
+    [file, details.get("link"), details.get("reference")].map(|it| it?.as_str())
+}
