@@ -107,7 +107,7 @@ pub struct PresentInput {
     #[rule(items(0, 100), nested)]
     #[schema(example = json!([]))]
     pub interests: Vec<InterestRecord>,
-    /// Name of a person of whom the council has no record, such as a carer.
+    /// Name of a person of whom the council has no record, such as a carer. A carer, a parent or a child also needs `bookingId`.
     #[rule(len(1, 200))]
     #[schema(example = json!(null))]
     pub guest_name: Option<String>,

@@ -19,7 +19,7 @@ use super::record::{Apology, Attendance, Capacity, Interest};
 use super::saving::{admit, late_seat, save};
 use super::scope::Visible;
 use super::store::attendance_list_of_sitting;
-use super::typed_names::{name_apologies, name_guest};
+use super::typed_names::{guests_without_child, name_apologies, name_guest};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
@@ -153,6 +153,7 @@ pub(crate) async fn record(
         let bookings = booking_list_of_sitting(conn, council, id).await?;
         let visible = Visible::of(conn, &context.caller, &bookings, &stored).await?;
         let mut faults = unknown_bookings(&attendance, &visible);
+        faults.extend(guests_without_child(context.policy(before.held_on)?, &attendance));
         faults.extend(members(conn, council, &before, &mut attendance).await?);
         visible.keep_hidden(&stored, &mut attendance)?;
         faults.extend(late_seat(conn, context, &before, &stored, &attendance).await?);

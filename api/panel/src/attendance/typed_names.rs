@@ -1,15 +1,43 @@
 //! The names of people of whom the council has no record. They are kept in members that end in `Name` or `Names`, which is how a
 //! redaction finds them.
 
+use permanence_core::contract::code::is_about_carers;
 use permanence_core::panel::SittingDetails;
+use permanence_core::rulebook::Policy;
+use permanence_service::Fault;
 use permanence_store::StoreError;
 use serde_json::json;
 
-use super::record::{Attendance, GUEST_NAME};
+use super::record::{Attendance, GUEST_NAME, guest_name};
 use crate::sittings::record::Sitting;
 
 /// One entry for each apology, in the same order.
 const APOLOGIES: &str = "apologyNames";
+
+/// The roles of a child and their family. Carers have a group in the vocabulary.
+const FAMILY: [&str; 5] = [
+    "child",
+    "looked_after_child",
+    "parent",
+    "parent_or_guardian",
+    "person_with_parental_responsibility",
+];
+
+/// An error for each named carer or relative who attends for no booking. Their name is a part of one child's record, and would
+/// be shown to every reader of the sitting.
+pub(super) fn guests_without_child(policy: &Policy, list: &[Attendance]) -> Vec<Fault> {
+    let is_private = |role: &str| {
+        FAMILY.contains(&role) || is_about_carers(policy.dictionary().vocabulary(), role)
+    };
+    let lacks_child = |it: &Attendance| {
+        it.booking_id.is_none() && guest_name(it).is_some() && is_private(it.role.as_str())
+    };
+    let message = "Choose the child for whom this person attends. Their name is shown only to those who see that child.";
+    let places = list.iter().enumerate().filter(|it| lacks_child(it.1));
+    places
+        .map(|it| Fault::new(format!("/present/{}/bookingId", it.0), "required", message))
+        .collect()
+}
 
 pub(crate) fn name_guest(entry: &mut Attendance, name: Option<String>) -> Result<(), StoreError> {
     let Some(name) = name.filter(|it| !it.trim().is_empty()) else { return Ok(()) };
