@@ -1,6 +1,7 @@
 //! Access that a caller takes in an emergency: to a restricted case, or if the council allows it, to one outside their scope.
 
 use chrono::TimeDelta;
+use permanence_core::case::RestrictionCause;
 use permanence_service::access::is_in_scope;
 use permanence_service::access::store::excluded_case_ids;
 use permanence_service::audit::kinds::EMERGENCY_ACCESS;
@@ -22,7 +23,8 @@ const DURATION: TimeDelta = TimeDelta::hours(24);
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the caller could not see a case with this reference even if it was not restricted;
-/// [`ServiceError::Conflict`] if the caller already has access, is another system, or has had their access revoked.
+/// [`ServiceError::Conflict`] if the caller already has access, is another system or has had their access revoked, or if the
+/// case is sealed after an adoption.
 pub async fn take(
     services: &Services,
     caller: &Caller,
@@ -73,6 +75,12 @@ async fn hidden_case(
     }
     if !is_hidden {
         return Err(ServiceError::Conflict("You already have access to this case.".into()));
+    }
+    // The seal protects a child's new identity, which a day's access would give away for good. The refusal does not name the cause.
+    if case.restriction(RestrictionCause::Adoption).is_some() {
+        let reason =
+            "This case cannot be opened in an emergency. Ask the head of service for access.";
+        return Err(ServiceError::Conflict(reason.into()));
     }
     Ok((case.id, None))
 }

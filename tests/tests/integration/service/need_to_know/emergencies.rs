@@ -3,19 +3,41 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{Derby, admission, tasks};
+use super::{Derby, admission, heard, tasks};
 use crate::on_both_databases;
 use crate::support::{TestApp, councils, id};
 
 const CHECK: &str = "check_case_access";
 
 on_both_databases!(
-    async fn each_emergency_access_to_a_sealed_case_gives_the_head_one_task(
+    async fn a_sealed_case_does_not_open_in_an_emergency(database: &TestDatabase) {
+        let [case, ..] = heard(database).await;
+        let day = Derby::on(database, "2026-04-08").await;
+        day.sync("Wren", json!({ "careEvents": [admission(Some(("2026-04-07", "E11")))] })).await;
+        let asking = json!({ "reference": "Wren", "reason": "The police ask." });
+        let path = format!("/cases/{case}");
+        for (person, role) in [
+            ("member", Role::PanelMember),
+            ("chair", Role::PanelChair),
+            ("lawyer", Role::LegalAdviser),
+        ] {
+            let user = day.user(person, role);
+            let refused = user.post("/emergency-access", &asking).await;
+            assert!([404, 409].contains(&refused.status), "{person}: {}", refused.text);
+            assert!(!refused.text.contains("adopt"), "{}", refused.text);
+            user.get(&path).await.expect(404);
+        }
+        let grant = json!({ "person": "lawyer", "reason": "The police ask." });
+        day.head.post(&format!("{path}/access"), grant).created().await;
+        day.user("lawyer", Role::LegalAdviser).get(&path).ok().await;
+    }
+
+    async fn each_emergency_access_to_a_closed_case_gives_the_head_one_task(
         database: &TestDatabase,
     ) {
         let day = Derby::on(database, "2026-03-02").await;
-        let adopted = json!({ "careEvents": [admission(Some(("2026-02-27", "E11")))] });
-        day.restrict(&day.child("Wren", adopted).await).await;
+        let left = json!({ "careEvents": [admission(Some(("2026-02-27", "E4A")))] });
+        day.restrict(&day.child("Wren", left).await).await;
         day.clerk.person("analyst", "Kit Harrow").create().await;
         assert!(tasks(&day.head, CHECK).await.is_empty());
         let asking = json!({ "reference": "Wren", "reason": "The police ask." });
