@@ -4,9 +4,13 @@ use chrono::{DateTime, Utc};
 use permanence_cases::care_events::service::case_of;
 use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::merged::unmerged_in_txn;
+use permanence_cases::protections::service::log_changes;
+use permanence_cases::retention::sealing::seal_changed;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::calendar::london;
+use permanence_core::code::camel;
+use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{About, Form, Policy};
 use permanence_host::plugins::What;
@@ -66,16 +70,29 @@ pub async fn submit(
 ) -> Result<Creation<CheckedForm>, ServiceError> {
     let work = context.work();
     let planned = plan(context, new, work.now).await;
-    work.create(once, async move |unit| {
+    let adopted = planned.as_ref().ok().and_then(|it| adopted_case(&it.submission));
+    let created = work.create(once, async move |unit| {
         let checked = planned?;
         if let Some(case_id) = checked.submission.case_id {
             unmerged_in_txn(unit, case_id).await?;
         }
         unit.create(&checked.submission, None).await?;
         form_submission_note_repeat_in_txn(unit.tx, unit.council, &checked.submission).await?;
+        if let Some(case_id) = adopted {
+            seal_changed(unit, case_id).await?;
+        }
         Ok(checked)
-    })
-    .await
+    });
+    let created = created.await?;
+    if adopted.is_some() {
+        log_changes(&context.services, &context.caller.council).await;
+    }
+    Ok(created)
+}
+
+/// The case of a form that states an adoption order.
+fn adopted_case(form: &FormSubmission) -> Option<CaseId> {
+    form.case_id.filter(|_| form.content.get(&camel(ADOPTION_ORDER_ON)).is_some())
 }
 
 async fn plan(
@@ -192,7 +209,18 @@ pub async fn update(
     let CheckedForm { submission, check } =
         judged(context, after, child.as_ref(), booking.as_ref()).await?;
     let why = change.why;
-    let submission = work.write(async move |unit| unit.update(submission, why).await).await?;
+    let adopted = adopted_case(&submission);
+    let stored = work.write(async move |unit| {
+        let submission = unit.update(submission, why).await?;
+        if let Some(case_id) = adopted {
+            seal_changed(unit, case_id).await?;
+        }
+        Ok(submission)
+    });
+    let submission = stored.await?;
+    if adopted.is_some() {
+        log_changes(&context.services, &context.caller.council).await;
+    }
     Ok(CheckedForm { submission, check })
 }
 
