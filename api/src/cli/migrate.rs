@@ -13,8 +13,7 @@ use permanence_store::{Conn, Location, Moment, Store, StoreError, migrations};
 use super::{Failure, rulebooks, runtime};
 
 const APPOINT_CHAIRS: &str = "Ask the panel administrator to appoint them (`appointMember`), with the user ids with which they sign \
-    in. While a panel has never had a chair, everyone with the role panel_chair can read its papers, take its chair and decide, \
-    and no chair of it has the weekly list.";
+    in. The role panel_chair alone gives no papers, no weekly list and no decision.";
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {

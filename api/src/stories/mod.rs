@@ -2,6 +2,7 @@
 //!
 //! Each story has a server and a database of its own. `docs/rulebook-guide.md` describes the files.
 
+mod chair;
 mod cited;
 mod clearing;
 mod compare;

@@ -17,7 +17,7 @@ use super::script::{Act, Step};
 use super::stage::{Response, Stage};
 use super::step::{Call, TEAM, several};
 use super::variations::{Variation, Varied};
-use super::{Outcome, fair};
+use super::{Outcome, chair, fair};
 
 /// Sent if the person cannot read the version of a record; the server then says what is wrong.
 const UNKNOWN_VERSION: &str = "\"unknown\"";
@@ -62,8 +62,13 @@ pub(super) async fn play(
         in_care: BTreeSet::new(),
         varied: Varied::new(if let Run::Varied(variation) = run { Some(variation) } else { None }),
     };
+    let mut panels = BTreeSet::new();
     for (place, step) in steps.iter().enumerate() {
-        if let Err(cause) = player.step(step, steps.get(place..).unwrap_or_default()).await {
+        let mut played = player.step(step, steps.get(place..).unwrap_or_default()).await;
+        if played.is_ok() && matches!(step.act, Act::Day(_)) {
+            played = chair::appoint(stage, steps, &mut panels).await;
+        }
+        if let Err(cause) = played {
             outcome.failure = Some(format!("{}: {cause}", step.place));
             break;
         }

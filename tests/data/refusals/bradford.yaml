@@ -1,6 +1,7 @@
 title: Each way to sign for a post needs that post
 steps:
 - day: 2026-03-02
+- panel_administrator appointMember: { role: through_care_service_manager, name: Kit Harrow, personRef: stranger }
 - include: a_year_with_parents
 - include: booked
   with: { type: care_order_discharge, on: 2026-03-10 }

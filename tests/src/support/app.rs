@@ -1,6 +1,8 @@
 //! One server.
 
+use std::collections::{HashMap, HashSet};
 use std::net::TcpListener;
+use std::sync::{Arc, Mutex};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use actix_web::dev::{Server, ServerHandle};
@@ -18,7 +20,9 @@ use permanence_api::service::Services;
 use permanence_http::server::build_server_with;
 use reqwest::Method;
 use tempfile::TempDir;
+use tokio::sync::OnceCell;
 
+use super::chair::{Appointment, CHAIR};
 use super::{Asked, Client};
 use crate::databases::TestDatabase;
 
@@ -36,6 +40,9 @@ pub struct TestApp {
     client: reqwest::Client,
     database: TestDatabase,
     _reads: TempDir,
+    /// The tokens of the ready-made chair, and the councils at which they are appointed.
+    chair_tokens: Mutex<HashSet<String>>,
+    appointed: Mutex<HashMap<String, Arc<OnceCell<()>>>>,
 }
 
 impl TestApp {
@@ -98,8 +105,12 @@ impl TestApp {
             System::new().block_on(async move {
                 let store =
                     permanence_api::store::Store::connect(&url).await.expect("the database opens");
-                let state =
+                let mut state =
                     AppState::new(config, clock, auth, store, councils).expect("the journal opens");
+                // Tests copy their databases freely, so only one that names a folder has a destruction log. `Process` always has one.
+                if !state.config.database.checkpoints.is_empty() {
+                    state.services.checkpoints = state.config.destruction_log();
+                }
                 let services = state.services.clone();
                 let server = build(state, listener).expect("the server starts");
                 let handles = (server.handle(), services, System::current());
@@ -118,7 +129,20 @@ impl TestApp {
             .build()
             .expect("a client");
         let thread = Some(thread);
-        Self { address, key, server, services, runtime, thread, client, database, _reads: reads }
+        let (chair_tokens, appointed) = Default::default();
+        Self {
+            address,
+            key,
+            server,
+            services,
+            runtime,
+            thread,
+            client,
+            database,
+            _reads: reads,
+            chair_tokens,
+            appointed,
+        }
     }
 
     /// Lets the server send the mail that is due, as it does every minute.
@@ -176,7 +200,8 @@ impl TestApp {
         let now = i64::try_from(now.as_secs()).expect("a moment");
         let owned =
             |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
-        self.key
+        let token = self
+            .key
             .mint(&Minted {
                 subject,
                 councils: &owned(councils),
@@ -186,7 +211,11 @@ impl TestApp {
                 from: now.min(now + lives) - 60,
                 until: now + lives,
             })
-            .expect("a token")
+            .expect("a token");
+        if subject == CHAIR {
+            self.chair_tokens.lock().expect("a lock").insert(token.clone());
+        }
+        token
     }
 
     /// A client with a token for this role.
@@ -196,7 +225,14 @@ impl TestApp {
 
     /// A client with this token.
     pub fn client_with(&self, council: &str, token: &str) -> Client {
-        Client::new(&self.client, &self.address, council, token)
+        let mut client = Client::new(&self.client, &self.address, council, token);
+        if self.chair_tokens.lock().expect("a lock").contains(token) {
+            let mut all = self.appointed.lock().expect("a lock");
+            let done = Arc::clone(all.entry(council.to_owned()).or_default());
+            let administrator = self.client(council, Role::PanelAdministrator);
+            client.appointment = Some(Arc::new(Appointment { administrator, done }));
+        }
+        client
     }
 
     /// A client of the user with this subject, role and teams.

@@ -8,12 +8,15 @@
 //! head.get("/cases?limit=0").await.expect(400);
 //! ```
 
+use std::sync::Arc;
+
 use permanence_api::auth::Role;
 use reqwest::Method;
 use reqwest::header::HeaderMap;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::chair::Appointment;
 use super::{Answered, Asked, wait_until};
 
 /// One caller at one council of a server.
@@ -27,13 +30,23 @@ pub struct Client {
     token: String,
     headers: HeaderMap,
     any_version: bool,
+    /// Only for the ready-made chair.
+    pub(super) appointment: Option<Arc<Appointment>>,
 }
 
 impl Client {
     pub(super) fn new(http: &reqwest::Client, address: &str, council: &str, token: &str) -> Self {
         let [address, council, token] = [address, council, token].map(str::to_owned);
         let headers = HeaderMap::new();
-        Self { http: http.clone(), address, council, token, headers, any_version: false }
+        Self {
+            http: http.clone(),
+            address,
+            council,
+            token,
+            headers,
+            any_version: false,
+            appointment: None,
+        }
     }
 
     /// Adds `If-Match: *` to each `post`, `put`, `patch` and `delete`.
@@ -54,7 +67,9 @@ impl Client {
         } else {
             format!("{}/v1/councils/{}{path}", self.address, self.council)
         };
-        Asked::new(self.http.request(method, url).headers(self.headers.clone())).token(&self.token)
+        Asked::new(self.http.request(method, url).headers(self.headers.clone()))
+            .token(&self.token)
+            .after(self.appointment.clone())
     }
 
     pub(super) fn write(&self, method: Method, path: &str) -> Asked {

@@ -3,6 +3,7 @@
 mod app;
 mod builders;
 mod built;
+mod chair;
 mod client;
 mod councils;
 mod day;

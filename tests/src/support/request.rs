@@ -1,15 +1,18 @@
 //! Requests and what is answered.
 
 use std::pin::Pin;
+use std::sync::Arc;
 
 use reqwest::RequestBuilder;
 use reqwest::header::HeaderMap;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::chair::Appointment;
+
 /// A request that is being put together. Awaiting it sends it.
 #[must_use]
-pub struct Asked(RequestBuilder);
+pub struct Asked(RequestBuilder, Option<Arc<Appointment>>);
 
 /// An answer, read to its end.
 #[derive(Debug, Clone)]
@@ -24,17 +27,30 @@ pub struct Answered {
 
 impl Asked {
     pub fn new(builder: RequestBuilder) -> Self {
-        Self(builder)
+        Self(builder, None)
+    }
+
+    pub(super) fn after(self, appointment: Option<Arc<Appointment>>) -> Self {
+        Self(self.0, appointment)
+    }
+
+    fn response(self) -> Pin<Box<dyn Future<Output = reqwest::Result<reqwest::Response>> + Send>> {
+        Box::pin(async move {
+            if let Some(appointment) = self.1 {
+                appointment.make().await;
+            }
+            self.0.send().await
+        })
     }
 
     /// With this token.
     pub fn token(self, token: &str) -> Self {
-        Self(self.0.bearer_auth(token))
+        Self(self.0.bearer_auth(token), self.1)
     }
 
     /// With this header.
     pub fn header(self, name: &str, value: &str) -> Self {
-        Self(self.0.header(name, value))
+        Self(self.0.header(name, value), self.1)
     }
 
     /// With this version as `If-Match`.
@@ -49,29 +65,29 @@ impl Asked {
 
     /// With this body as JSON.
     pub fn json(self, body: &impl Serialize) -> Self {
-        Self(self.0.json(body))
+        Self(self.0.json(body), self.1)
     }
 
     /// With this body as a merge patch.
     pub fn merge_patch(self, body: &impl Serialize) -> Self {
         let body = serde_json::to_vec(body).expect("a body");
-        Self(self.0.header("content-type", "application/merge-patch+json").body(body))
+        Self(self.0.header("content-type", "application/merge-patch+json").body(body), self.1)
     }
 
     /// With this multipart form.
     #[allow(dead_code)]
     pub fn raw(self, change: impl FnOnce(RequestBuilder) -> RequestBuilder) -> Self {
-        Self(change(self.0))
+        Self(change(self.0), self.1)
     }
 
     /// Sends it.
     pub async fn send(self) -> Answered {
-        Self::read(self.0.send().await.expect("an answer")).await
+        Self::read(self.response().await.expect("an answer")).await
     }
 
     /// Sends it; `None` if the server ended before it answered.
     pub async fn try_send(self) -> Option<Answered> {
-        Some(Self::read(self.0.send().await.ok()?).await)
+        Some(Self::read(self.response().await.ok()?).await)
     }
 
     /// Sends it, expects 200 and returns the body.
@@ -98,7 +114,7 @@ impl Asked {
 
     /// Sends it, expects 200 and returns the headers and a body that need not be text.
     pub async fn download(self) -> (HeaderMap, Vec<u8>) {
-        let response = self.0.send().await.expect("an answer");
+        let response = self.response().await.expect("an answer");
         assert_eq!(response.status(), 200, "{}", response.text().await.expect("a body"));
         (response.headers().clone(), response.bytes().await.expect("a body").to_vec())
     }

@@ -75,7 +75,7 @@ impl<S: Scope> PendingAuthz<S> {
         // A handler that brings the list has read the case with it.
         let has_case = list.is_some();
         let limits = self.who.address.limits(services, council, principal, S::RIGHT, list).await?;
-        // Some operations for the whole council read no scope, such as imports and the change of a person.
+        // Some operations for the whole council read no scope, such as imports, reports and the audit log.
         if limits.has_left && self.who.reach.council {
             let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
             return Err(Problem::new(ProblemCode::Forbidden, detail));

@@ -1,9 +1,12 @@
 //! The caller, as this service sees the token. Permission: `policy.read`, which every role has.
 
+use std::sync::Arc;
+
 use permanence_api_macros::{dto, op};
 use permanence_service::access::teams::has_no_team_case;
+use permanence_service::access::{Limits, of_chair};
 
-use super::{Permitted, Principal, Reach, Right, scope};
+use super::{Permitted, Principal, Reach, Right, Role, scope};
 use crate::app::State;
 use crate::{Json, Reply, Routes};
 
@@ -22,7 +25,7 @@ pub enum Covered {
     Own,
     /// Cases of the caller's teams.
     Team,
-    /// Cases on sittings of which the caller is a member.
+    /// Cases on sittings of which the caller is a member or the chair.
     Sitting,
 }
 
@@ -42,6 +45,7 @@ pub struct HeldPermission {
 #[dto]
 pub struct CallerWarning {
     /// Its code. `teams_without_children`: the caller is a manager, and their teams give them no open case.
+    /// `chair_not_appointed`: the caller has the role `panel_chair`, and is not appointed to chair a panel.
     #[rule(len(1, 80))]
     #[schema(example = "teams_without_children")]
     pub code: String,
@@ -56,7 +60,7 @@ pub struct CallerWarning {
 }
 
 /// The caller.
-#[dto(from(who: &Principal, warnings: Vec<CallerWarning>))]
+#[dto(from(who: &Principal, limits: &Limits, warnings: Vec<CallerWarning>))]
 #[schema(as = CallerProfile)]
 pub struct Me {
     /// Id of the caller at the identity provider; records name the caller by it.
@@ -78,7 +82,7 @@ pub struct Me {
     pub teams: Vec<String>,
     /// Permissions that follow from the roles.
     #[rule(items(1, 100))]
-    #[value(Right::ALL.iter().filter_map(|right| held(who, *right)).collect())]
+    #[value(Right::ALL.iter().filter_map(|right| held(*right, limits.reach(who, *right))).collect())]
     pub permissions: Vec<HeldPermission>,
     /// Likely mistakes in the caller's access. Show them to the user.
     #[rule(items(0, 10))]
@@ -92,7 +96,7 @@ pub struct Me {
 /// description names the permission of every operation, so a client can hide what the caller may not do.
 ///
 /// A team manager whose teams give them no open case gets the warning `teams_without_children`. The usual cause is that tokens
-/// and cases spell the team differently.
+/// and cases spell the team differently. A chair without an appointment gets `chair_not_appointed`.
 #[op(get "/v1/me", tag = "Councils")]
 async fn get_me(who: Permitted<scope::PolicyRead>, state: State) -> Reply<Json<Me>> {
     // The rest of the response comes from the token, so it is sent even if the database fails.
@@ -101,8 +105,30 @@ async fn get_me(who: Permitted<scope::PolicyRead>, state: State) -> Reply<Json<M
         tracing::warn!(target: LOG_TARGET, error, "the teams of a caller were not checked");
         false
     });
-    let warnings = Vec::from_iter(is_warned.then(|| teams_without_children(&who)));
-    Ok(Json(Me::new(&who, warnings)))
+    let mut warnings = Vec::from_iter(is_warned.then(|| teams_without_children(&who)));
+    let limits = match of_chair(&state.services, &who).await {
+        Ok(limits) => {
+            let is_waiting = limits.chairing.as_ref().is_some_and(|it| !it.is_in_office());
+            warnings.extend(is_waiting.then(chair_not_appointed));
+            limits
+        }
+        Err(fault) => {
+            let error = &fault as &dyn std::error::Error;
+            tracing::warn!(target: LOG_TARGET, error, "the appointments of a caller were not checked");
+            let mut closed = Limits::default();
+            closed.chairing = who.roles.contains(&Role::PanelChair).then(Arc::default);
+            closed
+        }
+    };
+    Ok(Json(Me::new(&who, &limits, warnings)))
+}
+
+fn chair_not_appointed() -> CallerWarning {
+    CallerWarning {
+        code: "chair_not_appointed".to_owned(),
+        message: "You are not appointed to chair a panel. So as a chair you have no weekly list, and only the sittings that you chaired or are listed to chair.".to_owned(),
+        next_step: "If you chair a panel, ask the panel administrator to appoint you, with the user id with which you sign in.".to_owned(),
+    }
 }
 
 fn teams_without_children(who: &Principal) -> CallerWarning {
@@ -123,8 +149,8 @@ fn teams_without_children(who: &Principal) -> CallerWarning {
     }
 }
 
-fn held(who: &Principal, right: Right) -> Option<HeldPermission> {
-    let cases = covered(who.reach(right));
+fn held(right: Right, reach: Reach) -> Option<HeldPermission> {
+    let cases = covered(reach);
     (!cases.is_empty()).then(|| HeldPermission { permission: right.as_str().to_owned(), cases })
 }
 

@@ -2,7 +2,6 @@
 
 use permanence_core::Capability;
 use permanence_core::contract::Quorum;
-use permanence_service::access::chairs::ChairPosts;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, Fault, ServiceError, Subject};
@@ -106,23 +105,18 @@ pub(crate) async fn late_seat(
             .filter(move |it| it.booking_id.is_none() || it.booking_id == id)
     };
     let mut own = new.iter().enumerate().filter(|it| is_own(&it.1));
-    // The role alone lets a chair run a panel that has no appointed one, but does not open its cases.
-    if sitting.held_on < context.services.today()
-        && caller.rights.manages_only_as_chair()
-        && caller.access.chairing.as_ref().is_some_and(|it| !it.is_appointed_to(&sitting.panel))
-    {
-        let posts = ChairPosts::of(context.policy(context.services.today())?);
-        let chairs = |it: &Attendance| posts.seats(sitting.panel.as_str(), it);
-        let gains = |it: &Attendance| !before(it).any(|old| chairs(old) || !chairs(it));
-        let message = "The sitting is over and you are not appointed to chair its panel, so you cannot add yourself to this list or take the chair. Ask the panel administrator.";
-        return Ok(own.find(|it| gains(it.1)).map(|it| refusal(it.0, message)));
-    }
     let reads_all =
         |role: &Role| caller.rights.has_role(*role) && reach(*role, Right::CasesRead).council;
     let added = own.find(|it| before(it.1).next().is_none());
     let Some((index, _)) = added.filter(|_| !Role::ALL.iter().any(reads_all)) else {
         return Ok(None);
     };
+    let is_deputy =
+        caller.access.chairing.as_ref().is_some_and(|it| !it.is_appointed_to(&sitting.panel));
+    if is_deputy && stored.iter().any(|it| is_own(&it)) {
+        let message = "You are listed only for some items of this sitting, so you cannot add yourself to others. Ask the panel administrator.";
+        return Ok(Some(refusal(index, message)));
+    }
     let minutes = minutes_list_of_sitting(conn, &caller.council, sitting.id).await?;
     let message = "The minutes are approved, so you cannot add yourself to this list. Ask the panel administrator.";
     Ok(minutes.iter().any(|it| it.approved_on.is_some()).then(|| refusal(index, message)))

@@ -103,7 +103,9 @@ impl<'a> Hearing<'a> {
     ) -> Result<Posts<'c>, ServiceError> {
         let there = Attendance::of_item(self.attendance, &self.booking.item_among(self.agenda));
         let posts = Posts::in_file(context, self.file, on)?;
-        Ok(posts.with_chair(|policy| Chair::of_item(policy, self.sitting, self.booking, &there)))
+        Ok(posts.with_chair(|policy| {
+            Chair::of_item(policy, self.sitting, self.booking, &there, &self.file.terms)
+        }))
     }
 }
 

@@ -173,7 +173,8 @@ async fn record_urgent_decision(
     let names_role = body.0.decided_by.is_some();
     let new = body.0.read(&context)?;
     let new = if names_role { new } else { urgent::in_own_post(&context, new).await? };
-    if means_the_chair(new.decided_by.as_str()) && who.chairing().is_some_and(|it| !it.is_appointed)
+    if means_the_chair(new.decided_by.as_str())
+        && who.chairing().is_some_and(|it| !it.is_in_office())
     {
         return Err(not_in_the_chair("/decidedBy").into());
     }

@@ -107,7 +107,9 @@ async fn correct_decision(
         .decided_by
         .as_ref()
         .is_some_and(|it| means_the_chair(it.as_str()) && *it != *old.decided_by);
-    if takes_chair && old.sitting_id.is_none() && who.chairing().is_some_and(|it| !it.is_appointed)
+    if takes_chair
+        && old.sitting_id.is_none()
+        && who.chairing().is_some_and(|it| !it.is_in_office())
     {
         return Err(not_in_the_chair("/decision/decidedBy").into());
     }

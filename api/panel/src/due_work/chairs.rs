@@ -87,14 +87,8 @@ fn task(
     last: Option<NaiveDate>,
     today: NaiveDate,
 ) -> Option<Wanted> {
-    let until_then = match last {
-        Some(_) => "no chair can read its papers before a sitting",
-        None => {
-            "everyone who signs in as a panel chair can read its papers and minutes, and no chair of it can read the weekly list"
-        }
-    };
     let text = format!(
-        "{}: appoint its chair, in a post such as {}, and give the user id with which they sign in. Until then, {until_then}.",
+        "{}: appoint its chair, in a post such as {}, and give the user id with which they sign in. Until then, no chair can read its papers before a sitting.",
         label(policy, panel),
         in_sentence(&label(policy, post))
     );

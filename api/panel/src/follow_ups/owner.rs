@@ -158,7 +158,7 @@ impl<'a> Owner<'a> {
         let read = context.work().list(async move |conn, caller| {
             let chaired =
                 business(conn, &caller.council, &posts, Wanted::Cases(&cases), now).await?;
-            let mut accounts = Accounts { business: Some(chaired), ..Accounts::default() };
+            let mut accounts = Accounts { business: chaired, ..Accounts::default() };
             for person in distinct(chairs) {
                 let roles = roles_used(conn, &caller.council, &person).await?;
                 accounts.heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));

@@ -23,8 +23,8 @@ pub(crate) struct Accounts {
     pub(super) chairs: BTreeSet<String>,
     /// Those of them who are a head of service, and so see every case.
     pub(super) heads: BTreeSet<String>,
-    /// What the role `panel_chair` covers; `None` if it was not read, which takes the role to cover every case.
-    pub(super) business: Option<Chairs>,
+    /// What the role `panel_chair` covers; nothing if it was not read.
+    pub(super) business: Chairs,
     /// The recorded people and the social workers who have never worked here.
     pub(super) missing: BTreeSet<String>,
     /// All recorded people.
@@ -97,16 +97,14 @@ impl Staff<'_> {
 
     /// Whether the role `panel_chair` shows a task to this person; without one, to anyone.
     pub(super) fn is_business(&self, person: Option<&str>, task: &FollowUp) -> bool {
-        let business = self.accounts.business.as_ref();
-        business.is_none_or(|it| it.has(person, task.case_id, task.sitting_id))
+        self.accounts.business.has(person, task.case_id, task.sitting_id)
             && !self.lacks_closed_case(task)
     }
 
     /// Whether a task is to approve minutes with a closed case that the role `panel_chair` no longer shows.
     pub(super) fn lacks_closed_case(&self, task: &FollowUp) -> bool {
         let sitting = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Approve));
-        let business = self.accounts.business.as_ref();
-        business.zip(sitting).is_some_and(|(all, id)| all.incomplete.contains(&id))
+        sitting.is_some_and(|id| self.accounts.business.incomplete.contains(&id))
     }
 
     /// Whether a person has signed in, or their record gives them a role with which they can.
@@ -126,9 +124,8 @@ impl Staff<'_> {
 
     /// Whether a role covers the whole council, or a case as the business of a chair.
     pub(super) fn covers(&self, role: Role, person: &str, case: Option<&Case>) -> bool {
-        let business = self.accounts.business.as_ref().filter(|_| role == Role::PanelChair);
-        reach(role, Right::PanelRead).council
-            && business.is_none_or(|it| it.has(Some(person), case.map(|it| it.id), None))
+        let is_business = || self.accounts.business.has(Some(person), case.map(|it| it.id), None);
+        reach(role, Right::PanelRead).council && (role != Role::PanelChair || is_business())
     }
 
     fn is_admitted(&self, person: &str, case: Option<&Case>) -> bool {

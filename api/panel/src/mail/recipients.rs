@@ -161,8 +161,12 @@ impl State<'_> {
         let mut chair = match (day, place.booking) {
             (None, _) => Chair::general(),
             (Some(day), None) if day.minutes.is_some() => self.approving(day),
-            (Some(day), None) => Chair::of_sitting(self.policy, &day.sitting, &day.attendance),
-            (Some(day), Some(it)) => Chair::of_item(self.policy, &day.sitting, it, &day.at(it)),
+            (Some(day), None) => {
+                Chair::of_sitting(self.policy, &day.sitting, &day.attendance, &self.file.terms)
+            }
+            (Some(day), Some(it)) => {
+                Chair::of_item(self.policy, &day.sitting, it, &day.at(it), &self.file.terms)
+            }
         };
         if let Some(day) = day {
             let there = self.attending(day, |_| true);

@@ -104,8 +104,9 @@ pub(super) fn plan(
 }
 
 fn no_post(panel: &Panel, pointer: &str, role: &Code) -> Option<Fault> {
-    // A policy that names no post for its chair lets anyone be appointed.
-    let has_chair = !panel.chair.is_empty() || panel.sessions.iter().any(|it| !it.chair.is_empty());
+    // Every panel needs an appointed chair, also if none of its members' posts chairs it.
+    let mut chairs = panel.chair.iter().chain(panel.sessions.iter().flat_map(|it| &it.chair));
+    let has_chair = chairs.any(|chair| panel.members.iter().any(|post| post.role == *chair));
     let there = panel.members.iter().any(|post| post.role == *role)
         || (*role == *PANEL_CHAIR && !has_chair);
     let posts = panel.members.iter().map(|it| it.role.as_str());

@@ -8,6 +8,7 @@ use permanence_service::Caller;
 use permanence_service::access::claims::Claim;
 use permanence_service::access::cover::Cover;
 use permanence_service::access::readers::Guards;
+use permanence_service::rights::Right;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::of_cases::distinct;
 
@@ -92,7 +93,10 @@ pub(crate) struct Recommended {
 impl Part {
     /// The parts that give a caller their posts.
     pub(crate) fn of_caller(caller: &Caller) -> [Self; 2] {
-        [Self::Person(caller.actor.id.clone()), Self::TermsOf(caller.actor.id.clone())]
+        let me = || caller.actor.id.clone();
+        // Whether they are in the chair also depends on the term of the person whom the list has there.
+        let decides = caller.rights.has(Right::PanelDecide);
+        [Self::Person(me()), if decides { Self::Terms } else { Self::TermsOf(me()) }]
     }
 
     /// The same with those that say who approves the minutes of the sittings.

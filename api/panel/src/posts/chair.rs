@@ -7,11 +7,13 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
 use permanence_service::access::chairs::{CHAIRING_LASTS, ChairPosts};
+use permanence_service::access::terms::{Term, has_lapsed};
 use permanence_store::ids::{AttendanceId, BookingId, SittingId};
 use permanence_store::of_cases::distinct;
 
 use crate::attendance::record::{Attendance, Capacity};
 use crate::bookings::record::Booking;
+use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::sittings::record::{Sitting, chair_role};
 
@@ -46,16 +48,23 @@ impl Chair {
         sitting: &Sitting,
         booking: &Booking,
         there: &[&Attendance],
+        terms: &[PanelMember],
     ) -> Self {
         let session = booking.session.as_ref();
-        let named = references(&in_chair(policy, sitting, session, there));
+        let there = in_office(there.iter().copied(), sitting, terms);
+        let named = references(&in_chair(policy, sitting, session, &there));
         let (panel, post) = (Some(sitting.panel.clone()), chair_role(sitting, session));
         Self { panel, post, is_known: !named.is_empty(), named, successors: Vec::new() }
     }
 
     /// For a sitting as a whole, for which the chair of any session speaks.
-    pub(crate) fn of_sitting(policy: &Policy, sitting: &Sitting, list: &[Attendance]) -> Self {
-        let there: Vec<&Attendance> = list.iter().filter(|it| !it.is_absent()).collect();
+    pub(crate) fn of_sitting(
+        policy: &Policy,
+        sitting: &Sitting,
+        list: &[Attendance],
+        terms: &[PanelMember],
+    ) -> Self {
+        let there = in_office(list.iter().filter(|it| !it.is_absent()), sitting, terms);
         let sessions = sitting.sessions.iter().map(|it| Some(&it.session));
         let all: Vec<&Attendance> = sessions
             .chain(sitting.sessions.is_empty().then_some(None))
@@ -78,7 +87,7 @@ impl Chair {
         sitting: &Sitting,
         today: NaiveDate,
     ) -> Self {
-        let mut chair = Self::of_sitting(policy, sitting, file.attendance(sitting.id));
+        let mut chair = Self::of_sitting(policy, sitting, file.attendance(sitting.id), &file.terms);
         let posts = ChairPosts::of(policy);
         let appointed = |on: NaiveDate| {
             let own = file.terms.iter().filter(|it| it.panel == sitting.panel && it.includes(on));
@@ -118,9 +127,15 @@ impl Chair {
         match file.item(sitting.id, booking) {
             Some(booking) => {
                 let item = booking.item_among(file.agenda(sitting.id));
-                Self::of_item(policy, sitting, booking, &Attendance::of_item(list, &item))
+                Self::of_item(
+                    policy,
+                    sitting,
+                    booking,
+                    &Attendance::of_item(list, &item),
+                    &file.terms,
+                )
             }
-            None => Self::of_sitting(policy, sitting, list),
+            None => Self::of_sitting(policy, sitting, list, &file.terms),
         }
     }
 
@@ -144,6 +159,18 @@ pub(crate) fn chair_of(
         ([one], _) | ([], [one]) => Some((one.role.clone(), names.get(&one.id).cloned())),
         _ => chair_role(sitting, session).map(|role| (role, None)),
     }
+}
+
+/// A list that was entered before a chair's term ended must not keep their successor out of the chair.
+fn in_office<'a>(
+    entries: impl Iterator<Item = &'a Attendance>,
+    sitting: &Sitting,
+    terms: &[PanelMember],
+) -> Vec<&'a Attendance> {
+    let terms: Vec<Term> = terms.iter().map(Term::from).collect();
+    entries
+        .filter(|it| !has_lapsed(it, (sitting.panel.as_str(), sitting.held_on), &terms))
+        .collect()
 }
 
 /// Unless the list says which post chaired, it is the first of the panel's chairs who is there.

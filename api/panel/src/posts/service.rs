@@ -20,6 +20,7 @@ use super::holders::{Candidate, Setting, cover_for, holders};
 use super::record::OnBehalf;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
+use crate::members::record::PanelMember;
 use crate::panel_file::record::{PanelFile, Part};
 
 /// The posts of a caller on one day.
@@ -28,6 +29,8 @@ pub struct Posts<'a> {
     policy: &'a Policy,
     me: Candidate,
     covers: Vec<Cover>,
+    /// Those of everyone, for a caller who could be in the chair.
+    terms: Vec<PanelMember>,
     chair: Chair,
     recorder: Recorder,
     records_for_others: bool,
@@ -36,7 +39,7 @@ pub struct Posts<'a> {
 
 /// The caller with their own record, their terms on panels and those for whom they cover, from which their posts on any day follow.
 #[derive(Debug, Clone)]
-pub struct Appointments(Candidate, Vec<Cover>);
+pub struct Appointments(Candidate, Vec<Cover>, Vec<PanelMember>);
 
 impl Appointments {
     pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
@@ -45,7 +48,7 @@ impl Appointments {
     }
 
     fn in_file(context: &CouncilContext, file: &PanelFile) -> Self {
-        Self(Candidate::calling(file, &context.caller), file.covers.clone())
+        Self(Candidate::calling(file, &context.caller), file.covers.clone(), file.terms.clone())
     }
 }
 
@@ -71,7 +74,7 @@ impl<'a> Posts<'a> {
 
     pub fn new(
         context: &'a CouncilContext,
-        Appointments(me, covers): &Appointments,
+        Appointments(me, covers, terms): &Appointments,
         on: NaiveDate,
     ) -> Result<Self, ServiceError> {
         let actor = &context.caller.actor;
@@ -85,6 +88,7 @@ impl<'a> Posts<'a> {
             },
             me: me.clone(),
             covers: covers.clone(),
+            terms: terms.clone(),
             chair: Chair::default(),
             on,
             records_for_others: records_for_others(context.caller.rights),
@@ -105,7 +109,8 @@ impl<'a> Posts<'a> {
     /// The posts for an item, with its chair as the attendance list has it.
     pub(crate) fn hearing(self, item: &Item) -> Self {
         let there: Vec<&Attendance> = item.attended().collect();
-        self.with_chair(|policy| Chair::of_item(policy, &item.sitting, &item.booking, &there))
+        let chair = Chair::of_item(self.policy, &item.sitting, &item.booking, &there, &self.terms);
+        Self { chair, ..self }
     }
 
     pub(crate) fn with_chair(self, chair: impl FnOnce(&Policy) -> Chair) -> Self {

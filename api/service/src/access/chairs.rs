@@ -1,5 +1,5 @@
 //! The business of the role `panel_chair`: the panels that a person is appointed to chair, and the sittings that
-//! they chaired. The sittings of a panel that has never had an appointed chair are those of everyone with the role.
+//! they chaired. The role alone gives none.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,10 +58,6 @@ impl ChairPosts {
             && posts.any(|post| self.has(panel, post.as_str()))
     }
 
-    pub(super) fn panels(&self) -> impl Iterator<Item = &String> {
-        self.0.keys()
-    }
-
     /// Whether a post can chair some panel.
     #[must_use]
     pub fn has_for_any(&self, post: &str) -> bool {
@@ -88,8 +84,7 @@ impl Services {
 /// One reason for which something is a chair's business.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Business<T> {
-    /// `None` for everyone with the role.
-    pub person: Option<String>,
+    pub person: String,
     pub of: T,
     /// The last day; `None` until the records have a reason for an end.
     pub to: Option<NaiveDate>,
@@ -98,12 +93,11 @@ pub struct Business<T> {
 /// The business of a council's chairs today.
 #[derive(Debug, Clone, Default)]
 pub struct Chairs {
-    /// Without a person, a panel that the role may run because it has no chair. That opens no child.
+    /// The appointments that hold today.
     pub panels: Vec<Business<String>>,
     pub sittings: Vec<Business<SittingId>>,
     /// Each with the sitting that hears it, unless the reason is a decision outside panel.
     pub cases: Vec<Business<(CaseId, Option<SittingId>)>>,
-    /// These people do not have a case that everyone else with the role has.
     pub(super) stood_down: Vec<StoodDown>,
     /// The sittings with a closed case that their chairs no longer see. No chair can approve those minutes.
     pub incomplete: BTreeSet<SittingId>,
@@ -112,15 +106,10 @@ pub struct Chairs {
 /// The business of one chair.
 #[derive(Debug, Clone, Default)]
 pub struct Chairing {
+    /// Those that they are appointed to chair.
     panels: BTreeSet<String>,
-    /// Those of them to which they are appointed.
-    appointments: BTreeSet<String>,
-    /// Whether they are appointed to one of those panels.
-    pub is_appointed: bool,
     pub sittings: BTreeSet<SittingId>,
     pub(super) cases: BTreeSet<CaseId>,
-    /// Those of a panel without an appointed chair. The role gives their papers and minutes, but not the case itself.
-    pub(super) by_role: BTreeSet<CaseId>,
     /// The children for whom they stood down.
     pub stood_down: Vec<CaseId>,
     /// As in [`Chairs`].
@@ -134,22 +123,13 @@ impl Chairs {
             all: &'a [Business<T>],
             person: &'a str,
         ) -> impl Iterator<Item = &'a Business<T>> {
-            all.iter().filter(move |it| it.person.as_ref().is_none_or(|it| it == person))
+            all.iter().filter(move |it| it.person == person)
         }
-        let cases = |is_named: bool| {
-            let all = own(&self.cases, person).filter(|it| it.person.is_some() == is_named);
-            all.map(|it| it.of.0).filter(|id| !self.has_stood_down(person, *id)).collect()
-        };
         let stood_down = self.stood_down.iter().filter(|it| it.person == person);
-        let appointed = own(&self.panels, person).filter(|it| it.person.is_some());
-        let appointments: BTreeSet<String> = appointed.map(|it| it.of.clone()).collect();
         Chairing {
             panels: own(&self.panels, person).map(|it| it.of.clone()).collect(),
-            is_appointed: !appointments.is_empty(),
-            appointments,
             sittings: own(&self.sittings, person).map(|it| it.of).collect(),
-            cases: cases(true),
-            by_role: cases(false),
+            cases: own(&self.cases, person).map(|it| it.of.0).collect(),
             stood_down: stood_down.map(|it| it.case_id).collect(),
             incomplete: self.incomplete.clone(),
         }
@@ -168,10 +148,8 @@ impl Chairs {
         case: Option<CaseId>,
         sitting: Option<SittingId>,
     ) -> bool {
-        let is_own =
-            |of: &Option<String>| of.as_deref().zip(person).is_none_or(|(of, it)| of == it);
+        let is_own = |of: &String| person.is_none_or(|it| it == of);
         match (case, sitting) {
-            (Some(id), _) if person.is_some_and(|it| self.has_stood_down(it, id)) => false,
             (Some(id), _) => self.cases.iter().any(|it| it.of.0 == id && is_own(&it.person)),
             (None, Some(id)) => self.sittings.iter().any(|it| it.of == id && is_own(&it.person)),
             (None, None) => self.panels.iter().any(|it| is_own(&it.person)),
@@ -187,19 +165,19 @@ impl Chairing {
 
     #[must_use]
     pub fn has_case(&self, id: CaseId) -> bool {
-        self.cases.contains(&id) || self.by_role.contains(&id)
+        self.cases.contains(&id)
     }
 
     #[must_use]
     pub fn is_appointed_to(&self, panel: &Code) -> bool {
-        self.appointments.contains(panel.as_str())
+        self.panels.contains(panel.as_str())
     }
 
     pub fn require_panel(&self, panel: &Code) -> Result<(), ServiceError> {
-        self.panels.contains(panel.as_str()).then_some(()).ok_or_else(|| not_in_the_chair("/panel"))
+        self.is_appointed_to(panel).then_some(()).ok_or_else(|| not_in_the_chair("/panel"))
     }
 
-    /// Whether they may run a panel.
+    /// Whether they are appointed to chair a panel today.
     #[must_use]
     pub fn is_in_office(&self) -> bool {
         !self.panels.is_empty()
@@ -211,8 +189,11 @@ impl Chairing {
         match right {
             _ if widest.is_none() => widest,
             Right::PolicyRead => widest,
-            Right::ExceptionsRead if self.is_appointed => widest,
-            Right::ExceptionsCount | Right::ReportsRead if self.is_in_office() => widest,
+            Right::ExceptionsRead | Right::ExceptionsCount | Right::ReportsRead
+                if self.is_in_office() =>
+            {
+                widest
+            }
             Right::ReportsRead => Reach::NONE,
             _ => Reach::SITTINGS,
         }

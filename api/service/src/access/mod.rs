@@ -34,7 +34,7 @@ use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_chairs::{Wanted, chairs};
 use self::store_claims::{OfPerson, claims_of_person, sitting_of_record, still_heard};
-use self::store_readers::access_list_of;
+use self::store_readers::{access_list_of, has_left};
 use crate::records::Case;
 use crate::rights::{Principal, Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
@@ -84,10 +84,15 @@ impl Limits {
                 chairing: chairing(services, council, principal, right).await?,
                 ..Self::default()
             };
-            if !right.is_about_children() && right != Right::AccessManage {
-                return Ok(own);
-            }
             let (now, person, today) = (services.now(), &principal.subject, services.today());
+            // A system is not a person, even if a person's record has its id.
+            let can_leave = !principal.roles.contains(&Role::IntegrationClient);
+            if !right.is_about_children() && right != Right::AccessManage {
+                let read = async |conn: &mut Conn| has_left(conn, council, person, today).await;
+                let has_left =
+                    can_leave && right != Right::PolicyRead && services.store.read(read).await?;
+                return Ok(Self { has_left, ..own });
+            }
             // A claim adds nothing to a permission that another role gives for the whole council.
             let narrow = own.reaches(principal).into_iter().filter(|(_, it)| !it.council);
             let Reach { own: posts, sittings: seats, .. } =
@@ -103,8 +108,7 @@ impl Limits {
                 };
                 let Withheld { hidden, sealed, has_left, read_only, lent } =
                     withheld_by(conn, council, (person, &list), now, [ways, changing]).await?;
-                // A system is not a person, even if a person's record has its id.
-                let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
+                let has_left = has_left && can_leave;
                 if right == Right::AccessManage {
                     let hidden = excluded_case_ids(conn, council, person, now).await?;
                     return Ok(Self { hidden, has_left, ..Self::default() });
@@ -195,7 +199,7 @@ impl Limits {
             cases.extend(&self.heard);
         }
         if let Some(own) = self.chairing.as_ref().filter(|it| it.reach(right).sittings) {
-            cases.extend(own.cases.iter().chain(own.by_role.iter().filter(|_| !opens_case)));
+            cases.extend(&own.cases);
         }
         let allows =
             |loan: Loan| !reach.is_none() && (loan == Loan::Write || right.is_for_emergencies());
@@ -284,6 +288,20 @@ async fn chairing(
     let read =
         async |conn: &mut Conn| chairs(conn, council, &posts, Wanted::Person(person), now).await;
     Ok(Some(Arc::new(Box::pin(services.store.read(read)).await?.of(person))))
+}
+
+/// The limits that a caller has as a chair, in the first of their councils in which they are appointed, or else in the last.
+pub async fn of_chair(services: &Services, principal: &Principal) -> Result<Limits, StoreError> {
+    let mut limits = Limits::default();
+    for council in
+        principal.councils.iter().filter(|it| services.councils.get(it.as_str()).is_some())
+    {
+        limits.chairing = chairing(services, council, principal, Right::PanelRead).await?;
+        if limits.chairing.as_ref().is_none_or(|it| it.is_in_office()) {
+            break;
+        }
+    }
+    Ok(limits)
 }
 
 /// The posts that a person has on cases today, also as cover. Being the social worker in one's own right is not among them.

@@ -49,7 +49,7 @@ impl CallerAccess {
 
     #[must_use]
     pub fn is_appointed_chair(&self) -> bool {
-        self.chairing.as_ref().is_some_and(|it| it.is_appointed)
+        self.chairing.as_ref().is_some_and(|it| it.is_in_office())
     }
 }
 

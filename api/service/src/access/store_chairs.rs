@@ -83,15 +83,13 @@ pub fn chairs<'a>(
         let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
         let terms: Vec<Term> =
             terms.into_iter().map(Term::from).filter(|it| posts.has(&it.panel, &it.post)).collect();
-        let sitting = held.iter().filter(|it| is_live(it)).map(|it| &it.1);
-        let mut all = Chairs { panels: panels(posts, &terms, sitting, today), ..Chairs::default() };
-        let is_wanted = |person: &Option<String>| match wanted {
-            Wanted::Person(own) => person.as_ref().is_none_or(|it| it == own),
-            Wanted::Cases(_) => true,
-        };
-        all.panels.retain(|it| is_wanted(&it.person));
-        let has_chair =
-            |it: &SittingRow| all.panels.iter().any(|one| one.of == it.1 && one.person.is_some());
+        let is_wanted = |person: &String| wanted.person().is_none_or(|it| it == person);
+        let in_office = terms.iter().filter(|it| it.includes(today)).filter_map(|it| {
+            let person = it.person.clone().filter(is_wanted)?;
+            Some(Business { person, of: it.panel.clone(), to: it.to })
+        });
+        let mut all = Chairs { panels: in_office.collect(), ..Chairs::default() };
+        let has_chair = |it: &SittingRow| all.panels.iter().any(|one| one.of == it.1);
         let held: Vec<&SittingRow> =
             held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
         let (mut booked, lists) = items(conn, code, &held, is_live).await?;
@@ -107,21 +105,18 @@ pub fn chairs<'a>(
                 all.incomplete.insert(*id);
             }
             let agenda = if wanted.is_on(agenda) { agenda } else { &[] };
-            let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
             let in_office = all.panels.iter().filter(|it| it.of == *panel);
-            let last_day =
-                |it: &Business<String>| it.person.as_ref().map_or(end_of(row), |_| it.to);
-            chairs.extend(in_office.map(|it| (it.person.clone(), last_day(it))));
+            let mut chairs = in_office.map(|it| (it.person.clone(), it.to)).collect_vec();
             let appointed = chairs.len();
             if is_live(row) {
                 let chaired = in_the_chair(posts, (panel, *on), list, &terms, today).into_iter();
-                chairs.extend(chaired.map(|it| (Some(it), end_of(row))));
+                chairs.extend(chaired.map(|it| (it, end_of(row))));
             }
             for (place, (person, to)) in
                 chairs.into_iter().enumerate().filter(|it| is_wanted(&it.1.0))
             {
                 let own: Vec<&Attendance> =
-                    list.iter().filter(|it| person.is_some() && it.person() == person).collect();
+                    list.iter().filter(|it| it.person().as_ref() == Some(&person)).collect();
                 // A closed case stays only for the time in which the minutes are to be approved.
                 let counts = |it: &&BookedRow| is_live(row) || !is_closed(it);
                 let is_for_others = |one: &BookedRow| {
@@ -146,43 +141,22 @@ pub fn chairs<'a>(
         for (case_id, at, Document(details)) in recorded {
             let by =
                 |member: &str| details.get("recordedBy")?.get(member)?.as_str().map(str::to_owned);
-            let (person, to) = (by("id"), local_day(at.utc()).checked_add_days(SEAT_LASTS));
+            let to = local_day(at.utc()).checked_add_days(SEAT_LASTS);
             let is_chair =
                 by("role").is_some_and(|it| it == crate::rights::Role::PanelChair.as_str());
-            if is_chair && person.is_some() && is_wanted(&person) && to >= Some(today) {
+            if is_chair
+                && to >= Some(today)
+                && let Some(person) = by("id").filter(is_wanted)
+            {
                 all.cases.push(Business { person, of: (case_id, None), to });
             }
         }
-        if !all.cases.is_empty() || all.panels.iter().any(|it| it.person.is_some()) {
+        if !all.cases.is_empty() || !all.panels.is_empty() {
             all.stood_down = stood_down(conn, council, wanted.person()).await?;
         }
-        all.cases.retain(|it| {
-            let Some(person) = &it.person else { return true };
-            !all.stood_down.iter().any(|one| one.is_of(person, it.of.0))
-        });
+        all.cases.retain(|it| !all.stood_down.iter().any(|one| one.is_of(&it.person, it.of.0)));
         Ok(all)
     })
-}
-
-/// The chairs in office, and those of the `sitting` panels that have never had one. A council without any appointment is still
-/// setting up, so there each panel counts as sitting.
-fn panels<'a>(
-    posts: &'a ChairPosts,
-    terms: &[Term],
-    sitting: impl Iterator<Item = &'a String>,
-    today: NaiveDate,
-) -> Vec<Business<String>> {
-    // An appointment without a user id could give no one access, so it does not count.
-    let terms: Vec<&Term> =
-        terms.iter().filter(|it| it.person.is_some() && it.from <= today).collect();
-    let in_office = terms.iter().filter(|it| it.includes(today));
-    let in_office =
-        in_office.map(|it| Business { person: it.person.clone(), of: it.panel.clone(), to: it.to });
-    let sitting = sitting.chain(posts.panels().filter(|_| terms.is_empty())).unique();
-    let without = sitting.filter(|panel| terms.iter().all(|it| it.panel != **panel));
-    in_office
-        .chain(without.map(|panel| Business { person: None, of: panel.clone(), to: None }))
-        .collect()
 }
 
 /// Those whom the list has in a post that chairs, unless their term had ended. If it names no one there, those who were appointed

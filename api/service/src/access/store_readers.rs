@@ -81,6 +81,22 @@ pub(super) async fn access_list_of(
     load!(conn, access_list!(council, person, today)).map(AccessList)
 }
 
+/// Whether a person's last day at the council has passed.
+pub(super) async fn has_left(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    today: NaiveDate,
+) -> Result<bool, StoreError> {
+    let left = people::table
+        .filter(people::council.eq(council.as_str()))
+        .filter(people::reference.eq(person))
+        .filter(people::left_on.lt(today))
+        .select(people::id);
+    let found: Vec<AnyId> = on!(conn, load(left))?;
+    Ok(!found.is_empty())
+}
+
 pub(super) async fn all_guarded_case_ids(
     conn: &mut Conn,
     council: &CouncilCode,

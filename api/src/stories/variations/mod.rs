@@ -248,7 +248,7 @@ fn person(role: Role) -> Person {
     Person { role, subject: role.as_str().to_owned(), team: TEAM.to_owned() }
 }
 
-fn administrator() -> Person {
+pub(super) fn administrator() -> Person {
     person(Role::PanelAdministrator)
 }
 
@@ -267,7 +267,7 @@ async fn must(
     }
 }
 
-async fn send(
+pub(super) async fn send(
     stage: &Stage,
     person: &Person,
     operation: &str,

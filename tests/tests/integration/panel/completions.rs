@@ -54,11 +54,7 @@ on_both_databases!(
         let mut says =
             json!({ "facts": { "childName": "Wren Finch" }, "text": "Dear carers, ..." });
         let kept = act(&day, reqwest::Method::PUT, &draft, 1, &says).await.expect(200).json();
-        assert_eq!(
-            kept["details"]["draft"]["missing"],
-            json!(["addressee_names", "panel_chair_name"]),
-            "{kept}"
-        );
+        assert_eq!(kept["details"]["draft"]["missing"], json!(["addressee_names"]), "{kept}");
         assert_eq!(kept["status"], "open");
         let still = act(&day, reqwest::Method::POST, &issue, 2, &sending).await;
         refused(&still, "letter_field_missing", "DER-LETTER-02");

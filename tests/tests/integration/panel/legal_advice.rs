@@ -112,13 +112,14 @@ on_both_databases!(
             refused.problem(403, "forbidden");
             assert!(!refused.text.contains(SECRET));
         }
-        // A chair reads it only for a sitting that they attend; otherwise the answer is 404.
-        day.get(Role::PanelChair, &place).await.problem(404, "not_found");
-        let booked = day.get(Role::PanelChair, &path).ok().await;
+        // A chair without an appointment reads it only for a sitting that they attend; otherwise the answer is 404.
+        let chair = day.app.user("bradford", "deputy", Role::PanelChair, &[]);
+        chair.get(&place).await.problem(404, "not_found");
+        let booked = day.get(Role::PanelAdministrator, &path).ok().await;
         let sitting = booked["booking"]["sittingId"].as_str().expect("an id");
-        let present = json!({ "present": [{ "role": "head_of_service", "capacity": "member", "personRef": "test-panel_chair" }] });
+        let present = json!({ "present": [{ "role": "head_of_service", "capacity": "member", "personRef": "deputy" }] });
         attend(&day, sitting, &present).await;
-        let seen = day.get(Role::PanelChair, &place).ok().await;
+        let seen = chair.get(&place).ok().await;
         assert_eq!(seen["items"][0]["advice"], SECRET, "{seen}");
         let nowhere = "/bookings/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11/legal-advice";
         day.get(Role::LegalAdviser, nowhere).await.problem(404, "not_found");

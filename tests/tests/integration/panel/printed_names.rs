@@ -20,7 +20,7 @@ on_both_databases!(
             let child = day.post(Role::HeadOfService, "/cases", &child).created().await;
             book(&day, &booking(&id(&child), &sitting, "permanent_fostering_match")).await;
 
-            let asked = day.app.get(&path).token(&day.token(Role::PanelChair));
+            let asked = day.get(Role::PanelChair, &path);
             let pdf = asked.header("accept", "application/pdf").send().await.expect(200);
 
             assert!(pdf.text.starts_with("%PDF-"));

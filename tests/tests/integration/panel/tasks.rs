@@ -41,8 +41,10 @@ on_both_databases!(
 
         let own = list(Role::PanelChair, "&mine=true").await;
         let role = |it: &Value| it["followUp"]["responsibleRole"].clone();
-        assert!(own.iter().all(|it| role(it) == "panel_chair"), "{own:?}");
-        assert_eq!(own.len(), all.iter().filter(|it| role(it) == "panel_chair").count());
+        // Derby's chair is appointed in the post of a head of service.
+        let is_chairs = |it: &&Value| role(it) == "panel_chair" || role(it) == "head_of_service";
+        assert!(own.iter().all(|it| is_chairs(&it)), "{own:?}");
+        assert_eq!(own.len(), all.iter().filter(is_chairs).count());
         let named = all.iter().map(role).find(Value::is_string).expect("a responsible role");
         let of_role =
             list(Role::HeadOfService, &format!("&role={}", named.as_str().unwrap())).await;

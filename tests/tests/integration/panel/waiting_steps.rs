@@ -105,6 +105,7 @@ on_both_databases!(
         // A holder of the post whose role cannot submit papers approves by completing the task.
         let holder = json!({ "reference": "chair-2", "name": "Odile Quaver", "kind": "staff", "roles": ["team_manager"] });
         day.by(Role::HeadOfService).post("/people", holder).created().await;
+        day.by(Role::PanelAdministrator).appoint_chair("chair-2").await;
         let chair = day.app.user("bradford", "chair-2", Role::PanelChair, &[]);
         assert_eq!(own_tasks(&chair, "approve_paper").await[0]["nextOperation"], "completeTask");
         let approval = json!({ "document": document, "approvals": ["team_manager"] });

@@ -1,6 +1,7 @@
 //! A person's access to a restricted case.
 
 use permanence_api_macros::dto;
+use permanence_core::case::RestrictionCause;
 pub use permanence_service::access::record::{CaseAccess, Grant, Loan};
 use permanence_store::ids::CaseId;
 
@@ -30,7 +31,7 @@ pub enum ReadingBasis {
     Emergency,
     /// They have this role in the child's team.
     Team,
-    /// They have this role, which covers every case. For `panel_chair` it gives the papers and minutes, and not the case itself.
+    /// They have this role, which covers every case.
     Role,
     /// They chair the panel or the sitting that hears the case, or have lately recorded a decision on it. It counts with the role
     /// `panel_chair`.
@@ -43,6 +44,33 @@ pub enum ReadingBasis {
     Loan,
     /// They cover for the holder of this post.
     Cover,
+}
+
+/// Why a case is restricted.
+#[dto(code)]
+pub enum CauseOfRestriction {
+    /// A person restricted it here.
+    Person,
+    /// The case system restricts the record, as its list or its sync said.
+    CaseSystem,
+    /// An import created the case, and no good list of restricted records has cleared it yet.
+    AwaitingList,
+    /// The server sealed it after an adoption order.
+    Adoption,
+    /// The cause was not recorded, or a restore lost it.
+    Unknown,
+}
+
+impl From<RestrictionCause> for CauseOfRestriction {
+    fn from(cause: RestrictionCause) -> Self {
+        match cause {
+            RestrictionCause::Person => Self::Person,
+            RestrictionCause::CaseSystem => Self::CaseSystem,
+            RestrictionCause::AwaitingList => Self::AwaitingList,
+            RestrictionCause::Adoption => Self::Adoption,
+            RestrictionCause::Unknown => Self::Unknown,
+        }
+    }
 }
 
 /// What a loan allows, as far as the person's roles do.

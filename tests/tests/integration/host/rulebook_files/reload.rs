@@ -40,6 +40,7 @@ impl Anytown {
     async fn decide(&self, booking: &str, outcome: &str) -> Value {
         let body = json!({ "outcome": outcome, "rationale": "It meets the child's needs." });
         let path = format!("{booking}/decision");
+        self.by(Role::PanelAdministrator).appoint_chair("test").await;
         self.post(Role::PanelChair, &path, body).if_match("*").created().await
     }
 

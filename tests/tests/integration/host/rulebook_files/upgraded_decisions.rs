@@ -16,7 +16,8 @@ async fn hear(server: &Anytown, case: &str, day: &str, outcome: &str) {
     let request =
         json!({ "caseId": case, "sittingId": sitting, "requestType": "permanence_plan_tracking" });
     let booking = id(&clerk.post("/bookings", request).created().await["booking"]);
-    let present = json!({ "present": [{ "role": "head_of_service", "capacity": "member" }] });
+    let chair = json!({ "role": "head_of_service", "capacity": "member", "personRef": "test" });
+    let present = json!({ "present": [chair] });
     clerk.put(&format!("/sittings/{sitting}/attendance"), present).ok().await;
     let decision = json!({ "outcome": outcome, "rationale": "The panel heard the case." });
     server

@@ -46,6 +46,7 @@ impl Office {
         let app = TestApp::with_clock(database.clone(), councils(), Clock::Moved(time), &[]).await;
         let mut office = Self { app, council, request, time, sittings: Vec::new() };
         office.on("03-02");
+        office.clerk().appoint_chair("chair").await;
         for day in ["2026-03-25", "2026-04-29", "2026-05-27"] {
             let sitting =
                 office.clerk().sitting(day).set("panel", panel).set("reason", "As agreed.");

@@ -56,6 +56,8 @@ on_both_databases!(
         office.clerk().attend(&office.sittings[0], &list).await;
         office.decide(&it.booking, "approved", json!({})).await;
         only(&office.chair(), "decision_letter").await;
+        let term = json!({ "role": post, "name": "Kit Harrow", "personRef": "other" });
+        office.clerk().post("/members", term).created().await;
         let others = [office.user("other", Role::PanelChair), office.clerk()];
         for other in &others {
             assert!(own(other, "decision_letter").await.is_empty());

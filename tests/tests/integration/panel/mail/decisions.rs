@@ -9,6 +9,7 @@ async fn before_the_sitting() -> (Office, String) {
     let office = Office::open(&TestDatabase::sqlite(), "east-riding", 1).await;
     office.staff().await;
     office.person("head", "head_of_service", "north").await;
+    office.user(ADMINISTRATOR).appoint_chair(CHAIR.0).await;
     let day = json!({ "heldOn": "2026-03-10", "panel": "permanence_panel" });
     let sitting = office.create(ADMINISTRATOR, "/sittings", day, "/made/0/id").await;
     (office, sitting)

@@ -124,8 +124,8 @@ impl World {
             && right == Right::PrivilegedRead
             && matches!(role, Role::SocialWorker | Role::TeamManager | Role::PanelAdministrator);
         let reach = reach(role, if is_named { Right::CasesRead } else { right });
-        // Derby's story appoints another person as chair, so the role alone covers no child.
-        let is_out_of_office = self.council == "derby" && role == Role::PanelChair;
+        // No story appoints this user, and the role alone covers no child.
+        let is_out_of_office = role == Role::PanelChair;
         let is_exempt = matches!(right, Right::AuditRead | Right::AccessManage);
         let is_own = reach.own && person == role.as_str() && child != 'T';
         !is_out_of_office

@@ -26,7 +26,7 @@ on_both_databases!(
     async fn a_chair_changes_people_but_not_their_posts_ids_or_last_day(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         let chair = day.user("chair", Role::PanelChair);
-        assert_refused(&chair.post("/people", head()).await, &["/reference", "/roles"]);
+        assert_refused(&chair.post("/people", head()).await, &[""]);
         appoint(&day, "chair", "2026-03-02", None).await;
         assert_refused(&chair.post("/people", head()).await, &["/reference", "/roles"]);
         chair.post("/people", json!({ "name": "Jo Marsh", "kind": "other" })).created().await;
@@ -74,6 +74,7 @@ on_both_databases!(
         let case = clerk.case("CH-1").id().await;
         clerk.booking(&case, &sitting, MATCH).create().await;
         let seat = json!({ "role": "head_of_service", "capacity": "member", "personRef": "chair" });
+        clerk.clone().any_version().attend(&sitting, &json!({ "present": [seat] })).await;
         chair.attend(&sitting, &json!({ "present": [seat] })).await;
         let urgent = json!({ "caseId": case, "requestType": MATCH, "decidedBy": "head_of_service",
             "outcome": "approved", "rationale": "It cannot wait." });

@@ -5,12 +5,10 @@ use serde_json::{Value, json};
 
 use super::{CHAIR, Derby, MATCH, appoint, attendance, heard, tasks};
 use crate::on_both_databases;
-use crate::support::{TestApp, councils, id, text};
+use crate::support::{Client, TestApp, councils, id, text};
 
 on_both_databases!(
-    async fn the_role_covers_a_panels_bookings_until_its_chair_is_appointed(
-        database: &TestDatabase,
-    ) {
+    async fn the_role_alone_makes_no_one_a_chair(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         let (case, sitting) =
             (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
@@ -19,13 +17,31 @@ on_both_databases!(
             format!("/bookings/{}", day.book(&case, &sitting, json!({})).await),
         );
         let [chair, other] = ["chair", "other"].map(|it| day.user(it, Role::PanelChair));
-        other.get(&booking).ok().await;
-        assert!(day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
+        let seat =
+            json!({ "present": [{ "role": CHAIR, "capacity": "member", "personRef": "other" }] });
+        let reads = async |user: &Client| {
+            let me = user.get("/v1/me").ok().await;
+            let all = me["permissions"].as_array().unwrap().iter();
+            let all =
+                all.filter(|it| it["cases"] == json!(["all"])).map(|it| text(&it["permission"]));
+            (all.collect::<Vec<_>>(), me["warnings"][0]["code"].clone())
+        };
+        other.get(&booking).await.expect(404);
+        other.put(&format!("/sittings/{sitting}/attendance"), &seat).await.expect(422);
+        let decision = json!({ "outcome": "approved", "rationale": "She is settled." });
+        other.post(&format!("{booking}/decision"), decision).await.expect(404);
+        assert_eq!(
+            reads(&other).await,
+            (vec!["policy.read".to_owned()], json!("chair_not_appointed"))
+        );
+        assert!(!day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
         assert_eq!(tasks(&day.clerk, "appoint_chair").await.len(), 1);
 
         appoint(&day, "chair", "2026-03-02", None).await;
         assert!(tasks(&day.clerk, "appoint_chair").await.is_empty());
-        assert!(!day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
+        let (all, warning) = reads(&chair).await;
+        assert_eq!(all, ["policy.read", "exceptions.read", "reports.read", "exceptions.count"]);
+        assert_eq!(warning, Value::Null);
         assert_eq!(day.open_to(&case, "chair").await, ["seat", "chair", "weekly_list"]);
         assert_eq!(day.open_to(&unbooked, "chair").await, ["weekly_list"]);
         chair.get(&booking).ok().await;
@@ -38,8 +54,6 @@ on_both_databases!(
         let own = json!({ "role": CHAIR, "name": "Kit Harrow", "personRef": "other" });
         other.post("/members", &own).await.expect(422);
         chair.post("/members", &own).await.expect(422);
-        let seat =
-            json!({ "present": [{ "role": CHAIR, "capacity": "member", "personRef": "other" }] });
         other.put(&format!("/sittings/{sitting}/attendance"), seat).await.expect(422);
         assert_eq!(
             other.get(&format!("/sittings/{sitting}")).ok().await["sitting"]["operations"],
@@ -55,18 +69,37 @@ on_both_databases!(
         let entry = |role: &str, capacity: &str| {
             attendance(&[json!({ "role": role, "capacity": capacity, "personRef": "other" })])
         };
-        let refused = [("/present/2/personRef".into(), "post_not_held".into())];
+        let refused = [(String::new(), "post_not_held".into())];
         let observer = entry("iro_representative", "observer");
         assert_eq!(other.put(&path, &observer).await.faults(), refused);
         other.get(&format!("/cases/{case}")).await.expect(404);
 
-        // The administrator can add them, and they can then correct the list, but not take the chair.
+        // The administrator can add them, but that does not let them take the chair.
         day.clerk.put(&path, &observer).ok().await;
-        other.put(&path, &observer).ok().await;
         assert_eq!(other.put(&path, entry(CHAIR, "member")).await.faults(), refused);
         day.user("chair", Role::PanelChair).put(&path, attendance(&[])).ok().await;
         appoint(&day, "other", "2026-01-01", None).await;
         other.put(&path, &observer).ok().await;
+    }
+
+    async fn a_deputy_for_one_item_cannot_list_themselves_for_the_others(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let sitting = day.clerk.sitting("2026-03-25").id().await;
+        let own = day.book(&day.child("Wren", json!({})).await, &sitting, json!({})).await;
+        let other = day.child("Ash", json!({})).await;
+        day.book(&other, &sitting, json!({})).await;
+        let list = |booking: Option<&String>| {
+            attendance(&[
+                json!({ "role": CHAIR, "capacity": "member", "personRef": "deputy", "bookingId": booking }),
+            ])
+        };
+        day.clerk.attend(&sitting, &list(Some(&own))).await;
+        let (deputy, path) =
+            (day.user("deputy", Role::PanelChair), format!("/sittings/{sitting}/attendance"));
+        deputy.put(&path, list(Some(&own))).ok().await;
+        let refused = deputy.put(&path, list(None)).await;
+        assert_eq!(refused.faults(), [("/present/2/personRef".into(), "post_not_held".into())]);
+        deputy.get(&format!("/cases/{other}")).await.expect(404);
     }
 
     async fn those_who_heard_an_adjourned_item_keep_it_when_it_moves(database: &TestDatabase) {
@@ -282,8 +315,10 @@ on_both_databases!(
         let app = on("2026-04-01").await;
         assert!(overdue(&app).await);
         let urgent = json!({ "caseId": case, "requestType": MATCH, "outcome": "approved", "rationale": "It cannot wait." });
-        let refused =
-            app.client("bradford", Role::PanelChair).post("/urgent-decisions", &urgent).await;
+        let refused = app
+            .user("bradford", "other", Role::PanelChair, &[])
+            .post("/urgent-decisions", &urgent)
+            .await;
         assert_eq!(refused.faults(), [("/decidedBy".into(), "post_not_held".into())]);
         let made = app
             .client("bradford", Role::HeadOfService)

@@ -39,15 +39,12 @@ on_both_databases!(
         let stranger = day.user("stranger", Role::PanelChair);
         let withdrawal =
             format!("/decisions/{}/withdrawal", id(&day.head.all("/decisions").await[0]));
-        stranger
-            .post(&withdrawal, json!({ "reason": "I disagree." }))
-            .await
-            .problem(422, "invalid");
+        stranger.post(&withdrawal, json!({ "reason": "I disagree." })).await.expect(404);
         let late = attendance(&[
             json!({ "role": "team_manager", "capacity": "observer", "personRef": "stranger" }),
         ]);
         let refused = stranger.put(&format!("/sittings/{sitting}/attendance"), late).await;
-        assert_eq!(refused.faults(), [("/present/2/personRef".into(), "post_not_held".into())]);
+        assert_eq!(refused.faults(), [(String::new(), "post_not_held".into())]);
 
         let day = Derby::on(database, "2026-05-07").await;
         let member = day.user("member", Role::PanelMember);
@@ -62,25 +59,14 @@ on_both_databases!(
         member.get(&format!("/bookings/{booking}")).await.expect(404);
     }
 
-    async fn a_panel_without_a_chair_opens_only_its_sittings_for_twelve_weeks(
-        database: &TestDatabase,
-    ) {
+    async fn a_panel_without_a_chair_opens_nothing_to_the_role(database: &TestDatabase) {
         let [case, _, booking, _] = heard(database).await;
-        let path = format!("/bookings/{booking}");
-        let day = Derby::on(database, "2026-06-17").await;
-        let unbooked = day.child("Ash", json!({})).await;
+        let day = Derby::on(database, "2026-03-26").await;
         let other = day.user("other", Role::PanelChair);
-        other.get(&path).ok().await;
-        let listed = json!(other.all("/overdue-children?list=tracker").await).to_string();
-        assert!(listed.contains(&case) && !listed.contains(&unbooked), "{listed}");
-        assert!(!day.open_to(&unbooked, "").await.contains(&"panel_chair".to_owned()));
-
-        let day = Derby::on(database, "2026-06-18").await;
-        let other = day.user("other", Role::PanelChair);
-        other.get(&path).await.expect(404);
+        other.get(&format!("/bookings/{booking}")).await.expect(404);
         assert!(other.all("/overdue-children?list=tracker").await.is_empty());
         assert!(!day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
-        other.sitting("2026-06-24").create().await;
+        other.post("/sittings", json!({ "heldOn": "2026-06-24" })).await.expect(422);
     }
 
     async fn a_second_panel_without_a_chair_keeps_no_former_chair_in_office(
@@ -150,6 +136,9 @@ on_both_databases!(
         let with = |events| json!({ "familyFinder": "finder", "supervisingSocialWorker": "ssw", "careEvents": events });
         let case = day.child("Wren", with(vec![adopted.clone()])).await;
         let path = format!("/cases/{case}");
+        // The posts end even if the seal is lifted.
+        let lifted = json!({ "restricted": false, "reason": "The name is unchanged." });
+        day.head.put(&format!("{path}/restriction"), lifted).ok().await;
         for person in ["finder", "ssw"] {
             day.worker(person).get(&path).await.expect(404);
             assert!(day.open_to(&case, person).await.is_empty());
@@ -178,6 +167,29 @@ on_both_databases!(
             assert!(user.patch(&person, json!({ "leftOn": "2027-01-01" })).await.status >= 400);
             day.clerk.patch(&person, json!({ "leftOn": "2026-03-02" })).ok().await;
             user.get(&case).ok().await;
+        }
+    }
+
+    async fn a_person_who_has_left_reads_nothing_about_the_whole_council(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        for (role, path) in [
+            (Role::DataProtectionOfficer, "/audit-events"),
+            (Role::Auditor, "/audit-events"),
+            (
+                Role::PerformanceAnalyst,
+                "/reports/annual_panel_report?from=2025-01-01&to=2025-12-31",
+            ),
+            (Role::CouncilOfficer, "/exceptions/summary"),
+            (Role::HeadOfService, "/webhooks"),
+        ] {
+            let user = day.user(role.as_str(), role);
+            user.get(path).ok().await;
+            day.clerk
+                .person(role.as_str(), "Sam Example")
+                .set("leftOn", "2026-03-01")
+                .create()
+                .await;
+            user.get(path).await.problem(403, "forbidden");
         }
     }
 

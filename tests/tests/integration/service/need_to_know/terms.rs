@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{CHAIR, Derby, appoint};
+use super::{CHAIR, Derby, appoint, attendance};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::id;
@@ -108,6 +108,22 @@ on_both_databases!(
 
         let day = Derby::on(database, "2026-05-20").await;
         assert_eq!(wren.shown_to(&day, "chair", Role::PanelChair).await, [true; 3]);
+    }
+
+    async fn a_lapsed_chair_on_the_list_does_not_block_their_successor(database: &TestDatabase) {
+        let (day, wren) = on_2_march(database).await;
+        let term = member(&day, "chair", CHAIR).await;
+        day.clerk.attend(&wren.sitting, &attendance(&[])).await;
+        end(&day, &term, "2026-03-08").await;
+        appoint(&day, "successor", "2026-03-09", None).await;
+
+        let day = Derby::on(database, "2026-03-25").await;
+        let (successor, path) =
+            (day.user("successor", Role::PanelChair), format!("/bookings/{}", wren.booking));
+        successor.post(&format!("{path}/deferral"), json!({ "reason": "No quorum." })).ok().await;
+        let minutes = day.clerk.post(&format!("/sittings/{}/minutes", wren.sitting), json!({}));
+        let approval = format!("/minutes/{}/approval", id(&minutes.created().await["minutes"]));
+        successor.post(&approval, json!({})).ok().await;
     }
 
     async fn guests_substitutes_and_people_without_a_term_keep_their_seats(
