@@ -65,6 +65,7 @@ async fn the_largest_file_is_streamed_and_restored_from_a_backup() {
     run(home.path(), &["backup", &backup], &settings);
     server.kill();
     run(other.path(), &["restore", &backup], &settings);
+    run(other.path(), &["redactions", "review", "--accept-loss"], &settings);
     let restored = Process::start(other.path(), &settings);
     let call = reqwest::Client::new().get(format!("{}{DERBY}{path}", restored.url()));
     let call = call.bearer_auth(restored.token(HEAD));
