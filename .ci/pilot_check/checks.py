@@ -59,7 +59,7 @@ def check_nights(machine: Machine) -> None:
 
 
 def check_no_export_is_left(machine: Machine) -> None:
-    left = [*machine.folder.glob("tmp.*"), *(it for it in machine.path(WATCHED).rglob("*") if it.is_file() and it.name != "report.txt")]
+    left = [*machine.folder.glob("tmp.*"), *(it for it in machine.path(WATCHED).rglob("*") if it.is_file() and it.name not in {"report.txt", ".expires"})]
     require(not left, f"these exported files were not deleted: {left}")
     for report in machine.path(WATCHED).rglob("report.txt"):
         require(ssd.STRANGER not in report.read_text(), f"{report} names someone who was never in care")

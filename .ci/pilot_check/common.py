@@ -12,6 +12,8 @@ from typing import Any
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = "docs/pilot.md"
 PROXY_PAGE = "docs/deployment.md"
+# The certificate and the tokens must last until the day of the sitting, to which the server's clock is moved.
+VALID_DAYS = 30
 TIMEOUT = 300
 
 CONFIG = "/etc/permanence/permanence.toml"

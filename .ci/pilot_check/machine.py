@@ -18,7 +18,7 @@ import zoneinfo
 from typing import Any
 
 from . import ssd
-from .common import BACKUPS, CONFIG, DATA, EXPORT_SETTINGS, IDS, PROXY_PAGE, ROOT, TIMEOUT, WATCHED, Fault, require, stop, wait_until
+from .common import BACKUPS, CONFIG, DATA, EXPORT_SETTINGS, IDS, PROXY_PAGE, ROOT, TIMEOUT, VALID_DAYS, WATCHED, Fault, require, stop, wait_until
 from .keys import bech32, openssl
 from .provider import Provider
 from .relay import Relay
@@ -34,7 +34,7 @@ class Machine:
         self.home.mkdir()
         certificate, key = folder / "certificate.pem", folder / "key.pem"
         extensions = ["-addext", "subjectAltName=IP:127.0.0.1", "-addext", "basicConstraints=critical,CA:FALSE"]
-        openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=pilot", *extensions, "-keyout", key, "-out", certificate)
+        openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", str(VALID_DAYS), "-subj", "/CN=pilot", *extensions, "-keyout", key, "-out", certificate)
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(certificate, key)
         self.provider, self.relay = Provider(tls, key), Relay(tls)
@@ -69,6 +69,8 @@ class Machine:
         self.ssd = folder / "ssd.sqlite"
         ssd.create(self.ssd, today)
         self.written: set[str] = set()
+        # The variables that move the service's clock.
+        self.clock: dict[str, str] = {}
         self.service: subprocess.Popen[bytes] | None = None
         stack.callback(lambda: stop(self.service))
         self.shell = subprocess.Popen(
@@ -181,7 +183,7 @@ class Machine:
         with (self.folder / "server.log").open("ab") as log:
             self.service = service = subprocess.Popen(
                 ["permanence-admin", "serve"],
-                env=self.environment,
+                env=self.environment | self.clock,
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
@@ -220,8 +222,17 @@ class Machine:
         require(proxy.poll() is None, "nginx has ended")
 
     def go_to_sitting_day(self) -> None:
-        """Moves the clocks of the service and of `date`."""
-        self.environment["PERMANENCE__CLOCK__FIXED"] = f"{self.sitting_day}T12:00:00Z"
+        """Moves the clocks of the service and of `date`. Production mode refuses `clock.fixed`, so libfaketime does it."""
+        ahead = datetime.datetime.combine(self.sitting_day, datetime.time(12), datetime.UTC) - datetime.datetime.now(datetime.UTC)
+        # The command knows where its library is.
+        library = subprocess.run(["faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"], capture_output=True, text=True, check=True)
+        self.clock = {
+            "LD_PRELOAD": library.stdout.strip(),
+            "FAKETIME": f"+{int(ahead.total_seconds())}",
+            "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+            "FAKETIME_DISABLE_SHM": "1",
+            "NO_FAKE_STAT": "1",
+        }
         self.add_program("/bin/date", f'exec /bin/date -d {self.sitting_day} "$@"')
         self.start()
 

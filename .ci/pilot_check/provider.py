@@ -9,7 +9,7 @@ import time
 import urllib.parse
 import uuid
 
-from .common import IDS
+from .common import IDS, VALID_DAYS
 from .keys import base64url, openssl
 
 REFUSAL = "The provider refuses this request."
@@ -44,7 +44,7 @@ class Provider(http.server.ThreadingHTTPServer):
         """An access token with the claims of version 2.0."""
         now = int(time.time())
         claims = {"iss": self.issuer, "aud": IDS["API_CLIENT_ID"], "tid": IDS["TENANT_ID"], "ver": "2.0", "iat": now, "nbf": now}
-        claims |= {"exp": now + 3600, "oid": IDS[person], "sub": IDS[person], "roles": roles, **more}
+        claims |= {"exp": now + VALID_DAYS * 86400, "oid": IDS[person], "sub": IDS[person], "roles": roles, **more}
         signed = ".".join(base64url(json.dumps(part).encode()) for part in [{"typ": "JWT", "alg": "RS256", "kid": "1"}, claims])
         return f"{signed}.{base64url(openssl('dgst', '-sha256', '-sign', self.key, given=signed.encode()))}"
 
