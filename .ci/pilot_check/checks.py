@@ -81,7 +81,10 @@ def allow_case_system(machine: Machine) -> None:
 
 
 def check_returns(machine: Machine) -> None:
-    imported = seen_by(machine, "ADMINISTRATOR_ID") - {*ssd.CHILDREN, SYNCED}
+    """This council has sent lists of restricted records, and the returns have none, so their cases wait for one."""
+    known = {*ssd.CHILDREN, SYNCED}
+    require(seen_by(machine, "ADMINISTRATOR_ID") <= known, "a case from the returns is open, although no list has cleared it")
+    imported = {case["reference"] for case in machine.items("restricted-cases?limit=200", "HEAD_ID")} - known
     require(len(imported) >= 24, f"only {len(imported)} cases were imported from the returns")
 
 
