@@ -10,22 +10,24 @@ use permanence_http::openapi::members;
 use permanence_service::access::chairs::ChairPosts;
 use serde_json::{Value, json};
 
+use super::play::Run;
 use super::script::{Act, Step};
 use super::stage::Stage;
 use super::step::Call;
-use super::variations::{administrator, send};
+use super::variations::{Variation, administrator, send};
 
-/// Appoints the user `panel_chair` to each of today's panels that is not yet among those `done`. A story that does not have this
+/// Appoints the user `panel_chair` to each of today's panels that is not yet among those `done`. A run that does not have this
 /// user, or that appoints a panel's chair itself, is left as it is.
 pub(super) async fn appoint(
     stage: &Stage,
-    steps: &[Step],
+    (steps, run): (&[Step], Run<'_>),
     done: &mut BTreeSet<Code>,
 ) -> Result<(), String> {
     let calls = || {
         steps.iter().filter_map(|it| if let Act::Call(call) = &it.act { Some(call) } else { None })
     };
-    let has_chair = calls().any(|it| it.person.subject == PANEL_CHAIR);
+    let has_chair = calls().any(|it| it.person.subject == PANEL_CHAIR)
+        || matches!(run, Run::Varied(Variation::Deferred));
     let Some(policy) = stage.policy().filter(|_| has_chair) else { return Ok(()) };
     for panel in &policy.rulebook.panels {
         if !done.insert(panel.code.clone()) || calls().any(|it| appoints(it, policy, &panel.code)) {

@@ -66,7 +66,7 @@ pub(super) async fn play(
     for (place, step) in steps.iter().enumerate() {
         let mut played = player.step(step, steps.get(place..).unwrap_or_default()).await;
         if played.is_ok() && matches!(step.act, Act::Day(_)) {
-            played = chair::appoint(stage, steps, &mut panels).await;
+            played = chair::appoint(stage, (steps, run), &mut panels).await;
         }
         if let Err(cause) = played {
             outcome.failure = Some(format!("{}: {cause}", step.place));

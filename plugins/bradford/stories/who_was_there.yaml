@@ -29,8 +29,7 @@ steps:
 - panel_member listLegalAdvice:
   status: 404
 - panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
-  status: 422
-  has: { errors: [{ pointer: "", code: post_not_held }] }
+  status: 404
 - panel_chair recordDecision: { outcome: approved, rationale: The child is safe at home. }
 - panel_administrator draftMinutes:
 - head_of_service approveSittingMinutes:

@@ -126,6 +126,7 @@ async fn walk(council: &'static str, users: &[&'static str]) -> Presser {
     let database = TestDatabase::sqlite();
     let office = Office::open(database.clone(), council, BEFORE).await;
     let clerk = office.user("clerk");
+    clerk.appoint_chair("chair").await;
     let panels = clerk.get("").ok().await["panels"].clone();
     let panel = items(&panels).find(|it| items(&it["requestTypes"]).any(|it| it == MATCH)).unwrap();
     let create = async |day: &str| clerk.sitting(day).set("panel", &panel["code"]).id().await;

@@ -42,38 +42,6 @@ on_both_databases!(
         assert_eq!((list.as_array().map(Vec::len), &list[0]["interests"]), (Some(1), &json!([])));
     }
 
-    async fn text_in_minutes_is_deleted_only_by_its_readers(database: &TestDatabase) {
-        let sitting = Sitting::held(database).await;
-        let drafted =
-            sitting.day.post(ADMINISTRATOR, &format!("{}/minutes", sitting.path), json!({})).await;
-        let path = format!("/minutes/{}", text(&drafted.expect(201).json()["minutes"]["id"]));
-        let entries = json!([
-            { "bookingId": sitting.bookings[0], "discussion": "Her aunt spoke." },
-            { "bookingId": sitting.bookings[1], "privileged": "Counsel advises." },
-        ]);
-        sitting.patch(HEAD, &path, json!({ "entries": entries })).await.expect(200);
-        let clear =
-            json!({ "entries": [{ "bookingId": sitting.bookings[1], "privileged": null }] });
-        let refused = sitting.patch(Role::PanelChair, &path, clear).await;
-        assert_eq!(
-            refused.faults(),
-            [("/entries/0/privileged".to_owned(), "not_allowed".to_owned())]
-        );
-
-        for booking in sitting.bookings.iter().map(|id| format!("/bookings/{id}")) {
-            let reason = json!({ "reason": "Not ready." });
-            sitting
-                .day
-                .change(HEAD, &booking, &format!("{booking}/withdrawal"), &reason)
-                .await
-                .expect(200);
-        }
-        // Under Bradford's policy the administrator reads privileged text, and the chair does not.
-        sitting.patch(Role::PanelChair, &path, json!({ "refresh": true })).await.expect(200);
-        let kept = sitting.day.get(HEAD, &path).await.text;
-        assert!(kept.contains("Her aunt spoke.") && kept.contains("Counsel advises."), "{kept}");
-    }
-
     async fn a_change_of_minutes_keeps_the_wordings_of_a_hold(database: &TestDatabase) {
         let sitting = Sitting::held(database).await;
         let hold = json!({ "caseId": sitting.cases[1], "reason": "The Quibble inquiry." });

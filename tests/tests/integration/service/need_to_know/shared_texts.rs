@@ -61,6 +61,32 @@ async fn the_name_of_a_carer_who_attends_belongs_to_their_child() {
 }
 
 on_both_databases!(
+    // In Derby the administrator edits the minutes, and does not read privileged text.
+    async fn text_in_minutes_is_deleted_only_by_its_readers(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let (sitting, mut bookings) = (day.clerk.sitting("2026-03-25").id().await, Vec::new());
+        for name in ["Wren", "Ash"] {
+            let case = day.child(name, json!({})).await;
+            bookings.push(day.book(&case, &sitting, json!({})).await);
+            day.report_on_carers(&case, "Robin Heath").await;
+        }
+        let day = Derby::on(database, "2026-03-25").await;
+        day.attend(&sitting, &[]).await;
+        let path = day.minute(&sitting, &bookings[0], "Her aunt spoke.").await;
+        let privileged = |text: Option<&str>| json!({ "entries": [{ "bookingId": bookings[1], "privileged": text }] });
+        day.head.patch(&path, privileged(Some("Counsel advises."))).ok().await;
+        let refused = day.clerk.patch(&path, privileged(None)).await;
+        assert_eq!(refused.faults(), [("/entries/0/privileged".into(), "not_allowed".into())]);
+
+        for booking in &bookings {
+            let withdrawal = format!("/bookings/{booking}/withdrawal");
+            day.head.post(&withdrawal, json!({ "reason": "Not ready." })).ok().await;
+        }
+        day.clerk.patch(&path, json!({ "refresh": true })).ok().await;
+        let kept = day.head.get(&path).await.text;
+        assert!(kept.contains("Her aunt spoke.") && kept.contains("Counsel advises."), "{kept}");
+    }
+
     async fn a_hold_on_a_sibling_protects_a_joint_text_and_a_disposal_leaves_it_to_him(
         database: &TestDatabase,
     ) {
