@@ -71,7 +71,12 @@ impl Driver {
     /// Appoints the chair, and arranges cover for the first worker.
     pub(super) async fn appoint_and_cover(&self) -> Outcome {
         if let Some(panel) = &self.server.council.panel {
-            let term = json!({ "panel": panel.code, "role": panel.members[0], "name": "Example chair", "personRef": Chair.subject() });
+            // Somerset's policy names no post that chairs.
+            let post = match self.server.council.code {
+                "somerset" => Chair.post(),
+                _ => panel.members[0],
+            };
+            let term = json!({ "panel": panel.code, "role": post, "name": "Example chair", "personRef": Chair.subject() });
             self.server.post(Administrator, "/members", term).send().await?;
         }
         let locum = json!({ "reference": Locum.subject(), "name": "Example locum", "kind": "staff", "email": "locum@anytown.example" });
