@@ -24,6 +24,7 @@ on_both_databases!(
             let page = day.get(role, &format!("/tasks?limit=200{query}")).ok().await;
             page["items"].as_array().unwrap().clone()
         };
+        day.by(Role::PanelAdministrator).appoint_chair("test-panel_chair").await;
         let all = list(Role::HeadOfService, "").await;
         let kinds: std::collections::BTreeSet<&str> =
             all.iter().filter_map(|it| it["followUp"]["kind"].as_str()).collect();

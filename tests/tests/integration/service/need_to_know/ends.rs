@@ -175,10 +175,7 @@ on_both_databases!(
         for (role, path) in [
             (Role::DataProtectionOfficer, "/audit-events"),
             (Role::Auditor, "/audit-events"),
-            (
-                Role::PerformanceAnalyst,
-                "/reports/annual_panel_report?from=2025-01-01&to=2025-12-31",
-            ),
+            (Role::PerformanceAnalyst, "/reports/annual_panel_report"),
             (Role::CouncilOfficer, "/exceptions/summary"),
             (Role::HeadOfService, "/webhooks"),
         ] {
