@@ -1,4 +1,6 @@
 //! Deletes the reports in `imported/` some days after their import, with any files that a version before 2.0 kept beside them.
+//!
+//! Such a version promised to keep everything, so its folders expire only if the operator has set `keep_days`.
 
 use std::io::ErrorKind;
 use std::path::Path;
@@ -17,12 +19,22 @@ use super::report::REPORT;
 use crate::record::Import;
 use crate::store::import_get;
 
-/// Deletes the files and the reports of the imports that began at least `days` ago and have ended.
+const DEFAULT_DAYS: u16 = 30;
+
+/// An empty file in the folder of an import, which then expires by default.
+const EXPIRES: &str = ".expires";
+
+/// Call it for the folder of a new import.
+pub(super) fn mark(folder: &Path) -> io::Result<()> {
+    fs::write(folder.join(EXPIRES), "")
+}
+
+/// Deletes the files and the reports of the imports that began at least `keep_days` ago and have ended.
 pub(super) async fn expire(
     services: &Services,
     council: &CouncilCode,
     done: &Path,
-    days: u16,
+    keep_days: Option<u16>,
 ) -> Result<(), StoreError> {
     let entries = match fs::read_dir(done) {
         Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(()),
@@ -37,6 +49,8 @@ pub(super) async fn expire(
         let entry = entry?;
         let id = entry.file_name().to_str().and_then(|name| name.parse::<ImportId>().ok());
         let Some(id) = id.filter(|_| entry.path().join(REPORT).exists()) else { continue };
+        let by_default = || entry.path().join(EXPIRES).exists().then_some(DEFAULT_DAYS);
+        let Some(days) = keep_days.or_else(by_default) else { continue };
         let read = async |conn: &mut Conn| import_get(conn, council, id).await;
         let Some(import) = services.store.read(read).await? else { continue };
         let day = Clock::Fixed(import.created_at).today();
@@ -55,5 +69,6 @@ fn remove(done: &Path, folder: &Path, import: &Import) -> io::Result<()> {
     for marker in files::list(&done.join(folder))?.iter().filter(|it| it.marker().is_some()) {
         remove_below(done, &folder.join(&marker.name))?;
     }
+    remove_below(done, &folder.join(EXPIRES))?;
     remove_below(done, &folder.join(REPORT))
 }

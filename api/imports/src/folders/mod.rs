@@ -2,7 +2,7 @@
 //!
 //! The files in a folder are imported together once nothing has changed between two scans.
 //! They are then deleted, and `imported/<import id>` gets `report.txt` when the import has ended. During a hold the files wait there too.
-//! With `keep_days` the report is deleted later.
+//! The report is deleted after `keep_days`.
 //! Nothing is lost on a restart: files that were not yet removed are imported again.
 
 mod expiry;
@@ -128,9 +128,8 @@ impl Folder {
                 &cause.into(),
             );
         }
-        if let Some(days) = self.keep_days
-            && let Err(cause) = expire(services, &self.council, &self.path.join(DONE), days).await
-        {
+        let done = self.path.join(DONE);
+        if let Err(cause) = expire(services, &self.council, &done, self.keep_days).await {
             self.warn(
                 "expired files of an import folder not deleted; the next scan will retry",
                 &cause.into(),
@@ -181,7 +180,7 @@ impl Folder {
         };
         let done = self.path.join(DONE).join(id.to_string());
         self.taken = Some((std::mem::take(&mut self.seen), done.clone()));
-        fs::create_dir_all(&done).map_err(StoreError::from)?;
+        fs::create_dir_all(&done).and_then(|()| expiry::mark(&done)).map_err(StoreError::from)?;
         match faults {
             Some(faults) => report::write_refusal(&done, id, &faults)?,
             None => drop(self.open.insert(id, done)),

@@ -46,7 +46,9 @@ async fn a_folder_is_imported_with_a_report() {
     let reviews = "2025-26/reviews.csv: reviews of 2025-26 (from its dates), 2 rows read, 1 used";
     assert!(text.contains(reviews), "{text}");
     assert!(text.contains("2025-26/reviews.csv row 3"), "{text}");
-    assert_eq!(std::fs::read_dir(&import).unwrap().count(), 1, "only the report is kept");
+    let mut kept: Vec<_> = import.read_dir().unwrap().map(|it| it.unwrap().file_name()).collect();
+    kept.sort();
+    assert_eq!(kept, [".expires", "report.txt"]);
     assert!(path.join("header.csv.part").exists());
     assert!(!path.join("2025-26/episodes.csv").exists());
 

@@ -91,7 +91,18 @@ impl Pilot {
         let output = self.command(script, arguments).output().unwrap();
         let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert_eq!(output.status.code(), Some(status), "{printed}");
-        let others = ["import", "exports", "-type", "f", "!", "-name", "report.txt"];
+        let others = [
+            "import",
+            "exports",
+            "-type",
+            "f",
+            "!",
+            "-name",
+            "report.txt",
+            "!",
+            "-name",
+            ".expires",
+        ];
         let left = Command::new("find").args(others).current_dir(&self.home).output().unwrap();
         assert_eq!(String::from_utf8(left.stdout).unwrap(), "");
         assert!(!printed.contains("s3cret") && !printed.contains("Madeup"), "{printed}");
