@@ -49,13 +49,14 @@ impl ChairPosts {
         Self::is_general(post) || self.0.get(panel).is_some_and(|posts| posts.contains(post))
     }
 
-    /// Whether an entry of an attendance list is that of a person who can chair the panel.
+    /// Whether an entry of an attendance list is that of a person who can chair the panel, or has the post that the list declares
+    /// to be the chair. A policy may name no such post.
     #[must_use]
-    pub fn seats(&self, panel: &str, entry: &Attendance) -> bool {
+    pub fn seats(&self, panel: &str, declared: Option<&str>, entry: &Attendance) -> bool {
         let mut posts = entry.substitute_for.iter().chain([&entry.role]);
         matches!(entry.capacity, Capacity::Member | Capacity::Substitute)
             && !entry.is_absent()
-            && posts.any(|post| self.has(panel, post.as_str()))
+            && posts.any(|post| self.has(panel, post.as_str()) || declared == Some(post.as_str()))
     }
 
     /// Whether a post can chair some panel.

@@ -3,8 +3,10 @@
 use std::collections::HashMap;
 
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
+use diesel::dsl::sql;
 use diesel::pg::Pg;
 use diesel::prelude::*;
+use diesel::sql_types::{Nullable, Text};
 use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
@@ -24,7 +26,8 @@ use super::terms::{Term, TermRow, has_lapsed};
 use crate::fact_sheet::local_day;
 use crate::records::Attendance;
 
-type SittingRow = (SittingId, String, NaiveDate);
+/// A sitting with its panel, the post that its attendance list puts in the chair, and its day.
+type SittingRow = (SittingId, String, Option<String>, NaiveDate);
 /// A booking with its item, its sitting, its case and the status of that.
 type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
 
@@ -72,7 +75,7 @@ pub fn chairs<'a>(
                 ));
             held: SittingRow = sittings::table
                 .filter(sittings::council.eq(code))
-                .select((sittings::id, sittings::panel, sittings::held_on));
+                .select((sittings::id, sittings::panel, sql::<Nullable<Text>>("sittings.details ->> 'chair'"), sittings::held_on));
             recorded: (CaseId, Moment, Document) = decisions::table
                 .filter(decisions::council.eq(code))
                 .filter(decisions::created_at.ge(Moment::new(recent)))
@@ -99,7 +102,7 @@ pub fn chairs<'a>(
             }
         }
         let is_closed = |it: &BookedRow| it.4 == CaseStatus::Closed.as_str();
-        for row @ (id, panel, on) in held {
+        for row @ (id, panel, ..) in held {
             let (list, agenda) = (part(&lists, id), part(&booked, id));
             if !is_live(row) && agenda.iter().any(is_closed) {
                 all.incomplete.insert(*id);
@@ -109,7 +112,7 @@ pub fn chairs<'a>(
             let mut chairs = in_office.map(|it| (it.person.clone(), it.to)).collect_vec();
             let appointed = chairs.len();
             if is_live(row) {
-                let chaired = in_the_chair(posts, (panel, *on), list, &terms, today).into_iter();
+                let chaired = in_the_chair(posts, row, list, &terms, today).into_iter();
                 chairs.extend(chaired.map(|it| (it, end_of(row))));
             }
             for (place, (person, to)) in
@@ -163,12 +166,15 @@ pub fn chairs<'a>(
 /// on that day and not absent.
 fn in_the_chair(
     posts: &ChairPosts,
-    (panel, on): (&str, NaiveDate),
+    (_, panel, declared, on): &SittingRow,
     list: &[Attendance],
     terms: &[Term],
     today: NaiveDate,
 ) -> Vec<String> {
-    let chairs = |it: &&Attendance| posts.seats(panel, it) && !has_lapsed(it, (panel, on), terms);
+    let (panel, on) = (panel.as_str(), *on);
+    let chairs = |it: &&Attendance| {
+        posts.seats(panel, declared.as_deref(), it) && !has_lapsed(it, (panel, on), terms)
+    };
     let named = distinct(list.iter().filter(chairs).filter_map(|it| it.person_ref.clone()));
     let is_absent = |person: &String| {
         list.iter().any(|it| it.is_absent() && it.person().as_ref() == Some(person))

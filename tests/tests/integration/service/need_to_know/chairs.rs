@@ -61,6 +61,27 @@ on_both_databases!(
         );
     }
 
+    async fn the_administrator_lists_the_chair_where_the_policy_names_no_such_post(
+        database: &TestDatabase,
+    ) {
+        let app = TestApp::with(database.clone(), councils(), "2026-03-02T09:00:00Z", &[]).await;
+        let clerk = app.user("somerset", "clerk", Role::PanelAdministrator, &[]);
+        let (case, sitting) =
+            (clerk.case("SO-1").id().await, clerk.sitting("2026-03-19").id().await);
+        clerk.booking(&case, &sitting, "permanent_fostering_match").create().await;
+        let seat = |role: &str, person: &str| json!({ "role": role, "capacity": "member", "personRef": person });
+        let present = [seat("operations_manager_cla", "listed"), seat("iro_manager", "member")];
+        clerk
+            .attend(&sitting, &json!({ "present": present, "chair": "operations_manager_cla" }))
+            .await;
+        for (person, is_chair) in [("listed", true), ("member", false)] {
+            let user = app.user("somerset", person, Role::PanelChair, &[]);
+            let place = json!({ "location": "Room 2" });
+            let changed = user.patch(&format!("/sittings/{sitting}"), place).if_match("*").await;
+            assert_eq!(changed.status == 200, is_chair, "{person}: {}", changed.text);
+        }
+    }
+
     async fn a_chair_does_not_gain_a_past_sitting_by_their_own_entry(database: &TestDatabase) {
         let [case, sitting, ..] = heard(database).await;
         let day = Derby::on(database, "2026-04-04").await;
