@@ -14,7 +14,6 @@ use permanence_http::problem::Problem;
 use permanence_http::problem::ProblemCode;
 use permanence_http::{About, Heading, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use permanence_service::access::chairs::Chairing;
-use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
 use super::calculation::{calculate, codes, usual_start};
@@ -147,16 +146,17 @@ async fn calculated(
     let behind: BTreeSet<CaseId> =
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
     let caller = reading.caller();
-    let counted = behind.len();
+    let (now, mut sealed) = (who.services().now(), HashSet::new());
+    if caller.scope.all {
+        let read = who.services().work(&caller).list(async move |conn, caller| {
+            hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await
+        });
+        sealed.extend(read.await?);
+    }
+    // Every council has sealed cases. They take nothing from a report that does not count them.
+    let is_no_loss = |id: &CaseId| sealed.contains(id) && !behind.contains(id);
+    let all = caller.scope.all && caller.scope.hidden.iter().all(is_no_loss);
     let found = visible(who.services(), &caller, behind.into_iter().collect()).await?;
-    // Every council has sealed cases. They hide nothing in a report that does not count them.
-    let now = who.services().now();
-    let only_sealed = who.services().work(&caller).list(async move |conn, caller| {
-        let sealed = hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await?;
-        Ok::<_, StoreError>(caller.scope.hidden.iter().all(|id| sealed.contains(id)))
-    });
-    let all = caller.scope.is_whole_council()
-        || (caller.scope.all && found.len() == counted && only_sealed.await?);
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
     let mut texts: HashSet<CaseId> = HashSet::new();
     if (report.reasons.is_some() || !report.notes.is_empty())
@@ -165,14 +165,14 @@ async fn calculated(
         let (caller, ids) = (reading.caller(), cases.keys().copied().collect());
         texts.extend(visible(who.services(), &caller, ids).await?.iter().map(|case| case.id));
     }
-    Ok((report, Reader { cases, all, listed, rounded, texts, forms }))
+    Ok((report, Reader { cases, sealed, all, listed, rounded, texts, forms }))
 }
 
 /// Calculate a report
 ///
 /// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity` and
 /// `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For
-/// others, numbers from 1 to 4 are null. Callers who read only some cases or none get whole quarters and rounded
+/// others, numbers from 1 to 4 are null; a seal alone hides no number from a role that covers every case. Callers who read only some cases or none get whole quarters and rounded
 /// numbers.
 ///
 /// If a total would give away a hidden count, a second count is null too. A mean or share is null if a count in its group is

@@ -151,7 +151,9 @@ pub struct CountedChild {
 pub(crate) struct Reader {
     /// Cases that the caller may see, among those behind the figures.
     pub(crate) cases: HashMap<CaseId, Case>,
-    /// Whether the caller may see all cases of the council.
+    /// Cases that only the server's seal hides, if the caller's roles cover all cases. They are counted exactly, and not named.
+    pub(crate) sealed: HashSet<CaseId>,
+    /// Whether the caller may see all cases of the council, apart from sealed ones that the report does not count.
     pub(crate) all: bool,
     /// Whether to list the children.
     pub(crate) listed: bool,
@@ -169,10 +171,10 @@ impl Reader {
         report.notes.iter().filter(move |note| note.case_id.map_or(self.forms, may_read))
     }
 
-    /// Whether the caller may see every child behind a figure.
+    /// Whether the caller may count every child behind a figure.
     fn sees(&self, figure: &Figure) -> bool {
         let children = figure.children.as_deref().unwrap_or_default();
-        let all = children.iter().all(|id| self.cases.contains_key(id));
+        let all = children.iter().all(|id| self.cases.contains_key(id) || self.sealed.contains(id));
         all && (self.all || !children.is_empty())
     }
 
