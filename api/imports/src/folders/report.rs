@@ -4,8 +4,10 @@ use std::fs::{self, File};
 use std::io::{BufWriter, Write};
 use std::path::Path;
 
+use itertools::Itertools as _;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
+use permanence_returns::format::Table;
 use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::ids::ImportId;
 use permanence_store::{Conn, StoreError};
@@ -56,7 +58,9 @@ impl Report<'_> {
         if *status == ImportStatus::Succeeded {
             let result: ImportResult =
                 serde_json::from_value(result.clone()).map_err(StoreError::from)?;
-            let is_empty = result.rows_used == 0;
+            // A list of restricted records says something also without a row.
+            let tables = result.sections.iter().map(|it| it.table).dedup();
+            let is_empty = result.rows_used == 0 && !tables.eq([Some(Table::RestrictedRecords)]);
             lines.push(Summary::from(result).to_string());
             let shortfall = shortfall(&self.services.store, &self.caller.council, *id).await?;
             if is_empty {

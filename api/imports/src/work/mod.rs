@@ -259,6 +259,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         writer.lines(vec![Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()]).await?;
     }
     let mut lines = Vec::from_iter(unlistable);
+    lines.extend((lists != Lists::NotSent && of_list.is_none()).then(verdict::stopped));
     if let Some(Judged { list, verdict }) = context.restricted.as_deref() {
         let mut counts = writer.progress.checkpoint.counts;
         if writer.held_because.is_some() {

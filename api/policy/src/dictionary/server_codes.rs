@@ -85,9 +85,9 @@ const LISTS: &[List] = &[
             after_dissent all allocations annex_a annex_a_list_1 annex_a_list_10 annex_a_list_11 annex_a_list_2
             annex_a_list_3 annex_a_list_4 annex_a_list_5 annex_a_list_6 annex_a_list_7 annex_a_list_8 annex_a_list_9
             api appears approved asked_again assessment asylum_status at_least attendance awaited
-            awaiting_signatures awaits_ratification becomes_overdue beyond_end birth block body booking
+            awaiting_list awaiting_signatures awaits_ratification becomes_overdue beyond_end birth block body booking
             booking_moved calendar_feed cancelled cannot_be_known care_event carer case case_closed case_fact
-            case_reopened certain certificate chair changed changed_code changes checkpoints child
+            case_reopened case_system certain certificate chair changed changed_code changes checkpoints child
             child_id_ambiguous child_id_invalid child_id_shared child_not_used closed coded codes column_not_used
             comparison completed_late completed_on_time connected_person connected_placement connection
             consideration corrected council cover create_action created csc_adoptions csc_api csc_children
@@ -115,7 +115,7 @@ const LISTS: &[List] = &[
             ssd_cla_episodes ssd_cla_placement ssd_cla_previous_permanence ssd_cla_reviews ssd_involvements
             ssd_legal_status ssd_missing ssd_permanence ssd_person ssda903 staff stated stored_data_kept substitute
             succeeded superseded table_not_kept tables team text time_in_care timeout tls tracker tracker_entry
-            tracker_feedback tracker_move tracking uasc unchanged urgent urgent_decision value_not_used values
+            tracker_feedback tracker_move tracking uasc unchanged unknown urgent urgent_decision value_not_used values
             vanishes warning webhook weekly_list withdrawn withheld write writing wrong_child",
     },
     List {
@@ -194,7 +194,7 @@ const LISTS: &[List] = &[
             plan_assumed plan_is_none plans_absent plans_implausible plans_incomplete
             plans_not_declared quotation_mark_open record_not_in_extract record_withdrawn reference_assumed
             reference_changed removes_many_records required
-            restrictions_unmatched restrictions_unreadable restricts_many
+            restrictions_stopped restrictions_unmatched restrictions_unreadable restricts_many
             review_booked review_cancelled_not_readable
             review_cancelled_unknown review_not_held reviews_implausible role_not_allocated_worker row_contradicted
             row_end_invalid row_repeated row_start_invalid row_too_large row_too_long row_too_short

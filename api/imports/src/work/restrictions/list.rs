@@ -66,7 +66,13 @@ impl Restricted {
             for (number, cells) in &sheet.rows {
                 let text = plain::text(cells.get(place).map_or("", String::as_str));
                 let id = text.and_then(|it| {
-                    plain::reference(&it).map(str::to_owned).ok_or(Rule::ChildShortened)
+                    // A query that fails half-way can end its rows with the database's message.
+                    match it.split_whitespace().count() {
+                        ..=2 => {
+                            plain::reference(&it).map(str::to_owned).ok_or(Rule::ChildShortened)
+                        }
+                        _ => Err(Rule::ChildNoReference),
+                    }
                 });
                 match id {
                     Ok(id) if id.is_empty() => {}

@@ -113,6 +113,12 @@ impl Doubt {
     }
 }
 
+/// The notice that a council has stopped sending lists.
+pub(crate) fn stopped() -> Line {
+    let message = "These files say that your council no longer sends a list of restricted records. From now on a new case is open until a person restricts it.";
+    line(Severity::Warning, Action::KeptAsItStands).saying("restrictions_stopped", message)
+}
+
 /// The report's lines on the verdict, and on the cases that wait or no longer do.
 pub(crate) fn lines(verdict: ListVerdict, counts: &Counts) -> Vec<Line> {
     let mut lines = Vec::from_iter(verdict.doubt.and_then(Doubt::line));

@@ -74,12 +74,13 @@ on_both_databases!(
         database: &TestDatabase,
     ) {
         let council = Council::with_a_list(database).await;
-        let faulty: [(&str, Option<&[&str]>); 5] = [
+        let faulty: [(&str, Option<&[&str]>); 6] = [
             ("missing", None),
             ("empty", Some(&[])),
             ("unknown ids", Some(&["5555"])),
             ("another kind of id", Some(&["9"])),
             ("an unreadable id", Some(&["2", "3", "4", "7.8E+11"])),
+            ("a query that failed", Some(&["2", "3", "4", "Transaction was deadlocked"])),
         ];
         let mut night = children(30);
         for (number, (fault, ids)) in (1..).zip(faulty) {
@@ -101,7 +102,7 @@ on_both_databases!(
         council.set_restricted("105", true).await;
         let good = night.restricting(BY_LEGACY_ID, &["2", "3", "4", "9", "103"]);
         let report = council.partial(&good, 9).await;
-        assert!(text(&report.line("cases_cleared")["message"]).ends_with(": 4."));
+        assert!(text(&report.line("cases_cleared")["message"]).ends_with(": 5."));
         assert_eq!(council.restricted().await, ["103", "105", "2", "3", "4", "9"]);
         assert_eq!(council.causes("103").await, ["case_system"]);
         assert_eq!(council.causes("105").await, ["person"]);
@@ -182,7 +183,7 @@ on_both_databases!(
         assert_eq!(council.restricted().await, GOOD);
 
         let report = council.partial(&without_list(), 3).await;
-        assert!(report.problems().is_empty(), "{:#?}", report.lines);
+        assert_eq!(report.problems(), ["restrictions_stopped"]);
         let report = council.partial(&with_newcomer(), 4).await;
         assert!(!report.has("cases_waiting"));
         assert_eq!(council.restricted().await, GOOD);
