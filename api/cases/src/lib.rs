@@ -25,6 +25,7 @@ pub mod routes_external;
 mod routes_path;
 pub mod routes_search;
 pub mod service;
+pub mod setting_facts;
 pub mod single;
 pub mod store;
 mod store_other_reference;

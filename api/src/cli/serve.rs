@@ -2,7 +2,7 @@
 
 use std::net::TcpListener;
 
-use permanence_cases::protections::start::protect_all;
+use permanence_cases::retention::start::protect_all;
 use permanence_events::mail::Mailer;
 use permanence_http::app::{AppState, StartError};
 use permanence_imports::service::release_all;

@@ -3,9 +3,8 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_cases::facts::service;
-use permanence_cases::facts::service::NewFact;
 use permanence_cases::routes::CasePath;
+use permanence_cases::setting_facts::{NewFact, put_fact, withdraw_fact};
 use permanence_cases::views_warnings::RecordWarning;
 use permanence_cases::warnings;
 use permanence_core::FactName;
@@ -213,8 +212,7 @@ async fn put_case_fact(
     let new = NewFact { value, dated_on, source, note };
     let admits = version.0.map(admits);
     let case_id = path.case_id.into();
-    let fact =
-        service::put_fact(who.services(), &caller, case_id, name, admits, new, &dictionary).await?;
+    let fact = put_fact(who.services(), &caller, case_id, name, admits, new, &dictionary).await?;
     let view = match known::get_fact(who.services(), &caller, case_id, &fact.name).await {
         Ok(known) if known.known_on.is_none() => CaseFactView::from(&known),
         Ok(_) | Err(ServiceError::NotFound) => CaseFactView {
@@ -245,7 +243,7 @@ async fn withdraw_case_fact(
     let (name, _) = named(who.services(), &caller, &path.fact)?;
     let (case_id, admits) = (path.case_id.into(), admits(version));
     let reason = body.0.reason;
-    service::withdraw_fact(who.services(), &caller, case_id, name, admits, reason).await?;
+    withdraw_fact(who.services(), &caller, case_id, name, admits, reason).await?;
     Ok(NoContent)
 }
 

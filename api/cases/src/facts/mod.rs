@@ -1,6 +1,7 @@
 //! Facts about a case, named as in the council's dictionary.
 
 pub(crate) mod accounts;
+mod audited;
 pub mod care;
 pub mod child;
 pub mod complete;
@@ -18,7 +19,6 @@ mod plans;
 pub mod record;
 pub mod reports;
 pub(crate) mod said;
-pub mod service;
 pub mod sheet;
 mod silence;
 pub mod stated;

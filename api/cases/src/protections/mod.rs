@@ -11,6 +11,5 @@ pub mod lost;
 pub mod record;
 pub mod returned;
 pub mod service;
-pub mod start;
-mod store;
+pub(crate) mod store;
 pub mod store_causes;

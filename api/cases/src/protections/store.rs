@@ -79,7 +79,7 @@ pub(super) async fn author(
     Ok(found.into_iter().next().map(|(at, by)| (at.utc(), by)))
 }
 
-pub(super) async fn case_ids(
+pub(crate) async fn case_ids(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<CaseId>, StoreError> {

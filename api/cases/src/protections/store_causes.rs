@@ -1,19 +1,23 @@
 //! Finds cases by the causes of their restrictions, and the changes of these in the audit log.
 
+use std::collections::HashSet;
+
 use chrono::{DateTime, Utc};
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::CASE;
+use permanence_service::signs::Sign;
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::audit::record::CaseEvent;
-use permanence_store::ids::CaseId;
 use permanence_store::schema::cases;
 use permanence_store::{Conn, Row as _, StoreError, load};
 use serde::Deserialize;
+use serde_json::Value;
 
 use super::causes::Restriction;
+use crate::merged::with_duplicates;
 use crate::protections::access::service::RESTRICT;
 use crate::record::{Case, merged_into};
 use crate::store::CaseRow;
@@ -26,13 +30,15 @@ pub(crate) struct RestrictionChange {
     pub(crate) why: Option<String>,
     pub(crate) restricted: bool,
     pub(crate) restrictions: Vec<Restriction>,
+    /// Whether the records lacked an adoption then, and have one now.
+    pub(crate) precedes_adoption: bool,
 }
 
 /// The changes of one case's restrictions, oldest first.
 pub(crate) async fn restriction_changes(
     conn: &mut Conn,
     council: &CouncilCode,
-    id: CaseId,
+    case: &Case,
 ) -> Result<Vec<RestrictionChange>, StoreError> {
     #[derive(Default, Deserialize)]
     #[serde(default)]
@@ -40,14 +46,31 @@ pub(crate) async fn restriction_changes(
         restricted: bool,
         restrictions: Vec<Restriction>,
     }
-    let mut changes = Vec::new();
-    for CaseEvent { event, .. } in audit_changes_of_cases(conn, council, &[id]).await? {
-        let is_change = event.operation == RESTRICT && event.subject_kind == CASE.name;
-        let Some(document) = event.document.filter(|_| is_change) else { continue };
-        let State { restricted, restrictions } = serde_json::from_str(&document)?;
-        let (at, by, why) = (event.occurred_at, event.actor.id, event.why);
-        changes.push(RestrictionChange { at, by, why, restricted, restrictions });
+    let mut log = audit_changes_of_cases(conn, council, &with_duplicates(case)).await?;
+    log.sort_by_key(|it| it.event.seq);
+    let (mut changes, mut adoptions) = (Vec::new(), HashSet::new());
+    for CaseEvent { event, .. } in log {
+        let record: Value = serde_json::from_str(event.document.as_deref().unwrap_or("{}"))?;
+        match Sign::of_record(&event.subject_kind, &record).and_then(|it| it.adopted()) {
+            Some(_) => adoptions.insert(event.subject_id),
+            None => event.document.is_some() && adoptions.remove(&event.subject_id),
+        };
+        let is_own = event.subject_kind == CASE.name && event.case_id == Some(case.id);
+        if is_own && event.operation == RESTRICT && event.document.is_some() {
+            let State { restricted, restrictions } = State::deserialize(record)?;
+            let (at, by, why) = (event.occurred_at, event.actor.id, event.why);
+            let precedes_adoption = adoptions.is_empty();
+            changes.push(RestrictionChange {
+                at,
+                by,
+                why,
+                restricted,
+                restrictions,
+                precedes_adoption,
+            });
+        }
     }
+    changes.iter_mut().for_each(|it| it.precedes_adoption &= !adoptions.is_empty());
     Ok(changes)
 }
 
@@ -62,7 +85,7 @@ pub async fn restricted_by_imports(
 }
 
 /// The cases that a version before 2.0 has restricted.
-pub(super) async fn restricted_without_cause(
+pub(crate) async fn restricted_without_cause(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<Case>, StoreError> {

@@ -7,6 +7,7 @@
 pub mod record;
 pub mod sealing;
 pub mod service;
+pub mod start;
 pub mod views;
 
 pub use crate::protections::holds::service::{has_any_hold, is_on_hold};

@@ -29,9 +29,9 @@ use crate::store::case_list_by_ids;
 
 const REASON: &str = "Sealed after the adoption order.";
 
-/// How the seal of a case differs from its records.
+/// What a case needs if its seal does not fit its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Unsealed {
+pub enum SealNeed {
     /// The server seals it.
     Due,
     /// It is open, and a person decides: the order has no date, or the child is back in care.
@@ -40,25 +40,26 @@ pub enum Unsealed {
     Unfounded,
 }
 
-/// Those of the cases whose seal differs from their records, unless a person has lifted it.
-pub async fn unsealed(
+/// The needs of those cases that have one. There is none if a person has lifted the seal.
+pub async fn seal_needs(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[Case],
-    settings: RetentionSettings,
     today: NaiveDate,
-) -> Result<HashMap<CaseId, Unsealed>, StoreError> {
+) -> Result<HashMap<CaseId, SealNeed>, StoreError> {
     let mut found = HashMap::new();
     if cases.is_empty() {
         return Ok(found);
     }
-    for (case, it) in cases.iter().zip(of_cases(conn, council, cases, settings, today).await?) {
+    // The periods have no bearing on the adoption.
+    let retentions = of_cases(conn, council, cases, RetentionSettings::default(), today).await?;
+    for (case, it) in cases.iter().zip(retentions) {
         let is_sealed = case.restriction(RestrictionCause::Adoption).is_some();
         // The server's start gives an earlier version's restriction its cause, which may be the seal.
         let lacks_cause = case.restricted && case.restrictions.is_empty();
         let state = match it.life.adopted {
             _ if merged_into(case).is_some() || lacks_cause => None,
-            None => is_sealed.then_some(Unsealed::Unfounded),
+            None => is_sealed.then_some(SealNeed::Unfounded),
             Some(adopted) if is_sealed || adopted.day() > Some(today) => None,
             Some(adopted) => without_seal(conn, council, case, adopted, today).await?,
         };
@@ -73,7 +74,7 @@ async fn without_seal(
     case: &Case,
     adopted: Adopted,
     today: NaiveDate,
-) -> Result<Option<Unsealed>, StoreError> {
+) -> Result<Option<SealNeed>, StoreError> {
     // Without the day of an order, the adoption may be a misread text, or only planned. A restriction would take a child who has
     // returned to care off the lists of their team.
     let is_doubtful = match adopted.day() {
@@ -83,13 +84,13 @@ async fn without_seal(
     if is_doubtful && case.restricted {
         return Ok(None);
     }
-    let changes = restriction_changes(conn, council, case.id).await?;
+    let changes = restriction_changes(conn, council, case).await?;
     let is_lifted = changes.iter().tuple_windows().any(|(before, after)| {
         let is_by_person = !after.restricted && after.by != JOBS_ACTOR;
-        let is_after_order = Some(local_day(after.at)) >= adopted.day();
+        let is_after_order = Some(local_day(after.at)) >= adopted.day() && !after.precedes_adoption;
         is_by_person && is_after_order && (is_doubtful || may_be_seal(before))
     });
-    let state = if is_doubtful { Unsealed::Doubtful(adopted) } else { Unsealed::Due };
+    let state = if is_doubtful { SealNeed::Doubtful(adopted) } else { SealNeed::Due };
     Ok((!is_lifted).then_some(state))
 }
 
@@ -117,7 +118,7 @@ async fn is_back_in_care(
 }
 
 /// Those of some cases that the server must seal. It loads only the cases with an order.
-pub(crate) async fn due(
+pub(super) async fn due(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &[CaseId],
@@ -133,8 +134,8 @@ pub(crate) async fn due(
     }
     let mut cases = case_list_by_ids(conn, council, &ids).await?;
     cases.retain(|it| it.restriction(RestrictionCause::Adoption).is_none());
-    let found = unsealed(conn, council, &cases, RetentionSettings::default(), today).await?;
-    cases.retain(|it| found.get(&it.id) == Some(&Unsealed::Due));
+    let found = seal_needs(conn, council, &cases, today).await?;
+    cases.retain(|it| found.get(&it.id) == Some(&SealNeed::Due));
     cases.sort_by_key(|it| it.id);
     Ok(cases)
 }
@@ -203,7 +204,7 @@ pub async fn undo_seals_in_txn(
     cases.retain(|case| {
         case.restriction(RestrictionCause::Adoption).is_some_and(|it| it.hidden_by_import == import)
     });
-    let found = unsealed(tx, council, &cases, RetentionSettings::default(), local_day(now)).await?;
+    let found = seal_needs(tx, council, &cases, local_day(now)).await?;
     for mut case in cases.into_iter().filter(|it| found.contains_key(&it.id)) {
         case.lift(RestrictionCause::Adoption);
         store_in_txn(tx, &server, now, case, "The import of the adoption was undone.").await?;

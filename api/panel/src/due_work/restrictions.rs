@@ -67,7 +67,7 @@ fn by_import(cases: &[Case], today: NaiveDate) -> Vec<Wanted> {
     }
     let of_import = |(import, (on, count)): (&String, (NaiveDate, usize))| {
         let text = format!(
-            "Cases that staff could open until the import of {} restricted them: {count}. They have left their managers' lists. Find them under the restricted cases by that day. Lift each restriction that is wrong, and complete this task.",
+            "Cases that staff could open until the import of {} restricted them: {count}. They have left their managers' lists. Find them under the restricted cases by that day. Lift each restriction that is wrong, unless the case has another cause too, and complete this task.",
             long_date(on)
         );
         task(CHECK_IMPORTED, import, text, today)

@@ -57,6 +57,9 @@ pub const RESTORE_SYNC: &str = "restore_sync";
 /// The head of service checks the protections that the destruction log has put back.
 pub const CHECK_RESTORED: &str = "check_restored_protections";
 
+/// The tasks about access that can be completed without access to the case.
+pub(crate) const ACCESS_CHECKS: [&str; 2] = [CHECK_ACCESS, CHECK_SEAL];
+
 /// The tasks that those who manage access get even if the case is hidden from them. Reports do not count them.
 pub const ABOUT_ACCESS: [&str; 4] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD, CHECK_SEAL];
 

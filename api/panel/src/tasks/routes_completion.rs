@@ -18,7 +18,7 @@ use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::judgement::load_any;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
-    CHECK_ACCESS, Disclosure, FollowUp, FollowUpDetails, FollowUpKind,
+    ACCESS_CHECKS, Disclosure, FollowUp, FollowUpDetails, FollowUpKind,
 };
 use crate::follow_ups::routes::{FollowUpPath, shown};
 use crate::follow_ups::service::get as up_to_date;
@@ -207,7 +207,7 @@ async fn permitted(
     if let Some(manager) = who.if_permitted::<scope::AccessManage>().await? {
         let context = manager.context()?;
         let task = load_any(&context, id).await?;
-        if task.code == *CHECK_ACCESS {
+        if ACCESS_CHECKS.contains(&task.code.as_str()) {
             return Ok((context, task));
         }
     }

@@ -21,7 +21,7 @@ use super::views_schema::schema;
 use crate::decisions::ratification::steps_to_ratify;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpState};
+use crate::follow_ups::record::{ACCESS_CHECKS, FollowUp, FollowUpState};
 use crate::follow_ups::stand_ins::without_minutes;
 use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
@@ -125,7 +125,7 @@ impl TaskView {
                     Operations::of([(
                         COMPLETE,
                         Right::AccessManage,
-                        task.follow_up.code == *CHECK_ACCESS,
+                        ACCESS_CHECKS.contains(&task.follow_up.code.as_str()),
                     )]),
                 );
             }

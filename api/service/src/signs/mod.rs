@@ -42,7 +42,7 @@ pub(crate) fn day_in(record: &Value, member: &str) -> Option<NaiveDate> {
 
 impl Sign {
     /// From a record of this kind as the audit log has it.
-    pub(crate) fn of_record(kind: &str, record: &Value) -> Option<Self> {
+    pub fn of_record(kind: &str, record: &Value) -> Option<Self> {
         let (kind, content) = match kind {
             _ if day_in(record, "withdrawnOn").is_some() => return None,
             "care_event" => (record.get("kind")?.as_str()?, "details"),

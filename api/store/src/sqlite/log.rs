@@ -10,8 +10,10 @@ use diesel::RunQueryDsl as _;
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Integer;
 
-use super::{LOG_TARGET, SqliteConn, SqlitePool};
+use super::{SqliteConn, SqlitePool};
 use crate::{Conn, StoreError};
+
+const LOG_TARGET: &str = "permanence_api::store::sqlite::log";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum LogState {

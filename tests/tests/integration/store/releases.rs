@@ -12,8 +12,8 @@ use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use super::releases_responses::{
-    changed, kind_of_deleted_list, lost, mark_recommendations, name_successors, take_chairs_access,
-    take_later_work, without_other_child,
+    changed, kind_of_deleted_list, lost, mark_recommendations, name_successors, reword,
+    take_chairs_access, take_later_work, without_other_child, without_seal,
 };
 use crate::databases::TestDatabase;
 use crate::support::moving::moved;
@@ -68,6 +68,8 @@ const FORMAT_16: Release = Release {
         ("tasks submit_missing_papers", 1),
     ],
 };
+/// The adopted child in the database of format 16, whose case today's server seals.
+const ADOPTED: &str = "203";
 /// It was dumped during two uploads. Its restricted cases have grants with and without the prefix `with-post:`.
 const FORMAT_19: Release = Release {
     commit: "9dffcb37",
@@ -184,6 +186,15 @@ fn reader(app: &TestApp, release: &Release) -> String {
     app.mint("reader", release.councils, &[roles.as_slice(), release.roles].concat(), &[], 3600)
 }
 
+/// Gives that user access to the case of [`ADOPTED`], and returns its id.
+async fn admit_to_adopted(app: &TestApp, release: &Release) -> String {
+    let head = app.client_with("derby", &reader(app, release));
+    let case = id(&head.find_case(ADOPTED).await);
+    let grant = json!({ "person": "reader", "reason": "To compare the records." });
+    head.post(&format!("/cases/{case}/access"), grant).created().await;
+    case
+}
+
 /// Removes the differences that come from a correction of an earlier release.
 fn remove_corrections(found: &mut Vec<String>, release: &Release) {
     // One child's sync has the start `S` directly after an episode with `X1`, which no longer restarts the time in care.
@@ -235,8 +246,13 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     let is_before_1_4 = release.commit != RELEASE_1_4.commit;
     mark_recommendations(&mut answers);
     let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
+    let sealed = match release.commit == FORMAT_16.commit {
+        true => Some(admit_to_adopted(&app, release).await),
+        false => None,
+    };
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;
+        sealed.iter().for_each(|case| without_seal(path, then, case));
         name_successors(path, then, release.format);
         let mut later = take_later_work(path, then, &mut now);
         if is_before_1_4 {
@@ -246,6 +262,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
             *later_work.entry(entry).or_insert(0) += 1;
         }
         if !is_before_1_4 {
+            reword(then);
             changed(then, &now, path, &mut found);
             continue;
         }
@@ -269,6 +286,9 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         remove_corrections(&mut found, release);
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+    if let Some(case) = sealed {
+        assert_eq!(get(&format!("/cases/{case}")).await["restricted"], true);
+    }
     let later_work: Vec<_> =
         later_work.iter().map(|(entry, count)| (entry.as_str(), *count)).collect();
     assert_eq!(later_work, release.later_work);
@@ -311,6 +331,9 @@ async fn each_upgraded_database_moves_to_postgres() {
         };
         let (source, home) = (TestDatabase::empty_sqlite(), tempfile::tempdir().unwrap());
         let app = upgraded(source.clone(), &release, "sqlite").await;
+        if release.commit == FORMAT_16.commit {
+            admit_to_adopted(&app, &release).await;
+        }
         app.run_jobs().await.unwrap();
         let before = read(&app).await;
         drop(app);

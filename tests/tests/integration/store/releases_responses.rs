@@ -66,6 +66,42 @@ pub(super) fn take_chairs_access(then: &mut Value, now: &mut Value) -> Vec<Strin
     loses.map(|it| named("loses", it)).chain(gains.map(|it| named("gains", it))).collect()
 }
 
+/// Takes out of a list what the seal of this case changes: the case's version, and the task that proposed the seal.
+pub(super) fn without_seal(path: &str, then: &mut Value, case: &str) {
+    let Some(items) = then.get_mut("items").and_then(Value::as_array_mut) else { return };
+    let is_proposal = |it: &Value| it["caseId"] == case && it["code"] == "seal_adopted_case";
+    items.retain(|it| path != "/tasks" || !is_proposal(&it["followUp"]));
+    for item in items {
+        let changed: &[&str] = match &*item {
+            it if it["id"] == case => &["restricted", "etag", "version", "updatedAt"],
+            it if is_proposal(it) => &["status", "operations", "etag", "version", "updatedAt"],
+            _ => &[],
+        };
+        item.as_object_mut()
+            .into_iter()
+            .for_each(|it| it.retain(|name, _| !changed.contains(&name.as_str())));
+    }
+}
+
+/// Gives a response of 1.4.0 today's words. A grant for an unknown person no longer has a warning.
+pub(super) fn reword(then: &mut Value) {
+    const REWORDED: [(&str, &str); 2] = [
+        (
+            "Check the protections that the server has put back",
+            "Check the restrictions and holds after a restore",
+        ),
+        (
+            "No person or user is known by this id, or several have this name. It applies only to a token with exactly this subject. If that is wrong, revoke it and give the user id.",
+            "No known user has this id, so the person may still see the case. Add them to the staff, and exclude them again.",
+        ),
+    ];
+    let text = REWORDED.iter().fold(then.to_string(), |text, (old, new)| text.replace(old, new));
+    *then = serde_json::from_str(&text).unwrap();
+    for grant in then.get_mut("access").and_then(Value::as_array_mut).into_iter().flatten() {
+        grant["findings"] = json!([]);
+    }
+}
+
 /// Finds members of a response of 1.4.0 that are missing or different in `now`. Additional members are allowed.
 pub(super) fn changed(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
     match (then, now) {

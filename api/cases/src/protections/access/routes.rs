@@ -127,7 +127,8 @@ async fn get_case_restriction(
 ///
 /// A restricted case and all its records are hidden from everyone without access to it, whatever their role: they look like
 /// records that do not exist. Reports still count the child. With `restricted` set to false, every cause of the restriction
-/// ends, and everyone with the usual permissions can read the case again. With true, no import can lift it.
+/// ends, and everyone with the usual permissions can read the case again. With true, no import can lift it. A sealed case that
+/// also waits for a list of restricted records loses only that cause, and needs a second request.
 ///
 /// When a user saves a record of a sitting, such as its minutes, the parts about a child who is hidden from them stay unchanged.
 ///

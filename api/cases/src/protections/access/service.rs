@@ -81,21 +81,33 @@ pub async fn set(
     let changed = services.work(caller).write(async move |unit| {
         let mut case = current(Some(unmerged_in_txn(unit, case_id).await?), &admits)?;
         let (is_new, before) = (!case.restricted || is_waiting(&case), case.clone());
+        let is_sealed_and_waiting = [RestrictionCause::Adoption, RestrictionCause::AwaitingList]
+            .into_iter()
+            .all(|cause| case.restriction(cause).is_some());
         match restricted {
             true => case
                 .restrict(causes::Restriction::new(RestrictionCause::Person, local_day(unit.now))),
+            // A person who clears the waiting cases has not decided about an adoption.
+            false if is_sealed_and_waiting => case.lift(RestrictionCause::AwaitingList),
             false => case.lift_all(),
         }
         if case != before {
             case = unit.update(case, Some(reason.clone())).await?;
         }
-        let access = admit(unit, &case, people.as_deref(), is_new, &reason).await?;
+        let access = match restricted {
+            true => admit(unit, &case, people.as_deref(), is_new, &reason).await?,
+            false => guard_of(unit.tx, unit.council, case_id, unit.now)
+                .await?
+                .current()
+                .cloned()
+                .collect(),
+        };
         Ok(Restriction { case, access })
     });
     logged(services, &caller.council, changed).await
 }
 
-/// Gives these people access if the case is restricted, or else its social worker while they have that post. A new restriction
+/// Gives these people access to a restricted case, or else its social worker while they have that post. A new restriction
 /// leaves out the named staff who are not among these people. Returns the current access and exclusions.
 pub(crate) async fn admit(
     unit: &mut Unit<'_>,
@@ -121,7 +133,7 @@ pub(crate) async fn admit(
         with_post.grant.ends_with_post = true;
         wanted.push(with_post);
     }
-    for new in wanted.into_iter().filter(|_| case.restricted) {
+    for new in wanted {
         if access.iter().all(|one| one.person != new.person || one.loan.is_some()) {
             unit.create(&new, None).await?;
             access.extend(new.is_current(unit.now).then_some(new));

@@ -5,6 +5,7 @@ use permanence_cases::facts::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::stated::Stated;
 use permanence_cases::merged::entered_at;
+use permanence_cases::protections::causes::RestrictionCause;
 use permanence_core::care::Timeline;
 use permanence_core::contract::Papers;
 use permanence_core::contract::fact;
@@ -257,11 +258,14 @@ fn is_due_from(rule: &Rule, occasion: NaiveDate, start: NaiveDate) -> bool {
 }
 
 /// Whether the weekly list has the child as overdue. A closed case that is in doubt counts too, because its worker may have closed it.
+/// So does a sealed one, because a wrong code can look like an adoption.
 async fn is_overdue(context: &CouncilContext, file: &ChildFile<'_>) -> Result<bool, ServiceError> {
     let (today, Some(child)) = (file.today, file.child) else { return Ok(false) };
     let sheet = child.open_work(file.policy.dictionary(), today)?;
-    if !file.is_open() {
-        return Ok(sheet.care(today).doubt().is_some());
+    let is_in_doubt = sheet.care(today).doubt().is_some();
+    let is_sealed = file.case.restriction(RestrictionCause::Adoption).is_some();
+    if !file.is_open() || (is_in_doubt && is_sealed) {
+        return Ok(is_in_doubt);
     }
     let (facts, _) = sheet.facts_and_rejected();
     let situation = Situation::of(&facts);

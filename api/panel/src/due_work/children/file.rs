@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
 use permanence_cases::imported::Unsettled;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::retention::sealing::Unsealed;
+use permanence_cases::retention::sealing::SealNeed;
 use permanence_core::rulebook::Policy;
 use permanence_service::case_people::CasePerson;
 use permanence_service::rights::Role;
@@ -31,7 +31,7 @@ pub(super) struct ChildFile<'a> {
     pub(super) stored: &'a [Task],
     /// Loaded only if the case is restricted, or the rulebook can start or complete one of the child's tasks.
     pub(super) child: Option<&'a Child>,
-    pub(super) unsealed: Option<Unsealed>,
+    pub(super) seal_need: Option<SealNeed>,
     /// The sittings, decisions, people and guards to which the child's records refer.
     pub(super) panel: &'a PanelFile,
     /// Only for a child with work that waits for a sitting.

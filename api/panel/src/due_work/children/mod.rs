@@ -17,7 +17,7 @@ use file::ChildFile;
 use futures_util::future::LocalBoxFuture;
 use kinds::KINDS;
 use page::Page;
-use permanence_cases::retention::sealing::{Unsealed, seal};
+use permanence_cases::retention::sealing::{SealNeed, seal};
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -89,7 +89,7 @@ fn update_page<'a>(
         let (page, mut changed) = (Page::load(context, ids).await?, Vec::new());
         for mut file in page.files() {
             let id = file.case.id;
-            if file.unsealed.take_if(|it| *it == Unsealed::Due).is_some() {
+            if file.seal_need.take_if(|it| *it == SealNeed::Due).is_some() {
                 changed.push((id, true));
                 match seal(&context.services, &context.caller, vec![id]).await {
                     // The case has changed. The next request looks again.

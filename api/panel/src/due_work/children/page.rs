@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::imported::Unsettled;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::retention::sealing::{Unsealed, unsealed};
+use permanence_cases::retention::sealing::{SealNeed, seal_needs};
 use permanence_core::CouncilCode;
 use permanence_core::contract::tasks::is_due_at_sitting;
 use permanence_core::rulebook::Policy;
@@ -39,7 +39,7 @@ pub(super) struct Page<'a> {
     policy: &'a Policy,
     panel: PanelFile,
     children: HashMap<CaseId, Child>,
-    unsealed: HashMap<CaseId, Unsealed>,
+    seal_needs: HashMap<CaseId, SealNeed>,
     diary: Diary,
     roles_used: HashMap<String, Vec<Role>>,
     left_by_move: LeftByMove,
@@ -55,18 +55,17 @@ impl<'a> Page<'a> {
     ) -> Result<Self, ServiceError> {
         let (today, now) = (context.services.today(), context.services.now());
         let (policy, file) = (context.policy(today)?, PanelFile::of_cases(ids.iter().copied()));
-        let settings = context.services.retention(&context.caller.council);
         let first = context.work().list(async move |conn, caller| {
             let parts = [Part::Bookings, Part::Tasks, Part::Cases, Part::Guards(now)];
             let file = file.load(conn, &caller.council, parts).await?;
             let people = if file.guards.is_empty() { Part::Assignees } else { Part::People };
             let file = file.load(conn, &caller.council, [people]).await?;
             let cases: Vec<Case> = file.cases.values().cloned().collect();
-            let unsealed = unsealed(conn, &caller.council, &cases, settings, today).await?;
+            let seal_needs = seal_needs(conn, &caller.council, &cases, today).await?;
             let moved = left_by_move(conn, &caller.council, &cases, today).await?;
-            Ok::<_, StoreError>((file, unsealed, moved))
+            Ok::<_, StoreError>((file, seal_needs, moved))
         });
-        let (mut panel, unsealed, left_by_move) = first.await?;
+        let (mut panel, seal_needs, left_by_move) = first.await?;
         let unsettled: HashMap<_, _> =
             panel.cases.values().filter_map(|it| Some((it.id, Unsettled::of(it)?))).collect();
         let with_rows = unsettled.values().filter_map(|it| it.rows.as_ref());
@@ -75,7 +74,7 @@ impl<'a> Page<'a> {
         let plans_all = rules_with_occasion(policy).next().is_some() || has_signatures(policy);
         let mut ids: Vec<CaseId> = panel.cases.keys().copied().collect();
         ids.retain(|id| {
-            let is_special = unsealed.contains_key(id)
+            let is_special = seal_needs.contains_key(id)
                 || left_by_move.contains_key(id)
                 || unsettled.contains_key(id)
                 || panel.guards.contains_key(id);
@@ -118,7 +117,7 @@ impl<'a> Page<'a> {
             policy,
             panel,
             children,
-            unsealed,
+            seal_needs,
             diary,
             roles_used,
             left_by_move,
@@ -134,7 +133,7 @@ impl<'a> Page<'a> {
             bookings: self.panel.bookings(case.id),
             stored: self.panel.tasks(case.id),
             child: self.children.get(&case.id),
-            unsealed: self.unsealed.get(&case.id).copied(),
+            seal_need: self.seal_needs.get(&case.id).copied(),
             panel: &self.panel,
             diary: &self.diary,
             roles_used: &self.roles_used,

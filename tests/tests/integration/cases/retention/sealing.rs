@@ -100,6 +100,37 @@ on_both_databases!(
         assert_eq!(asked(&council, HEAD, "check_seal").await, [case.as_str()]);
         council.restrict(&case, false).await;
         assert!(asked(&council, HEAD, "check_seal").await.is_empty());
+
+        // That was no decision about the order, which was true after all.
+        let again = council.episode(&case, "2024-01-11", ADOPTED).await;
+        assert!(is_restricted(&council, &case).await);
+        let body = json!({ "withdrawnOn": "2026-03-02", "why": "Entered twice." });
+        council.patch(Role::SocialWorker, &again, body).await.expect(200);
+        let task = council.get(HEAD, "/tasks?mine=true&code=check_seal").items().await.remove(0);
+        assert_eq!(task["followUp"]["operations"], json!(["completeTask"]));
+        council.post(HEAD, &format!("/follow-ups/{}/completion", id(&task)), json!({})).ok().await;
+        assert!(asked(&council, HEAD, "check_seal").await.is_empty());
+        assert!(is_restricted(&council, &case).await);
+    }
+
+    async fn an_order_for_a_child_who_stays_in_care_reaches_the_head(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let case = council.case("CH-1", Some("2020-05-04")).await;
+        council.episode(&case, "2026-02-20", None).await;
+        let clerk = council.0.client("derby", Role::PanelAdministrator);
+        clerk.fact(&case, "adoptionOrderOn", "2026-02-27").success().await;
+        assert_eq!(asked(&council, HEAD, "oversee_restricted_child").await, [case.as_str()]);
+    }
+
+    async fn ending_the_wait_for_a_list_keeps_the_seal(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let list = ("restricted.csv", "restricted_legacy_id\nUNKNOWN\n");
+        council.import(&[("header.csv", HEADER), ("episodes.csv", EPISODES), list]).await;
+        let case = restricted(&council).await.remove(0);
+        council.restrict(&case, false).await;
+        assert!(council.references(Role::LegalAdviser, "").await.is_empty());
+        council.restrict(&case, false).await;
+        assert_eq!(council.references(Role::LegalAdviser, "").await, ["NEW"]);
     }
 
     async fn a_task_proposes_sealing_while_it_is_needed(database: &TestDatabase) {
@@ -229,15 +260,14 @@ on_both_databases!(
 
     async fn a_sealed_child_is_still_counted_and_imported(database: &TestDatabase) {
         let council = Council::new(database).await;
-        // A report hides numbers below five from a caller who cannot see the children.
-        let six = |file: &str| {
+        let four = |file: &str| {
             let (heading, rows) = file.split_once('\n').unwrap();
             let copy = |to: &str| {
                 rows.replace("OLD", &format!("OLD{to}")).replace("NEW", &format!("NEW{to}"))
             };
-            format!("{heading}\n{}", ["A", "B", "C"].map(copy).concat())
+            format!("{heading}\n{}", ["A", "B"].map(copy).concat())
         };
-        let [header, episodes, decisions] = [HEADER, EPISODES, DECISIONS].map(six);
+        let [header, episodes, decisions] = [HEADER, EPISODES, DECISIONS].map(four);
         let placed = ("placed_for_adoption.csv", decisions.as_str());
         council.import(&[("header.csv", &header), ("episodes.csv", &episodes), placed]).await;
         let counted = async || {
@@ -246,11 +276,14 @@ on_both_databases!(
             let mut all = groups.flat_map(|group| group["figures"].as_array().unwrap());
             all.find(|figure| figure["code"] == "a10_counted").unwrap()["count"].clone()
         };
-        assert_eq!(counted().await, 6);
+        assert_eq!(counted().await, 4);
 
         assert!(proposed(&council, HEAD).await.is_empty());
         assert!(council.references(HEAD, "adopted=true").await.is_empty());
-        assert_eq!(counted().await, 6);
+        assert!(!council.get(HEAD, "/reports/national_measures").await.text.contains("NEWA"));
+        // A small number is hidden once a person has restricted one of its children.
+        council.restrict(&restricted(&council).await[0], true).await;
+        assert_eq!(counted().await, Value::Null);
 
         let more = format!("{header}NEXT,1,01/02/2022\n");
         let episodes = format!("{episodes}NEXT,01/02/2026,S,C2,N1,U6,PR1,,\n");

@@ -27,6 +27,18 @@ async fn assert_believed(pilot: &Pilot, reference: &str, fits: bool, place: &str
     assert_eq!(pilot.codes("tracker", reference).await.is_empty(), fits, "{place}");
 }
 
+/// Lifts the seal, if the case has one. The head of service must have been asked about an adoption that does not fit.
+async fn lift_seal(pilot: &Pilot, fits: bool, place: &str) {
+    let head = pilot.by(Role::HeadOfService);
+    for sealed in head.all("/restricted-cases").await {
+        let asked = head.all("/tasks?mine=true&code=oversee_restricted_child").await;
+        assert_eq!(asked.is_empty(), fits, "{place}");
+        let path = format!("/cases/{}/restriction", sealed["caseId"].as_str().unwrap());
+        let lift = json!({ "restricted": false, "reason": "To check the records." });
+        head.put(&path, lift).if_match("*").await.expect(200);
+    }
+}
+
 #[tokio::test]
 async fn a_reason_must_fit_the_age_the_status_and_the_placement_by_every_way_in() {
     for way in WAYS {
@@ -39,6 +51,9 @@ async fn a_reason_must_fit_the_age_the_status_and_the_placement_by_every_way_in(
             child["dateOfBirth"] = born.into();
             pilot.deliver(way, &child).await;
             let place = format!("{reason} after {codes} by {way:?}");
+            if ["E11", "E12"].contains(&reason) {
+                lift_seal(&pilot, fits, &place).await;
+            }
             assert_believed(&pilot, "CH-1", fits, &place).await;
             assert_eq!(
                 pilot.case("CH-1").await["status"] == "closed",

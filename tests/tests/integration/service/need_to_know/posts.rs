@@ -54,7 +54,13 @@ on_both_databases!(
 
     async fn only_those_who_can_seal_a_case_can_close_the_task_to_seal_it(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
-        day.child("Wren", json!({ "careEvents": [admission(Some(("2026-03-01", "E11")))] })).await;
+        let adoption = crate::service::need_to_know::episode(
+            "2023-01-09",
+            "S",
+            "A6",
+            Some(("2024-03-01", "E11")),
+        );
+        day.child("Wren", json!({ "careEvents": [adoption, admission(None)] })).await;
         let task = format!("/follow-ups/{}", id(&tasks(&day.head, "seal_adopted_case").await[0]));
         let (worker, reason) = (day.worker("sw-Wren"), json!({ "reason": "Not needed." }));
         for request in [

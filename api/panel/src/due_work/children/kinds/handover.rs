@@ -22,14 +22,13 @@ fn settle_worker(file: &ChildFile<'_>, open: &Unsettled) -> Option<Wanted> {
     let rows = open.rows.as_ref()?;
     let name = |id: &String| file.panel.person(id).map_or_else(|| id.clone(), |it| it.name.clone());
     let text = format!(
-        "The case system names more than one social worker for this child. {} has the case, and not {}. If that is right, complete this task. If not, change the child's social worker. Then have the wrong allocation ended in the case system.",
+        "The case system names more than one social worker for this child. {} has the case, and not {}. If that is right, complete this task. If not, change the social worker in the child's details. Then have the wrong allocation ended in the case system.",
         name(&rows.kept),
         rows.workers.iter().filter(|it| **it != rows.kept).map(name).join(" or ")
     );
     let draft =
         Draft::own(SETTLE_WORKER, allocator(file.case), file.today.checked_add_days(A_WEEK)?)?;
-    let draft = draft.saying(text).done_by("updateCase");
-    let mut task = draft.since(rows.since, Origin::from(file.case), Returns::Never);
+    let mut task = draft.saying(text).since(rows.since, Origin::from(file.case), Returns::Never);
     task.updates_details = true;
     Some(task)
 }

@@ -1,7 +1,7 @@
 //! The tasks by which those who manage access learn that a case has a new reader, or that a restricted child is overdue.
 
 use itertools::Itertools as _;
-use permanence_cases::protections::causes::is_waiting;
+use permanence_cases::protections::causes::{RestrictionCause, is_waiting};
 use permanence_core::tasks::{Closer, Returns};
 use permanence_service::access::readers::Guard;
 use permanence_service::fact_sheet::local_day;
@@ -48,7 +48,14 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
         }));
     }
     if file.answers.is_overdue && !is_overseen(file, guard) {
-        let text = "This restricted child is overdue, and is on no manager's weekly list. Give access to their manager or yourself.";
+        let text = match case.restriction(RestrictionCause::Adoption) {
+            Some(_) => {
+                "This sealed child is overdue, or their records do not fit an adoption, and they are on no manager's weekly list. Give access to their manager or yourself."
+            }
+            None => {
+                "This restricted child is overdue, and is on no manager's weekly list. Give access to their manager or yourself."
+            }
+        };
         wanted.extend(task(OVERSEE_CHILD, "grantCaseAccess", text.to_owned(), Returns::AfterAWeek));
     }
     wanted

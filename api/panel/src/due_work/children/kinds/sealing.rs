@@ -3,7 +3,7 @@
 use permanence_cases::imported::LEFT_CARE;
 use permanence_cases::merged::entered_at;
 use permanence_cases::protections::causes::RestrictionCause;
-use permanence_cases::retention::sealing::Unsealed;
+use permanence_cases::retention::sealing::SealNeed;
 use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_core::retention::Adopted;
 use permanence_core::tasks::Returns;
@@ -19,16 +19,16 @@ pub(super) const KIND: Kind =
     Kind { codes: &[SEAL_CASE, CHECK_SEAL], wanted: |file, _| Vec::from_iter(wanted(file)) };
 
 fn wanted(file: &ChildFile<'_>) -> Option<Wanted> {
-    match file.unsealed? {
-        Unsealed::Doubtful(adopted) => proposal(file, adopted),
-        Unsealed::Unfounded if file.is_open() => check(file),
-        Unsealed::Unfounded | Unsealed::Due => None,
+    match file.seal_need? {
+        SealNeed::Doubtful(adopted) => proposal(file, adopted),
+        SealNeed::Unfounded if file.is_open() => check(file),
+        SealNeed::Unfounded | SealNeed::Due => None,
     }
 }
 
 fn check(file: &ChildFile<'_>) -> Option<Wanted> {
     let sealed_on = file.case.restriction(RestrictionCause::Adoption)?.on;
-    let text = "The adoption for which this case was sealed has been corrected or withdrawn, and the child's team still cannot see the case. If the adoption was a mistake, lift the restriction. Otherwise complete this task.";
+    let text = "The adoption for which this case was sealed is no longer in its records: it was corrected or withdrawn, or a restore has lost it. The child's team still cannot see the case. Lift the restriction only if the child was not adopted. Otherwise have the adoption recorded again, or complete this task.";
     let draft = Draft::own(CHECK_SEAL, Role::HeadOfService.as_str(), file.today)?.saying(text);
     Some(draft.since(sealed_on, Origin::from(file.case), Returns::Never))
 }
@@ -46,7 +46,15 @@ fn proposal(file: &ChildFile<'_>, adopted: Adopted) -> Option<Wanted> {
     }
     // The law sets no date, so the task is never overdue.
     let draft = Draft { due_on: None, ..Draft::own(SEAL_CASE, Role::HeadOfService.as_str(), on)? };
-    Some(draft.done_by("setCaseRestriction").since(
+    let text = match adopted {
+        Adopted::On(_) => {
+            "This child was adopted, and is back in care. The server has not sealed the case, because their team would lose it. Restrict it and give the team access, or drop this task."
+        }
+        Adopted::Undated => {
+            "This child's records show an adoption, but not the day of the order, so the server has not sealed the case. Have that day recorded, or restrict the case."
+        }
+    };
+    Some(draft.saying(text).done_by("setCaseRestriction").since(
         on,
         Origin::from(case),
         Returns::UnlessCancelled,

@@ -7,14 +7,16 @@ use permanence_store::audit::audit_councils;
 use permanence_store::of_cases::CASES;
 use permanence_store::{Conn, StoreError};
 
-use super::causes::{BY_CASE_SYSTEM, Restriction, RestrictionCause, store_in_txn};
-use super::returned::LOG_ACTOR;
-use super::service::log_changes;
-use super::store::case_ids;
-use super::store_causes::{RestrictionChange, restricted_without_cause, restriction_changes};
+use super::sealing::{due, seal};
 use crate::imported::details_of;
+use crate::protections::causes::{BY_CASE_SYSTEM, Restriction, RestrictionCause, store_in_txn};
+use crate::protections::returned::LOG_ACTOR;
+use crate::protections::service::log_changes;
+use crate::protections::store::case_ids;
+use crate::protections::store_causes::{
+    RestrictionChange, restricted_without_cause, restriction_changes,
+};
 use crate::record::Case;
-use crate::retention::sealing::{due, seal};
 
 /// Gives each restriction its cause, and seals the cases of adopted children. It writes nothing if both are done.
 pub async fn protect_all(services: &Services) -> Result<(), ServiceError> {
@@ -34,7 +36,7 @@ async fn record_causes(services: &Services, council: &CouncilCode) -> Result<(),
     }
     let recorded = services.work(&server).write(async |unit| {
         for mut case in restricted_without_cause(unit.tx, unit.council).await? {
-            let last = restriction_changes(unit.tx, unit.council, case.id).await?.pop();
+            let last = restriction_changes(unit.tx, unit.council, &case).await?.pop();
             case.restrictions = causes_of(&case, last.filter(|it| it.restricted))?;
             let why = "The upgrade recorded the cause of this restriction.";
             store_in_txn(unit.tx, unit.caller, unit.now, case, why).await?;

@@ -5,18 +5,14 @@ use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_core::facts::Dictionary;
 use permanence_core::{FactName, Facts};
 use permanence_service::fact_sheet::sentence;
-use permanence_service::{
-    Admits, Audited, Caller, Fault, ServiceError, Services, Subject, current,
-};
+use permanence_service::{Admits, Caller, Fault, ServiceError, Services, current};
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
-use sha2::{Digest as _, Sha256};
 
-use super::record::{CaseFact, FROM_TABLE, ListedFacts};
-use super::store::case_fact_get;
 use crate::facts::child::child_load;
-use crate::imported::SOURCE_FACTS;
+use crate::facts::record::{CaseFact, FROM_TABLE};
+use crate::facts::store::case_fact_get;
 use crate::merged::unmerged_in_txn;
 use crate::protections::service::log_changes;
 use crate::retention::sealing::seal_changed;
@@ -129,26 +125,4 @@ pub async fn withdraw_fact(
         unit.update(fact, Some(reason)).await.map(drop)
     });
     withdrawn.await
-}
-
-impl Audited for CaseFact {
-    fn subject(&self) -> Subject {
-        subject("case_fact", self.case_id, &[self.name.as_str()], self.version)
-    }
-}
-
-impl Audited for ListedFacts {
-    fn subject(&self) -> Subject {
-        subject(SOURCE_FACTS, self.case_id, &[self.source.as_str(), &self.list], self.version)
-    }
-}
-
-/// Facts have no id of their own, so it is derived from their case and their names.
-fn subject(kind: &'static str, case_id: CaseId, names: &[&str], version: i64) -> Subject {
-    let of_case = Sha256::new().chain_update(case_id.as_uuid());
-    let digest = names.iter().fold(of_case, Sha256::chain_update).finalize();
-    let mut bytes = [0; 16];
-    bytes.iter_mut().zip(digest).for_each(|(byte, of_digest)| *byte = of_digest);
-    let id = uuid::Builder::from_custom_bytes(bytes).into_uuid();
-    Subject { kind, id: id.into(), version, case_id: Some(case_id) }
 }
