@@ -1,5 +1,6 @@
 //! Cases by their ids in other systems.
 
+use permanence_core::case::EXTERNAL_REFS;
 use permanence_core::identifier;
 use permanence_returns::reference_key;
 use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
@@ -13,6 +14,26 @@ use crate::record::Case;
 use crate::references::with_reference;
 use crate::service::{CaseChanges, NewCase, People, create, update};
 use crate::store::{case_list_by_index_keys, index_key};
+
+/// Members of the department's object for a child. They are also the systems of the external ids with which a council states them.
+pub const CHILD_ID: &str = "la_child_id";
+pub const EPISODE_ID: &str = "social_care_episode_id";
+
+/// A case without its personal details and its people.
+pub(super) fn only_ids(case: Case) -> Case {
+    Case {
+        given_name: None,
+        family_name: None,
+        date_of_birth: None,
+        sex: None,
+        social_worker: None,
+        team: None,
+        service: None,
+        closed_reason: None,
+        details: serde_json::json!({ EXTERNAL_REFS: case.external_refs() }),
+        ..case
+    }
+}
 
 /// Reads a case by its id in another system.
 pub async fn get(

@@ -71,9 +71,9 @@ impl Driver {
     /// Appoints the chair, and arranges cover for the first worker.
     pub(super) async fn appoint_and_cover(&self) -> Outcome {
         if let Some(panel) = &self.server.council.panel {
-            // Somerset's policy names no post that chairs.
+            // These policies name no post that chairs.
             let post = match self.server.council.code {
-                "somerset" => Chair.post(),
+                "dudley" | "somerset" => Chair.post(),
                 _ => panel.members[0],
             };
             let term = json!({ "panel": panel.code, "role": post, "name": "Example chair", "personRef": Chair.subject() });

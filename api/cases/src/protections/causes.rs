@@ -5,7 +5,8 @@ use std::collections::HashMap;
 use chrono::{DateTime, Utc};
 pub use permanence_core::case::{Restriction, RestrictionCause};
 use permanence_service::access::store::excluded_case_ids;
-use permanence_service::{Caller, ServiceError, Unit};
+use permanence_service::rights::{Principal, Role};
+use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::CASES;
 use permanence_store::{Conn, StoreError, Tx};
@@ -34,6 +35,25 @@ pub async fn store_in_txn(
 #[must_use]
 pub fn is_waiting(case: &Case) -> bool {
     case.is_restricted_only_by(RestrictionCause::AwaitingList)
+}
+
+/// Adds to the case system's scope the cases that only the server's seal hides, and returns them. It has sent those adoptions
+/// itself, and must report them.
+pub async fn open_for_export(
+    services: &Services,
+    principal: &Principal,
+    caller: &mut Caller,
+) -> Result<Vec<CaseId>, ServiceError> {
+    if !principal.roles.contains(&Role::IntegrationClient) {
+        return Ok(Vec::new());
+    }
+    let now = services.now();
+    let sealed = services.work(caller).list(async move |conn, caller| {
+        hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await
+    });
+    let sealed = sealed.await?;
+    caller.scope.hidden.retain(|id| !sealed.contains(id));
+    Ok(sealed)
 }
 
 /// The cases that only these causes hide from the caller, with their merged duplicates.

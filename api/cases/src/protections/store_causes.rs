@@ -30,8 +30,8 @@ pub(crate) struct RestrictionChange {
     pub(crate) why: Option<String>,
     pub(crate) restricted: bool,
     pub(crate) restrictions: Vec<Restriction>,
-    /// Whether the records lacked an adoption then, and have one now.
-    pub(crate) precedes_adoption: bool,
+    /// Whether the records lacked an adoption then, and had one at another time.
+    pub(crate) lacked_adoption: bool,
 }
 
 /// The changes of one case's restrictions, oldest first.
@@ -48,29 +48,30 @@ pub(crate) async fn restriction_changes(
     }
     let mut log = audit_changes_of_cases(conn, council, &with_duplicates(case)).await?;
     log.sort_by_key(|it| it.event.seq);
-    let (mut changes, mut adoptions) = (Vec::new(), HashSet::new());
+    let (mut changes, mut adoptions, mut was_adopted) = (Vec::new(), HashSet::new(), false);
     for CaseEvent { event, .. } in log {
         let record: Value = serde_json::from_str(event.document.as_deref().unwrap_or("{}"))?;
         match Sign::of_record(&event.subject_kind, &record).and_then(|it| it.adopted()) {
             Some(_) => adoptions.insert(event.subject_id),
             None => event.document.is_some() && adoptions.remove(&event.subject_id),
         };
+        was_adopted |= !adoptions.is_empty();
         let is_own = event.subject_kind == CASE.name && event.case_id == Some(case.id);
         if is_own && event.operation == RESTRICT && event.document.is_some() {
             let State { restricted, restrictions } = State::deserialize(record)?;
             let (at, by, why) = (event.occurred_at, event.actor.id, event.why);
-            let precedes_adoption = adoptions.is_empty();
+            let lacked_adoption = adoptions.is_empty();
             changes.push(RestrictionChange {
                 at,
                 by,
                 why,
                 restricted,
                 restrictions,
-                precedes_adoption,
+                lacked_adoption,
             });
         }
     }
-    changes.iter_mut().for_each(|it| it.precedes_adoption &= !adoptions.is_empty());
+    changes.iter_mut().for_each(|it| it.lacked_adoption &= was_adopted);
     Ok(changes)
 }
 

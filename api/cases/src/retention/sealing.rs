@@ -87,7 +87,7 @@ async fn without_seal(
     let changes = restriction_changes(conn, council, case).await?;
     let is_lifted = changes.iter().tuple_windows().any(|(before, after)| {
         let is_by_person = !after.restricted && after.by != JOBS_ACTOR;
-        let is_after_order = Some(local_day(after.at)) >= adopted.day() && !after.precedes_adoption;
+        let is_after_order = Some(local_day(after.at)) >= adopted.day() && !after.lacked_adoption;
         is_by_person && is_after_order && (is_doubtful || may_be_seal(before))
     });
     let state = if is_doubtful { SealNeed::Doubtful(adopted) } else { SealNeed::Due };

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use itertools::Itertools as _;
+use permanence_cases::external::{CHILD_ID, EPISODE_ID};
 use serde_json::{Map, Value, json};
 
 use super::steps::Steps;
@@ -13,10 +14,6 @@ use super::unsent::UnsentCause;
 
 /// Maximum number of children in one request.
 pub(super) const BATCH_SIZE: usize = 100;
-
-/// Members of the department's object. They are also the systems of the external ids with which a council states them.
-const CHILD_ID: &str = "la_child_id";
-const EPISODE_ID: &str = "social_care_episode_id";
 
 /// The object of each child with steps to adoption, or all causes why there is none.
 pub(super) fn children(steps: &[Steps]) -> Vec<(&Steps, Result<Value, Vec<UnsentCause>>)> {

@@ -4,13 +4,12 @@ use actix_web::body::BoxBody;
 use actix_web::http::header::{HeaderName, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_api_macros::{dto, op};
-use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
+use permanence_cases::protections::causes::open_for_export;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::openapi::{Answers, Sketch};
 use permanence_http::{About, Heading, Json, Reply, Routes, Spreadsheet, wants_fixed_columns};
 use permanence_pages::{Cell, csv};
 use permanence_service::CouncilContext;
-use permanence_service::rights::Role;
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -163,18 +162,10 @@ async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Row
     Ok(About::cases(steps.iter().filter_map(|one| one.case_id), Rows { rows, warning }))
 }
 
-/// The case system has sent the adoptions itself, so the server's seal does not hide them from its exports.
 async fn for_export(who: Authz<scope::CasesRead>) -> Reply<CouncilContext> {
-    let is_case_system = who.principal().roles.contains(&Role::IntegrationClient);
-    let mut context = who.without_sealed_cases().context()?;
-    if is_case_system {
-        let now = context.services.now();
-        let sealed = context.work().list(async move |conn, caller| {
-            hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await
-        });
-        let sealed = sealed.await?;
-        context.caller.scope.hidden.retain(|id| !sealed.contains(id));
-    }
+    let who = who.without_sealed_cases();
+    let mut context = who.context()?;
+    open_for_export(who.services(), who.principal(), &mut context.caller).await?;
     Ok(context)
 }
 

@@ -252,7 +252,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     };
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;
-        sealed.iter().for_each(|case| without_seal(path, then, case));
+        sealed.iter().for_each(|case| without_seal(path, then, &mut now, case));
         name_successors(path, then, release.format);
         let mut later = take_later_work(path, then, &mut now);
         if is_before_1_4 {

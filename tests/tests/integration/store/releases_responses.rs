@@ -66,8 +66,13 @@ pub(super) fn take_chairs_access(then: &mut Value, now: &mut Value) -> Vec<Strin
     loses.map(|it| named("loses", it)).chain(gains.map(|it| named("gains", it))).collect()
 }
 
-/// Takes out of a list what the seal of this case changes: the case's version, and the task that proposed the seal.
-pub(super) fn without_seal(path: &str, then: &mut Value, case: &str) {
+/// Takes out of a list what the seal of this case changes: the case's version, its grants, and the task that proposed the seal.
+pub(super) fn without_seal(path: &str, then: &mut Value, now: &mut Value, case: &str) {
+    if let Some(grants) =
+        now.get_mut("items").and_then(Value::as_array_mut).filter(|_| path == "/case-access")
+    {
+        grants.retain(|it| it["caseId"] != case);
+    }
     let Some(items) = then.get_mut("items").and_then(Value::as_array_mut) else { return };
     let is_proposal = |it: &Value| it["caseId"] == case && it["code"] == "seal_adopted_case";
     items.retain(|it| path != "/tasks" || !is_proposal(&it["followUp"]));

@@ -235,6 +235,16 @@ on_both_databases!(
         assert_eq!((whole.text.lines().count(), whole.header("export-complete")), (3, "true"));
         let json = council.get(CLIENT, "/exports/csc-adoptions").ok().await;
         assert_eq!((json["unsent"].as_array().unwrap().len(), &json["warning"]), (2, &Value::Null));
+        // The remedy works on a sealed case, and shows nothing else of it. No other id does.
+        let state = async |system: &str| {
+            let path = format!("/external/{system}/cases/R1");
+            council.0.client("derby", CLIENT).put(&path, json!({ "reference": "OLD" })).await
+        };
+        state("case_system").await.expect(409);
+        let stated = state("social_care_episode_id").await.expect(200).json();
+        assert_eq!([&stated["dateOfBirth"], &stated["sex"]], [&Value::Null; 2]);
+        let json = council.get(CLIENT, "/exports/csc-adoptions").ok().await;
+        assert_eq!(json["children"][0]["la_child_id"], "OLD");
         let of_head = table(HEAD).await;
         assert!(of_head.text.lines().count() == 1 && of_head.text.contains("Incomplete: "));
         assert_eq!(council.get(HEAD, "/exceptions/summary").ok().await["complete"], true);

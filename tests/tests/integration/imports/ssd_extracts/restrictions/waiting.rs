@@ -125,10 +125,9 @@ on_both_databases!(
         assert_eq!(later.access_tasks().await, ["check_waiting_cases"]);
         let task = later.list("/tasks?code=check_waiting_cases&").await.remove(0);
         let path = format!("/follow-ups/{}/cancellation", text(&task["followUp"]["id"]));
-        later
-            .post(Role::PanelAdministrator, &path, json!({ "reason": "Not mine." }))
-            .await
-            .expect(403);
+        let reason = json!({ "reason": "Not mine." });
+        let refused = later.post(Role::PanelAdministrator, &path, reason).if_match("*").await;
+        assert!(refused.expect(422).text.contains("access.manage"));
 
         // The list alone is enough.
         later.partial(&Extract(BTreeMap::new()).restricting(BY_LEGACY_ID, GOOD), 19).await;
