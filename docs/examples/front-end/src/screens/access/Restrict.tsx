@@ -30,7 +30,8 @@ export function Restrict(): ReactElement {
     const params = { path: { caseId }, header };
     const change = { restricted: !restricted, reason };
     const after = await body(api.PUT("/cases/{caseId}/restriction", { params, body: change }));
-    if (restricted && after.restricted) return { to, message: "The case no longer waits for the list. It stays sealed." };
+    if (restricted && after.restricted)
+      return { to, message: "The case no longer waits for the list. It stays sealed." };
     return { to, message: restricted ? "The restriction is lifted." : "The case is restricted." };
   }
 

@@ -141,7 +141,9 @@ export function ToApprove({ papers, documents }: { papers: Api["PaperView"][]; d
       {own.map((paper) => (
         <p key={paper.id}>
           {paperName(paper.document)}: <PaperFile paper={paper} />
-          {paper.files.length > 1 && <strong> This file has replaced an earlier one. Read it before you approve.</strong>}
+          {paper.files.length > 1 && (
+            <strong> This file has replaced an earlier one. Read it before you approve.</strong>
+          )}
         </p>
       ))}
     </>
