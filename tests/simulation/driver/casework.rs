@@ -36,7 +36,7 @@ impl Driver {
         let path = self.path(child) + "/restriction";
         let body = json!({ "restricted": worker.is_some(), "people": people, "reason": "Known to staff." });
         self.server.put(Head, &path, body).changing(&path).await?.send().await?;
-        // Whoever manages access learns the reference.
+        // Those who manage access learn the reference.
         self.server.responses.borrow_mut().retain(|it| !it.place.ends_with("/restriction"));
         Ok(())
     }

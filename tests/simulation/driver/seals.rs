@@ -28,7 +28,7 @@ impl Driver {
     /// Call it before the jobs run.
     pub(super) async fn check_seal(&mut self, child: Child) -> Outcome {
         let restricted = self.server.list(Head, "/restricted-cases").await?;
-        // Whoever manages access learns the references.
+        // Those who manage access learn the references.
         self.server.responses.borrow_mut().retain(|it| !it.place.contains("/restricted-cases"));
         let found = restricted.iter().find(|it| it["reference"] == child.marker());
         let found = found.ok_or_else(|| Symptom::Leak.of(child, "adoption", "it is not sealed"))?;

@@ -140,9 +140,8 @@ with_poppler!(
             ["Open to all", "No history is recorded", "Counsel advises", "Hidden address", "Lark"];
         for (role, count) in [
             (Role::SocialWorker, 0),
-            // Without a seat, a chair reads the papers but not the case.
-            (Role::PanelChair, 1),
             (Role::PanelMember, 2),
+            (Role::PanelChair, 3),
             (Role::LegalAdviser, 3),
             (Role::HeadOfService, 5),
         ] {
@@ -151,7 +150,12 @@ with_poppler!(
             for pack in [pages(&derby.pdf(role, &sitting).await).concat(), zipped] {
                 let shown: Vec<_> = texts.into_iter().filter(|text| pack.contains(text)).collect();
                 assert_eq!(shown, texts[..count], "{role:?}");
-                assert!(pack.contains(&format!("Copy for test-{}", role.as_str())), "{role:?}");
+                // Only the chair has a record, from their appointment.
+                let reader = match role {
+                    Role::PanelChair => "Rowan Ashdown".to_owned(),
+                    _ => format!("test-{}", role.as_str()),
+                };
+                assert!(pack.contains(&format!("Copy for {reader}")), "{role:?}");
             }
         }
 

@@ -8,7 +8,7 @@ use permanence_api::auth::{Right, Role, reach};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::judge::{KEEPER, Marker, Request, Who, World, right_of};
+use super::judge::{EXCLUDED, KEEPER, Marker, Request, Who, World, right_of};
 use crate::support::{Operation, Spec, pdf, wait_until};
 
 /// A line of a story. In its texts, `<name>` is a value that an earlier step kept, and `<text>` is a new marker.
@@ -51,8 +51,9 @@ pub async fn tell(world: &mut World, spec: &Spec) -> Vec<(Who, Request)> {
                 world.values.insert(key(child, name), value);
             }
             let Some(call) = &step.call else { continue };
-            // With mail, the server completes or cancels the notices.
-            if step.label.as_deref() == Some("notice") && !world.mail.is_empty() {
+            // With mail, the server completes or cancels the notices, and the test has added the staff with their addresses.
+            let is_known = step.body.as_ref().is_some_and(|it| it["reference"] == EXCLUDED);
+            if (step.label.as_deref() == Some("notice") || is_known) && !world.mail.is_empty() {
                 continue;
             }
             let operation = operations.iter().find(|one| one.id == *call).expect(line);
