@@ -284,6 +284,9 @@ pub struct Finding {
         )
     )]
     pub next_step: Option<String>,
+    /// The rule that raised it, which the evaluator notes. The server's own findings have none.
+    #[serde(skip)]
+    pub rule: Option<crate::rulebook::RuleId>,
 }
 
 impl Finding {
@@ -308,6 +311,7 @@ impl Finding {
             known_to: None,
             matter: None,
             next_step: None,
+            rule: None,
         }
     }
 

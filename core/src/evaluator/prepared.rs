@@ -7,7 +7,7 @@ use super::{CodedRules, EvaluationError, Part, certainty, first_day, unknown};
 use crate::derived::Deriving;
 use crate::evaluation::{ClauseAnswer, Question};
 use crate::mechanism::Coded;
-use crate::rulebook::{Policy, Rule};
+use crate::rulebook::{Policy, Rule, RuleId};
 
 /// What is asked of a rule.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -138,6 +138,9 @@ impl<'q> Prepared<'q> {
         }
         let limit = if said.findings.is_empty() { None } else { policy.limit(rule) };
         certainty::settle(policy, rule, limit, &facts.question, &mut said);
+        for finding in &mut said.findings {
+            finding.rule = RuleId::of(rule, policy, facts.question.as_of);
+        }
         let drift_has_ended = limit.is_some_and(|it| it.drift_has_ended(rule, &context));
         let clauses = Cow::Borrowed(rule.clauses.as_slice());
         let creates = rule.creates.as_ref().filter(|creates| {

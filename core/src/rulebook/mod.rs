@@ -18,6 +18,7 @@ mod reads;
 mod recorded;
 mod recorded_in;
 mod records;
+mod rule_id;
 mod unheard;
 mod unmet;
 mod unstated;
@@ -44,6 +45,7 @@ pub use policy::{CouncilPolicy, Policy};
 pub use recorded::{Hearings, Recorded, Take, current_facts};
 pub use recorded_in::RecordedIn;
 pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
+pub use rule_id::RuleId;
 pub use unmet::Unmet;
 
 pub(crate) use policy::SURROUNDINGS;

@@ -270,8 +270,7 @@ impl Policy {
 
     /// The entry for a rule of this edition, if it is about due dates or drift.
     pub(crate) fn limit(&self, rule: &Rule) -> Option<&Limit> {
-        let at = self.rulebook.rules.iter().position(|own| std::ptr::eq(own, rule))?;
-        self.limits.get(at)?.as_ref()
+        self.limits.get(self.rulebook.rules.element_offset(rule)?)?.as_ref()
     }
 
     /// How the results of several rules under this name in camel case are combined, if a rule or mechanism defines

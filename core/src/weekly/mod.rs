@@ -21,7 +21,7 @@ pub use circumstances::{Circumstances, Difference, Present};
 pub use practice::Practice;
 pub use progress::{Progress, Stage};
 pub use rank::Rank;
-pub use reason::{Basis, Reason, length, long_date};
+pub use reason::{Basis, Part, Reason, length, long_date};
 pub use situation::Situation;
 pub use wait::{Wait, WaitState};
 
@@ -115,7 +115,7 @@ impl Assessment {
         let is_of_law = |finding: &Finding| reason::basis(finding, as_of) == Basis::Law;
         let mut assessment = Self::default();
         for findings in by_matter(outlook.findings.iter().filter(|it| is_known(it))) {
-            let Some(reason) = Reason::of(&findings, as_of) else { continue };
+            let Some(reason) = Reason::of(&findings, Part::Duty, as_of) else { continue };
             let mut accepted_until = review_date(findings.iter().copied(), &report);
             // Only an acceptance of a finding of the law covers one.
             if reason.basis == Basis::Law {
@@ -143,7 +143,9 @@ impl Assessment {
             })
         });
         // The earliest limit of a matter is the one to meet, whoever sets it.
-        let soon = by_matter(soon).into_iter().filter_map(|it| Reason::of(&earliest(it), as_of));
+        let soon = by_matter(soon)
+            .into_iter()
+            .filter_map(|it| Reason::of(&earliest(it), Part::DueSoon, as_of));
         let soon: Vec<Reason> = soon.collect();
         // A delay under the policy does not settle a question of the law on the same matter.
         let is_asked = |reason: &Reason| {
@@ -153,14 +155,12 @@ impl Assessment {
             })
         };
         let unknown = by_matter(outlook.findings.iter().filter(|it| !is_known(it)));
-        let unknown = unknown.iter().filter_map(|findings| Reason::of(findings, as_of));
+        let unknown =
+            unknown.iter().filter_map(|findings| Reason::of(findings, Part::Unknown, as_of));
         let unknown: Vec<Reason> = unknown.filter(is_asked).collect();
         assessment.due_soon = soon.into_iter().map(|reason| reason.due_soon(as_of)).collect();
         assessment.unknown = outlook.situation.gaps(as_of);
-        let next_step = || "Check whether it applies, and supply the missing data.".to_owned();
-        assessment
-            .unknown
-            .extend(unknown.into_iter().map(|it| Reason { next_step: next_step(), ..it }));
+        assessment.unknown.extend(unknown);
         for reasons in [&mut assessment.overdue, &mut assessment.accepted, &mut assessment.unknown]
         {
             reasons.sort_by_key(|reason| (reason.basis, reason.due_on.unwrap_or(NaiveDate::MAX)));

@@ -156,6 +156,8 @@ impl Practice {
             finding.message =
                 filled(&finding.message, &question, child.may_be_later(progress.stage));
             finding.known_to = facts.date(fact::RECORDS_KNOWN_TO);
+            // Its rule is in neither the law nor the council's policy.
+            finding.rule = None;
         }
         findings.sort_by_key(|it| {
             let is_whole = it.matter.as_ref().is_some_and(|it| it == Self::WHOLE_WAIT);

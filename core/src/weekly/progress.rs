@@ -4,7 +4,7 @@ use chrono::{Months, NaiveDate};
 use serde::{Deserialize, Serialize};
 
 use super::course::{Course, MATCH_APPROVED_ON, SETTLING};
-use super::{Basis, Present, Reason, long_date};
+use super::{Basis, Part, Present, Reason, long_date};
 use crate::care::{ADULT_AGE, Timeline};
 use crate::contract::fact;
 use crate::{Certainty, Code, Facts};
@@ -203,11 +203,12 @@ impl Progress {
         }
     }
 
-    /// The stage as the reason for the child's row. The step is that of `pressing`, if the child has such a matter.
-    pub fn reason(&self, pressing: Option<&Reason>) -> Option<Reason> {
+    /// The stage as the reason for the child's row.
+    pub fn reason(&self) -> Option<Reason> {
         let (step, role) = self.next_step();
         let since = self.since.map(|day| format!(" since {}", long_date(day)));
         Some(Reason {
+            part: Part::Stage,
             matter: Code::new("stage").ok()?,
             code: self.stage.code()?,
             basis: Basis::Records,
@@ -216,8 +217,10 @@ impl Progress {
             due_on: None,
             certainty: Certainty::Certain,
             known_to: None,
-            next_step: pressing.map_or(step, |it| &it.next_step).to_owned(),
-            owner: pressing.map_or(Code::new(role).ok(), |it| it.owner.clone()),
+            next_step: Some(step.to_owned()),
+            rule: None,
+            since: self.since,
+            owner: Code::new(role).ok(),
             missing: Vec::new(),
             accepted_until: None,
         })

@@ -4,6 +4,7 @@ use chrono::{Datelike as _, NaiveDate};
 use serde::{Deserialize, Serialize};
 
 use crate::lists::distinct;
+use crate::rulebook::RuleId;
 use crate::{Certainty, ClauseId, Code, Finding, statute};
 
 /// Where a reason comes from: a duty in `law`, the council's own `policy`, or a gap in the child's basic `records`.
@@ -19,9 +20,26 @@ pub enum Basis {
     Policy,
 }
 
+/// The part of a child's assessment that a reason is in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Part {
+    /// A duty that is overdue, or whose delay is accepted.
+    Duty,
+    /// A duty whose time limit is near.
+    DueSoon,
+    /// Missing data, or a question about the records.
+    Unknown,
+    /// A warning of drift.
+    Warning,
+    /// The child's stage.
+    Stage,
+}
+
 /// A reason for which a child is on a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reason {
+    /// With the matter and the code, it tells a child's reasons apart.
+    pub part: Part,
     /// What it is about.
     pub matter: Code,
     /// Code of its main finding.
@@ -38,8 +56,12 @@ pub struct Reason {
     pub certainty: Certainty,
     /// The last day of the data that it rests on.
     pub known_to: Option<NaiveDate>,
-    /// What to do.
-    pub next_step: String,
+    /// What to do, if a rule or the server says so.
+    pub next_step: Option<String>,
+    /// The rule that says so, or else that of the main finding.
+    pub rule: Option<RuleId>,
+    /// The day on which the clock of the main finding started.
+    pub since: Option<NaiveDate>,
     /// The role that is to do it, if a rule names one.
     pub owner: Option<Code>,
     /// The facts that would settle it.
@@ -49,21 +71,19 @@ pub struct Reason {
 }
 
 impl Reason {
-    /// The next step if no rule names one.
-    pub const DEFAULT_STEP: &'static str = "Do what the clause requires, and record it.";
-
     /// Number of days after the due date; `None` if there is no due date, or it has not passed.
     pub fn days_overdue(&self, as_of: NaiveDate) -> Option<u32> {
         u32::try_from((as_of - self.due_on?).num_days()).ok().filter(|days| *days > 0)
     }
 
     /// Combines the findings of one matter. The main one is that of the law, otherwise the one that was due first.
-    pub(super) fn of(findings: &[&Finding], as_of: NaiveDate) -> Option<Self> {
+    pub(super) fn of(findings: &[&Finding], part: Part, as_of: NaiveDate) -> Option<Self> {
         let mut findings = findings.to_vec();
         findings.sort_by_key(|it| (basis(it, as_of), due_on(it).unwrap_or(NaiveDate::MAX)));
         let main = *findings.first()?;
-        let next_step = findings.iter().find_map(|it| it.next_step.as_deref());
+        let with_step = findings.iter().copied().find(|it| it.next_step.is_some()).unwrap_or(main);
         Some(Self {
+            part,
             matter: matter(main).clone(),
             code: main.code.clone(),
             basis: basis(main, as_of),
@@ -72,7 +92,9 @@ impl Reason {
             due_on: due_on(main),
             certainty: main.certainty,
             known_to: main.known_to,
-            next_step: next_step.unwrap_or(Self::DEFAULT_STEP).to_owned(),
+            next_step: with_step.next_step.clone(),
+            rule: with_step.rule,
+            since: main.since,
             owner: findings.iter().find_map(|it| it.responsible_role.clone()),
             missing: distinct(findings.iter().flat_map(|it| &it.missing).cloned()),
             accepted_until: None,

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 
-use super::{Basis, Reason};
+use super::{Basis, Part, Reason};
 use crate::care::{ADULT_AGE, Involvement};
 use crate::statute::pathway::birthday;
 use crate::{Certainty, Code, Facts};
@@ -84,6 +84,7 @@ impl Situation {
     pub fn gap(&self, matter: &str, fact: &str, message: &str, next_step: &str) -> Option<Reason> {
         let matter = Code::new(matter).ok()?;
         Some(Reason {
+            part: Part::Unknown,
             code: matter.clone(),
             matter,
             basis: Basis::Records,
@@ -92,7 +93,9 @@ impl Situation {
             due_on: None,
             certainty: Certainty::CannotBeKnown,
             known_to: self.known_to,
-            next_step: next_step.to_owned(),
+            next_step: Some(next_step.to_owned()),
+            rule: None,
+            since: None,
             owner: None,
             missing: vec![fact.to_owned()],
             accepted_until: None,

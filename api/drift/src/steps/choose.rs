@@ -7,13 +7,12 @@ use permanence_core::Code;
 use permanence_core::contract::code::REQUEST_OVERDUE;
 use permanence_core::contract::record::Record;
 use permanence_core::tasks::A_WEEK;
-use permanence_core::weekly::{Basis, Progress, Reason, Stage};
+use permanence_core::weekly::{Basis, Part, Progress, Reason, Stage};
 
-use super::of_rule::Source;
 use super::place::Place;
 use super::remedy::PLAN_DAY_UNKNOWN;
 use super::work::{Booked, REPORT, Work, Written, is_among};
-use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
+use super::{Action, Given, UNLISTED_PLACEMENT, WhyBook, of_rule, of_server};
 
 const MATCH: &str = "permanent_fostering_match";
 const REVIEW_AFTER_RETURN: &str = "statutory_review_after_return_overdue";
@@ -22,19 +21,14 @@ const DISCHARGE: &str = "care_order_discharge";
 /// The warnings that end when a family is found.
 const SEARCHES: [&str; 2] = ["long_wait_for_family", "long_without_permanent_home"];
 
-/// It reads only its arguments, and no sentence. `source` is the finding and the rule behind a duty.
-pub(super) fn choose(
-    reason: &Reason,
-    part: Part,
-    source: Option<Source<'_>>,
-    work: Work<'_>,
-) -> Action {
-    let given = work.given;
-    let by_rule = || source?.action(given);
+/// It reads only its arguments, and no sentence.
+pub(super) fn choose(reason: &Reason, work: Work<'_>) -> Action {
+    let (given, part) = (work.given, reason.part);
+    let by_rule = || of_rule::action(reason, given);
     let action = match part {
         _ if reason.accepted_until.is_some() => reason.accepted_until.map(Action::LookAgain),
-        Part::Duty => under_way(reason, source, work).or_else(by_rule),
-        Part::DueSoon => match under_way(reason, source, work).or_else(by_rule) {
+        Part::Duty => under_way(reason, work).or_else(by_rule),
+        Part::DueSoon => match under_way(reason, work).or_else(by_rule) {
             // A report needs a finding.
             Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, given),
             action => before_review(reason, given).or(action),
@@ -60,16 +54,16 @@ pub(super) fn choose(
     action.unwrap_or(Action::AsTheRuleSays)
 }
 
-fn under_way(reason: &Reason, source: Option<Source<'_>>, work: Work<'_>) -> Option<Action> {
+fn under_way(reason: &Reason, work: Work<'_>) -> Option<Action> {
     let report = work.report_on(&reason.code);
     let written = report.as_ref().and_then(Written::of);
     if let Some((written, post)) = written.zip(report.as_ref().and_then(|it| it.awaits.clone())) {
         return Some(Action::SignReport(written, post));
     }
-    if let Some(action) = source.and_then(|it| of_postponed(it, work)) {
+    if let Some(action) = of_postponed(reason, work) {
         return Some(action);
     }
-    let of_rule = match source.and_then(|it| it.action(work.given)) {
+    let of_rule = match of_rule::action(reason, work.given) {
         Some(Action::Book(requests, _)) => requests,
         _ => Vec::new(),
     };
@@ -85,7 +79,7 @@ fn under_way(reason: &Reason, source: Option<Source<'_>>, work: Work<'_>) -> Opt
     let is_signed = report.is_some_and(|it| it.is_signed_off);
     let Some(written) = written.filter(|_| is_signed && needs_report) else {
         // Another booking would not end a row whose own rule asks for something else.
-        return after_refusal(&source?.rule?.book_as, work).filter(|_| !needs_report);
+        return after_refusal(&work.given.rule_of(reason)?.book_as, work).filter(|_| !needs_report);
     };
     Some(match work.hearing_of(written) {
         Some(heard) => {
@@ -97,8 +91,8 @@ fn under_way(reason: &Reason, source: Option<Source<'_>>, work: Work<'_>) -> Opt
 }
 
 /// For a request that its sitting left undecided. `None` if its booking has left the agenda: a task then asks to move it.
-fn of_postponed(source: Source<'_>, work: Work<'_>) -> Option<Action> {
-    let held_on = source.finding.since.filter(|_| source.finding.code == REQUEST_OVERDUE)?;
+fn of_postponed(reason: &Reason, work: Work<'_>) -> Option<Action> {
+    let held_on = reason.since.filter(|_| reason.code == REQUEST_OVERDUE)?;
     let (booked, record) = work.left_open_on(held_on)?;
     Some(match record.text("status")? {
         "listed" => at_panel(booked, work),

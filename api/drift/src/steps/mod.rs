@@ -15,9 +15,9 @@ mod work;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
-use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Basis, Progress, Reason, Wait};
-use permanence_core::{Code, FactName, Finding};
+use permanence_core::rulebook::{Policy, Rule};
+use permanence_core::weekly::{Part, Progress, Reason, Wait};
+use permanence_core::{Code, FactName};
 
 use place::Place;
 use remedy::{Remedies, Supply};
@@ -111,38 +111,28 @@ enum WhyBook {
     Refused(Decided),
 }
 
-/// The part of a child's assessment that a reason is in.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Part {
-    /// A duty that is overdue, or whose delay is accepted.
-    Duty,
-    DueSoon,
-    /// Missing data, or a question about the records.
-    Unknown,
-    /// A warning of drift.
-    Warning,
-    Stage,
-}
-
 /// All that the steps of a child depend on.
 pub(crate) struct Given<'a> {
     pub child: &'a Child,
     pub policy: &'a Policy,
     pub as_of: NaiveDate,
-    /// The findings of the day, and those at the end of the list's window.
-    pub findings: [&'a [Finding]; 2],
     pub progress: Option<&'a Progress>,
     pub wait: Option<&'a Wait>,
     pub remedies: Remedies,
     pub dropped: &'a [Dropped],
 }
 
+impl Given<'_> {
+    /// `None` for a reason of the server itself.
+    fn rule_of(&self, reason: &Reason) -> Option<&Rule> {
+        reason.rule?.rule(self.policy)
+    }
+}
+
 impl Step {
-    pub(crate) fn of(reason: &Reason, part: Part, given: &Given<'_>) -> Self {
-        let has_rule = part != Part::Warning && reason.basis != Basis::Records;
-        let source = has_rule.then(|| of_rule::source(reason, given)).flatten();
-        let choose = |seen| choose::choose(reason, part, source, given.work(seen));
-        let new = |action| Self::new(action, (reason, part, source), given);
+    pub(crate) fn of(reason: &Reason, given: &Given<'_>) -> Self {
+        let choose = |seen| choose::choose(reason, given.work(seen));
+        let new = |action| Self::new(action, reason, given);
         let mut step = new(choose(Seen::Care));
         for seen in [Seen::Reports, Seen::Panels].into_iter().filter(|it| given.has(*it)) {
             let action = choose(seen);
@@ -155,7 +145,7 @@ impl Step {
 
     /// The step of a child's stage: that of their most pressing matter, unless their search for a family has a step of its own.
     pub(crate) fn of_stage(stage: &Reason, pressing: Option<&Self>, given: &Given<'_>) -> Self {
-        let own = Self::of(stage, Part::Stage, given);
+        let own = Self::of(stage, given);
         match (pressing.cloned(), &own.otherwise) {
             (Some(pressing), Some((seen, _))) => {
                 Self { otherwise: Some((*seen, Box::new(pressing))), ..own }
@@ -165,16 +155,9 @@ impl Step {
         }
     }
 
-    fn new(
-        action: Action,
-        (reason, part, source): (&Reason, Part, Option<of_rule::Source<'_>>),
-        given: &Given<'_>,
-    ) -> Self {
+    fn new(action: Action, reason: &Reason, given: &Given<'_>) -> Self {
         let owner = owner::of(&action, reason, given);
-        // On the list of missing data, a reason has lost the sentence of its rule.
-        let of_rule = source.and_then(|it| it.finding.next_step.as_deref());
-        let own = of_rule.filter(|_| matches!(action, Action::Record(_)));
-        let text = sentence::of(&action, own.unwrap_or(&reason.next_step), &owner, given.policy);
+        let text = sentence::of(&action, reason, &owner, given.policy);
         let to_book: &[Code] = match &action {
             Action::Book(requests, _) => requests,
             Action::WaitForPanel(_)
@@ -187,11 +170,11 @@ impl Step {
         };
         let or_fact = match action {
             Action::WriteReport | Action::Book(_, WhyBook::Rule) => {
-                source.and_then(of_rule::Source::stated_fact)
+                given.rule_of(reason).and_then(of_rule::stated_fact)
             }
             _ => of_server::second_way(reason, given),
         };
-        let is_late = matches!(part, Part::Duty | Part::Warning);
+        let is_late = matches!(reason.part, Part::Duty | Part::Warning);
         Self {
             to_book: to_book.to_vec(),
             action,

@@ -10,72 +10,32 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, RecordedIn, Rule, Step};
 use permanence_core::weekly::Reason;
-use permanence_core::{Certainty, Code, FactName, Finding, statute};
+use permanence_core::{Code, FactName};
 
 use super::place::{Place, is_set_by_name, panel_giving};
 use super::work::REPORT;
 use super::{Action, Given, WhyBook};
 
-/// The finding that gave a reason its sentence.
-#[derive(Clone, Copy)]
-pub(super) struct Source<'a> {
-    pub finding: &'a Finding,
-    /// `None` for a finding of the server itself.
-    pub rule: Option<&'a Rule>,
-}
-
-/// `None` for a reason without a finding of the law or the policy.
-pub(super) fn source<'a>(reason: &Reason, given: &Given<'a>) -> Option<Source<'a>> {
-    let is_unknown = |certainty| certainty == Certainty::CannotBeKnown;
-    let all = given.findings.into_iter().flatten();
-    let of_matter = all.filter(|it| *it.matter.as_ref().unwrap_or(&it.code) == reason.matter);
-    let finding = of_matter.min_by_key(|it| {
-        [
-            it.next_step.is_none(),
-            it.code != reason.code,
-            it.clauses.first() != reason.clauses.first(),
-            is_unknown(it.certainty) != is_unknown(reason.certainty),
-            it.message != reason.message,
-            it.due_on != reason.due_on,
-        ]
-    })?;
-    // A finding does not name its rule. Of the rules of one clause, each has its own matter, code or message.
-    let clause = finding.clauses.first();
-    let books = statute::on(given.as_of).into_iter().chain([given.policy]);
-    let rules = books.flat_map(|book| clause.into_iter().flat_map(|id| book.rules_of(id)));
-    let rule = rules.min_by_key(|it| {
-        [
-            it.next_step.is_some() != finding.next_step.is_some(),
-            it.matter != finding.matter,
-            flag_of(it).is_some_and(|code| *code != finding.code),
-            it.message.as_ref() != Some(&finding.message),
-        ]
-    });
-    Some(Source { finding, rule })
-}
-
-impl Source<'_> {
-    /// `None` if nothing says what ends the finding.
-    pub(super) fn action(self, given: &Given<'_>) -> Option<Action> {
-        if self.finding.code == REQUEST_OVERDUE {
-            let codes = [BOOK_AGAIN, FIND_SITTING, NOT_REACHED].into_iter();
-            let codes = codes.filter_map(|it| Code::new(it).ok());
-            return Some(Action::Record(Place::Tasks(codes.collect())));
-        }
-        let rule = self.rule?;
-        match &rule.book_as {
-            requests if requests.iter().any(|it| *it == *REPORT) => Some(Action::WriteReport),
-            requests if !requests.is_empty() => Some(Action::Book(requests.clone(), WhyBook::Rule)),
-            _ => rule.recorded_in().map_or_else(|| derived(rule, given), |it| stated(it, given)),
-        }
+/// `None` if nothing says what ends the reason.
+pub(super) fn action(reason: &Reason, given: &Given<'_>) -> Option<Action> {
+    if reason.code == REQUEST_OVERDUE {
+        let codes = [BOOK_AGAIN, FIND_SITTING, NOT_REACHED].into_iter();
+        let codes = codes.filter_map(|it| Code::new(it).ok());
+        return Some(Action::Record(Place::Tasks(codes.collect())));
     }
+    let rule = given.rule_of(reason)?;
+    match &rule.book_as {
+        requests if requests.iter().any(|it| *it == *REPORT) => Some(Action::WriteReport),
+        requests if !requests.is_empty() => Some(Action::Book(requests.clone(), WhyBook::Rule)),
+        _ => rule.recorded_in().map_or_else(|| derived(rule, given), |it| stated(it, given)),
+    }
+}
 
-    /// The fact that the rule states as its place.
-    pub(super) fn stated_fact(self) -> Option<FactName> {
-        match self.rule?.recorded_in()? {
-            RecordedIn::Fact(name) => Some(name),
-            _ => None,
-        }
+/// The fact that a rule states as its place.
+pub(super) fn stated_fact(rule: &Rule) -> Option<FactName> {
+    match rule.recorded_in()? {
+        RecordedIn::Fact(name) => Some(name),
+        _ => None,
     }
 }
 
@@ -174,16 +134,5 @@ fn ways_of(condition: &Condition) -> Vec<Vec<&FactName>> {
         }
         Condition::Not(inner) => ways_of(inner),
         Condition::Fact(name, _) | Condition::Member(name, _) => vec![vec![name]],
-    }
-}
-
-fn flag_of(rule: &Rule) -> Option<&Code> {
-    match &rule.rule {
-        Mechanism::DueDate(it) => it.flag.as_ref(),
-        Mechanism::Threshold(it) => it.flag.as_ref(),
-        Mechanism::MustBeRecorded(it) => it.flag.as_ref(),
-        Mechanism::Checklist(it) => it.flag.as_ref(),
-        Mechanism::TargetSitting(it) => it.flag.as_ref(),
-        _ => None,
     }
 }

@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Reason, long_date};
+use permanence_core::weekly::{Basis, Part, Reason, long_date};
 use permanence_core::{Code, FactName};
 use permanence_service::codes::{in_sentence, label};
 use permanence_service::rights::Role;
@@ -12,9 +12,8 @@ use super::place::Place;
 use super::remedy::Supply;
 use super::{Action, WhyBook};
 
-/// `own` is the sentence of the rule.
-pub(super) fn of(action: &Action, own: &str, owner: &Owner, policy: &Policy) -> String {
-    let mut text = of_action(action, own, policy);
+pub(super) fn of(action: &Action, reason: &Reason, owner: &Owner, policy: &Policy) -> String {
+    let mut text = of_action(action, reason, policy);
     if let Some(post) = &owner.with {
         let post = in_sentence(&label(policy, post));
         text = match owner.only_asks {
@@ -29,27 +28,36 @@ pub(super) fn of(action: &Action, own: &str, owner: &Owner, policy: &Policy) -> 
     text
 }
 
-fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
-    let at =
-        |sentence: &str, verb: &str, place: &Place| match (of_place(verb, place, policy), place) {
-            (None, _) => sentence.to_owned(),
-            (Some(_), Place::Tasks(_)) if sentence == Reason::DEFAULT_STEP => {
-                "Do the child's open task for this.".to_owned()
-            }
-            (Some(place), _) if sentence == Reason::DEFAULT_STEP => place,
-            (Some(place), _) => format!("{sentence} {place}"),
-        };
+fn of_action(action: &Action, reason: &Reason, policy: &Policy) -> String {
+    let stated = reason.next_step.as_deref();
+    let own = match (reason.part, action) {
+        // The sentence of a rule takes for granted that its duty is not done.
+        (Part::Unknown, Action::AsTheRuleSays) if reason.basis != Basis::Records => {
+            "Check whether it applies, and supply the missing data."
+        }
+        _ => stated.unwrap_or("Do what the clause requires, and record it."),
+    };
+    let at = |sentence: Option<&str>, verb: &str, place: &Place| match (
+        sentence,
+        of_place(verb, place, policy),
+        place,
+    ) {
+        (None, _, Place::Tasks(_)) => "Do the child's open task for this.".to_owned(),
+        (Some(sentence), Some(place), _) => format!("{sentence} {place}"),
+        (None, Some(place), _) => place,
+        (_, None, _) => sentence.unwrap_or(own).to_owned(),
+    };
     match action {
         Action::AsTheRuleSays
         | Action::ReopenCase
         | Action::CloseCase
         | Action::WriteReport
         | Action::AcceptDelay(None) => own.to_owned(),
-        Action::Record(place) => at(own, "Record it", place),
-        Action::Correct(place) => at(own, "Do this", place),
+        Action::Record(place) => at(stated, "Record it", place),
+        Action::Correct(place) => at(stated, "Do this", place),
         Action::Supply(supply) => of_supply(supply, policy),
         Action::CorrectOption(place) => at(
-            "Correct the option of the plan: it is not one that the council has.",
+            Some("Correct the option of the plan: it is not one that the council has."),
             "Do this",
             place,
         ),

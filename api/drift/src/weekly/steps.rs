@@ -1,12 +1,12 @@
-//! The step of each reason of a child. The steps are kept beside the reasons, in the same order.
+//! The step of each reason of a child.
 
 use permanence_core::evaluation::Severity;
-use permanence_core::weekly::{Assessment, Basis, Practice, Reason};
-use permanence_core::{Certainty, Effect, Finding};
+use permanence_core::weekly::{Assessment, Basis, Part, Practice, Reason};
+use permanence_core::{Certainty, Code, Effect, Finding};
 
 use super::lists::ListKind;
 use super::tracked::Tracked;
-use crate::steps::{Given, Part, Step};
+use crate::steps::{Given, Step};
 
 /// The reasons of a child on all lists.
 #[derive(Clone, Copy)]
@@ -16,28 +16,44 @@ pub(super) struct Reasons<'a> {
     pub not_in_files: &'a [Reason],
 }
 
-impl<'a> Reasons<'a> {
-    /// One step for each reason, in the order of [`Self::all`].
-    pub(super) fn steps(self, given: &Given<'_>) -> Vec<Step> {
-        let mut steps: Vec<Step> = Vec::new();
-        for (reason, part) in self.all() {
-            let step = match part {
-                Part::Stage => {
-                    let pressing = self.tracked.pressing(self.now);
-                    Step::of_stage(reason, pressing.and_then(|it| self.find(it, &steps)), given)
-                }
-                _ => Step::of(reason, part, given),
-            };
-            steps.push(step);
+/// The steps of all reasons of a child.
+#[derive(Default)]
+pub(super) struct Steps(Vec<StepOfReason>);
+
+struct StepOfReason {
+    part: Part,
+    matter: Code,
+    code: Code,
+    step: Step,
+}
+
+impl Steps {
+    pub(super) fn of(reasons: Reasons<'_>, given: &Given<'_>) -> Self {
+        let mut steps = Self::default();
+        for reason in reasons.without_stage() {
+            steps.add(reason, Step::of(reason, given));
+        }
+        if let Some(stage) = &reasons.tracked.stage {
+            let pressing = reasons.tracked.pressing(reasons.now).and_then(|it| steps.get(it));
+            let step = Step::of_stage(stage, pressing, given);
+            steps.add(stage, step);
         }
         steps
     }
 
-    /// The step of one of the reasons, or of a copy of it.
-    pub(super) fn find<'s>(self, reason: &Reason, steps: &'s [Step]) -> Option<&'s Step> {
-        steps.get(self.all().position(|(own, _)| own == reason)?)
+    /// A reason that is also asked as a question has one step.
+    pub(super) fn get(&self, reason: &Reason) -> Option<&Step> {
+        let wanted = (reason.part, &reason.matter, &reason.code);
+        self.0.iter().find(|it| (it.part, &it.matter, &it.code) == wanted).map(|it| &it.step)
     }
 
+    fn add(&mut self, reason: &Reason, step: Step) {
+        let (matter, code) = (reason.matter.clone(), reason.code.clone());
+        self.0.push(StepOfReason { part: reason.part, matter, code, step });
+    }
+}
+
+impl<'a> Reasons<'a> {
     /// The reason that has a finding of the law or the policy; `None` if it asks for nothing.
     pub(super) fn of_finding(self, finding: &Finding) -> Option<&'a Reason> {
         let Assessment { overdue, accepted, unknown, .. } = self.now;
@@ -62,23 +78,12 @@ impl<'a> Reasons<'a> {
             .chain(tracked.accepted.iter().map(|it| (it, ListKind::Accepted)))
     }
 
-    /// The stage is last, because its step can be that of another reason.
-    fn all(self) -> impl Iterator<Item = (&'a Reason, Part)> {
+    /// The other questions repeat a duty or a gap.
+    fn without_stage(self) -> impl Iterator<Item = &'a Reason> {
         let Self { now, tracked, not_in_files } = self;
-        let duties = now.overdue.iter().chain(&now.accepted);
-        let unknown = now.unknown.iter().chain(not_in_files);
-        let warnings = tracked.waiting.iter().chain(&tracked.accepted);
-        let of_question = |it: &Reason| match it.certainty {
-            _ if it.matter == Practice::SAME_CARER => Part::Warning,
-            Certainty::CannotBeKnown => Part::Unknown,
-            _ => Part::Duty,
-        };
-        duties
-            .map(|it| (it, Part::Duty))
-            .chain(now.due_soon.iter().map(|it| (it, Part::DueSoon)))
-            .chain(unknown.map(|it| (it, Part::Unknown)))
-            .chain(warnings.map(|it| (it, Part::Warning)))
-            .chain(tracked.questions.iter().map(move |it| (it, of_question(it))))
-            .chain(tracked.stage.iter().map(|it| (it, Part::Stage)))
+        let asked = tracked.questions.iter().filter(|it| it.part == Part::Warning);
+        let duties = [&now.overdue, &now.accepted, &now.due_soon, &now.unknown];
+        let warnings = [&tracked.waiting, &tracked.accepted];
+        duties.into_iter().chain(warnings).flatten().chain(not_in_files).chain(asked)
     }
 }

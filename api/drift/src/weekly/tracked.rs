@@ -4,7 +4,8 @@ use chrono::NaiveDate;
 use permanence_core::Finding;
 use permanence_core::care::EndReason;
 use permanence_core::weekly::{
-    Assessment, Basis, Outlook, Practice, Present, Progress, Reason, Stage, Wait, WaitState, Window,
+    Assessment, Basis, Outlook, Part, Practice, Present, Progress, Reason, Stage, Wait, WaitState,
+    Window,
 };
 use permanence_pages::timeline::Timeline;
 
@@ -57,12 +58,15 @@ impl Tracked {
         for reasons in [&mut warnings, &mut accepted] {
             reasons
                 .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
+            for reason in reasons {
+                reason.part = Part::Warning;
+            }
         }
         let (asked, waiting): (Vec<_>, Vec<_>) =
             warnings.into_iter().partition(|it| it.matter == Practice::SAME_CARER);
         let open = seen.warnings.iter().filter(|it| waiting.iter().any(|own| own.code == it.code));
         let mut tracked = Self {
-            stage: seen.progress.as_ref().and_then(|progress| progress.reason(None)),
+            stage: seen.progress.as_ref().and_then(Progress::reason),
             progress: seen.progress.clone(),
             wait: seen.wait.clone(),
             earlier_order: earlier_order(seen),

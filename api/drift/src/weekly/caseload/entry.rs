@@ -27,7 +27,7 @@ use crate::weekly::notes::Carried;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::sources;
-use crate::weekly::steps::Reasons;
+use crate::weekly::steps::{Reasons, Steps};
 use crate::weekly::store::{ReportOn, is_of_law, reports_on};
 use crate::weekly::tracked::Tracked;
 use crate::weekly::unchecked::Unchecked;
@@ -68,8 +68,7 @@ pub struct Entry {
     pub(crate) not_in_files: Vec<Reason>,
     /// The child's row of Annex A list 8, for the next report. A server stores it.
     pub(crate) last_row: Option<Box<LastRow>>,
-    /// The step of each reason.
-    steps: Vec<Step>,
+    steps: Steps,
 }
 
 impl Entry {
@@ -80,7 +79,7 @@ impl Entry {
 
     /// The step of one of the child's reasons; `None` for a reason of an earlier day.
     pub(crate) fn step(&self, reason: &Reason, sight: &Sight) -> Option<&Step> {
-        Some(sight.shown(self.reasons().find(reason, &self.steps)?, &self.case))
+        Some(sight.shown(self.steps.get(reason)?, &self.case))
     }
 
     /// The step of the reason that has this finding.
@@ -183,14 +182,13 @@ pub(super) async fn entries(
                 child: &child,
                 policy,
                 as_of: window.as_of,
-                findings: [&seen.outlook.findings, &seen.outlook.ahead],
                 progress,
                 wait: seen.wait.as_ref(),
                 remedies: seen.remedies,
                 dropped: &dropped,
             };
-            let steps =
-                Reasons { now: &now, tracked: &tracked, not_in_files: &not_in_files }.steps(&given);
+            let reasons = Reasons { now: &now, tracked: &tracked, not_in_files: &not_in_files };
+            let steps = Steps::of(reasons, &given);
             let is_reportable =
                 seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
             let is_checked = is_listed && absent.is_none();
