@@ -17,7 +17,7 @@ mod editions;
 mod input;
 pub(crate) mod pathway;
 mod plan;
-mod proceedings;
+pub mod proceedings;
 mod reviews;
 
 use std::sync::OnceLock;

@@ -3,8 +3,11 @@
 //! No import has the day of issue. An interim care order shows that proceedings are running, and that they were issued
 //! on its first day at the latest. A final order shows that they have ended.
 
+use chrono::NaiveDate;
+
 use super::input::Input;
-use crate::facts::FactValue;
+use crate::care::{LegalStatus, Timeline};
+use crate::facts::{FactValue, Facts};
 
 const ISSUED: &str = "proceedings_issued_on";
 const CONCLUDED: &str = "proceedings_concluded_on";
@@ -12,12 +15,37 @@ const EXTENDED: &str = "proceedings_extended_to";
 const INTERIM_ORDER: &str = "interim_care_order";
 const FINAL_ORDERS: [&str; 2] = ["care_order", "placement_order"];
 
+/// Whether a fact with this day is about proceedings before those of the child's latest interim care order.
+pub fn is_of_earlier(fact: &str, day: NaiveDate, timeline: &Timeline) -> bool {
+    let statuses = timeline.times_in_care().last().map_or(&[][..], |it| &it.legal_statuses);
+    let mut orders = statuses.iter().rev().filter(|it| it.status == LegalStatus::InterimCareOrder);
+    let Some((latest, earlier)) = orders.next().zip(orders.next()) else { return false };
+    match fact {
+        ISSUED => Some(day) < earlier.ended_on,
+        CONCLUDED | EXTENDED => day < latest.started_on,
+        _ => false,
+    }
+}
+
+/// The day of issue, unless those proceedings ended before the interim care order began.
+pub(crate) fn issued_on(facts: &Facts, order: Option<NaiveDate>) -> Option<NaiveDate> {
+    facts.date(ISSUED).filter(|_| !ended_before(facts, order))
+}
+
+/// An end before the day of issue is that of other proceedings.
+fn concluded_on(facts: &Facts) -> Option<NaiveDate> {
+    facts.date(CONCLUDED).filter(|day| Some(*day) >= facts.date(ISSUED))
+}
+
+fn ended_before(facts: &Facts, order: Option<NaiveDate>) -> bool {
+    concluded_on(facts).is_some_and(|day| Some(day) < order)
+}
+
 pub(super) fn add(input: &mut Input<'_>) {
     let facts = input.sent;
     let is_running = input.is("legal_status", INTERIM_ORDER)
         || (facts.is_absent("legal_status") && facts.boolean("looked_after") != Some(false));
-    // An end before the day of issue is that of other proceedings.
-    let concluded = facts.date(CONCLUDED).filter(|day| Some(*day) >= facts.date(ISSUED));
+    let concluded = concluded_on(facts);
     let Some(order) = input.in_period("interim_care_order_on").filter(|_| is_running) else {
         if concluded.is_none() && have_ended(input) {
             return;
@@ -28,9 +56,8 @@ pub(super) fn add(input: &mut Input<'_>) {
         }
         return;
     };
-    // Proceedings that ended before the order are not the present ones.
-    let are_earlier = concluded.is_some_and(|day| day < order);
-    match facts.date(ISSUED).filter(|_| !are_earlier) {
+    let are_earlier = ended_before(facts, Some(order));
+    match issued_on(facts, Some(order)) {
         Some(issued) => input.set_day(ISSUED, issued),
         None => input.set_bound(ISSUED, order),
     }

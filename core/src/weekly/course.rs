@@ -2,12 +2,14 @@
 
 use chrono::{Months, NaiveDate};
 
+use super::progress::BEFORE_COURT;
 use super::{Stage, timescale};
 use crate::care::{
     Home, Involvement, LegalStatus, Placement, Plan, PlanEntry, PlanSource, Timeline,
     is_adoption_option,
 };
 use crate::contract::fact;
+use crate::statute::proceedings;
 use crate::{Code, Facts};
 
 pub(super) const LEGAL_STATUS: &str = "legal_status";
@@ -173,14 +175,18 @@ impl Course<'_> {
 
     /// Whether a stage may have begun after the day that the records give it, because they lack a move or the day of the plan.
     pub(super) fn may_be_later(&self, stage: Stage) -> bool {
+        self.is_only_listed() || self.undated_plan_behind(stage).is_some()
+    }
+
+    /// The plan from which a stage counts, if no record has its day.
+    pub(super) fn undated_plan_behind(&self, stage: Stage) -> Option<&Plan> {
         let counts_from_plan = match stage {
             Stage::GoingHome => !self.lives_in(&["with_parents"]),
-            Stage::WaitingForCourt => true,
+            Stage::WaitingForCourt => !self.has_status(&BEFORE_COURT),
             Stage::LookingForFamily | Stage::WaitingForOrder => !self.is_for_adoption(),
             _ => false,
         };
-        self.is_only_listed()
-            || (counts_from_plan && self.timeline.plan().is_some_and(Plan::is_undated))
+        self.timeline.plan().filter(|it| counts_from_plan && it.is_undated())
     }
 
     /// The first day of the legal status; for an interim order, of the proceedings. A list alone dates only these two orders.
@@ -188,8 +194,8 @@ impl Course<'_> {
         let ordered_on = if self.has_placement_order() {
             self.facts.date(fact::PLACEMENT_ORDER_ON)
         } else if self.has_status(&["interim_care_order"]) {
-            let days = ["proceedings_issued_on", "interim_care_order_on"];
-            days.iter().filter_map(|name| self.facts.date(name)).min()
+            let order = self.facts.date(fact::INTERIM_CARE_ORDER_ON);
+            proceedings::issued_on(self.facts, order).into_iter().chain(order).min()
         } else {
             None
         };

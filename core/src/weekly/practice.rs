@@ -242,6 +242,12 @@ fn input(progress: &Progress, wait: &Wait, child: &Course<'_>) -> Facts {
 
 /// Fits the words of a warning to the child's stage, and to what the records can show.
 fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course<'_>) {
+    // Nothing is due before its cause.
+    finding.due_on = match finding.code.as_str() {
+        "long_without_permanent_home" => finding.due_on.max(progress.unreviewed_loss_on),
+        "repeated_moves" => finding.due_on.max(child.recent_moves().last()),
+        _ => finding.due_on,
+    };
     let message = match finding.code.as_str() {
         "long_without_permanent_home" => &whole_wait(finding, progress, wait),
         "placement_order_without_plan" if child.is_plan_contested() => {

@@ -80,6 +80,8 @@ pub struct Progress {
     pub stage: Stage,
     /// Its first day on record.
     pub since: Option<NaiveDate>,
+    /// Whether it may have begun later, because it counts from a plan whose day is not known.
+    pub may_be_later: bool,
     /// The first day of this time in care.
     pub in_care_since: Option<NaiveDate>,
     /// Whether there is a plan for permanence.
@@ -167,6 +169,8 @@ impl Progress {
         Some(Self {
             stage,
             since: since.max(in_care_since),
+            may_be_later: (course.undated_plan_behind(stage))
+                .is_some_and(|plan| since.max(in_care_since) < Some(plan.started_on)),
             in_care_since,
             has_plan: if is_for_adoption { Some(true) } else { course.has_plan() },
             option: course.option().and_then(|it| Code::new(it).ok()).or(adoption),
@@ -181,6 +185,11 @@ impl Progress {
             present: Present::of(&course),
             home_since: home_since(stage, &course),
         })
+    }
+
+    /// The first day of the stage, if the records show it.
+    pub fn known_since(&self) -> Option<NaiveDate> {
+        self.since.filter(|_| !self.may_be_later)
     }
 
     /// Whether the plan is long-term fostering, or the records do not say what it is.
@@ -206,7 +215,8 @@ impl Progress {
     /// The stage as the reason for the child's row.
     pub fn reason(&self) -> Option<Reason> {
         let (step, role) = self.next_step();
-        let since = self.since.map(|day| format!(" since {}", long_date(day)));
+        let bound = if self.may_be_later { " at the earliest" } else { "" };
+        let since = self.since.map(|day| format!(" since {}{bound}", long_date(day)));
         Some(Reason {
             part: Part::Stage,
             matter: Code::new("stage").ok()?,

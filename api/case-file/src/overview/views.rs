@@ -69,7 +69,7 @@ pub struct CaseOverview {
     pub timeline: CareTimeline,
     /// The child's stage, as in `listOverdueChildren`; null for a child who is not in care, and without `exceptions.read`.
     pub stage: Option<Stage>,
-    /// The first day of that stage on record.
+    /// The first day of that stage on record; null if it counts from a plan whose day is not known.
     pub stage_since: Option<NaiveDate>,
     /// The warnings of long waits and the gaps in the records, as in `listOverdueChildren`. They are not among `exceptions`.
     #[rule(items(0, 200))]

@@ -115,7 +115,7 @@ pub(super) async fn overview(
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(sheet, context.council.has_tracking_day()),
         stage: progress.map(|it| it.stage),
-        stage_since: progress.and_then(|it| it.since),
+        stage_since: progress.and_then(Progress::known_since),
         picture: CarePicture::of(sheet),
         plan_label: progress.map(|it| words::plan(it, dictionary.vocabulary())),
         waiting_for: drift.waiting_for,

@@ -10,6 +10,7 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_core::option::PermanenceOption;
 use permanence_core::scope::{Scope, Scoped};
+use permanence_core::statute::proceedings;
 use permanence_service::ServiceError;
 use permanence_service::fact_sheet::local_day;
 use serde_json::Value;
@@ -82,6 +83,7 @@ impl Sheet<'_> {
         let is_order = PermanenceOption::order_facts().contains(&name);
         let is_of_plan = [fact::HAS_PERMANENCE_PLAN, fact::PERMANENCE_PLAN_ON].contains(&name);
         match timeline.times_in_care().last() {
+            _ if proceedings::is_of_earlier(name, day(&said.value).unwrap_or(on), timeline) => true,
             Some(time) if (is_state || is_order) && on < time.started_on => true,
             Some(time) if is_state && time.ended_on.is_some_and(|end| end <= on) => false,
             _ if is_of_plan && timeline.is_before_latest_care(on) => true,

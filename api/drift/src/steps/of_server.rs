@@ -40,6 +40,7 @@ pub(super) fn of_warning(warning: &Reason, given: &Given<'_>) -> Option<Action> 
     let progress = given.progress?;
     match warning.code.as_str() {
         "long_wait_for_adopters"
+        | "adoption_plan_without_order"
         | "long_in_proceedings"
         | "long_under_section_20"
         | "young_child_under_section_20"

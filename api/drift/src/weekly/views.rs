@@ -7,7 +7,7 @@ use permanence_cases::views::ChildName;
 use permanence_core::care::Doubt;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Reason, Stage};
+use permanence_core::weekly::{Progress, Reason, Stage};
 use permanence_core::{Certainty, Code};
 use permanence_http::Operations;
 use permanence_http::values::texts;
@@ -83,7 +83,7 @@ pub struct OverdueChild {
     pub operations: Operations,
     /// The child's stage; null for a child who is not in care.
     pub stage: Option<Stage>,
-    /// The first day of that stage on record.
+    /// The first day of that stage on record; null if it counts from a plan whose day is not known.
     pub stage_since: Option<NaiveDate>,
     /// The first day of this time in care.
     pub in_care_since: Option<NaiveDate>,
@@ -314,7 +314,7 @@ impl OverdueChild {
             is_new: lists.since.map(|_| row.is_new),
             operations: Operations::of([report, confirm, agree]).on(Some(case)),
             stage: progress.map(|it| it.stage),
-            stage_since: progress.and_then(|it| it.since),
+            stage_since: progress.and_then(Progress::known_since),
             in_care_since: progress.and_then(|it| it.in_care_since),
             has_plan: progress.and_then(|it| it.has_plan),
             plan: progress.and_then(|it| Some(it.option.as_ref()?.to_string())),

@@ -59,9 +59,13 @@ const KNOWN_TO: Column =
     ("Data up to", |_, row| row.main.known_to.or(row.child.situation.known_to).into());
 
 const STAGE: Column = ("Stage", |_, row| of_stage(row, |it| text(it.stage.label())));
-const SINCE: Column = ("In stage since", |_, row| of_stage(row, |it| it.since.into()));
+const SINCE: Column = ("In stage since", |_, row| of_stage(row, |it| it.known_since().into()));
 const TIME: Column = ("Time in stage", |report, row| {
-    of_stage(row, |it| it.since.map(|day| length(day, report.lists.window.as_of)).as_ref().into())
+    of_stage(row, |it| {
+        let bound = if it.may_be_later { "up to " } else { "" };
+        let time = it.since.map(|day| length(day, report.lists.window.as_of));
+        time.map(|time| format!("{bound}{time}")).as_ref().into()
+    })
 });
 const IN_CARE: Column = ("In care since", |_, row| of_stage(row, |it| it.in_care_since.into()));
 const PLAN: Column = ("Plan", |report, row| {

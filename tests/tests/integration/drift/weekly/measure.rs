@@ -111,7 +111,7 @@ async fn the_limit_follows_the_age_on_the_first_day_of_the_wait() {
     let day = on(&database, "2026-01-05").await;
     end(&day, &home, "2026-01-05").await;
     place(&day, &eight, "2026-01-05", "P", "U6").await;
-    assert_eq!(past_the_limit(&day).await, ["EIGHT 2026-01-04"]);
+    assert_eq!(past_the_limit(&day).await, ["EIGHT 2026-01-05"]);
 
     let day = on(&database, "2026-02-02").await;
     let review = json!({ "kind": "review", "startedOn": "2026-02-02" });

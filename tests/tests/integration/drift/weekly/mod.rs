@@ -1,5 +1,6 @@
 //! The weekly list, from a council's files to the children who need action.
 
+mod causes;
 mod changes;
 mod council;
 mod dropped;
