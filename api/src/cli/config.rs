@@ -5,6 +5,7 @@ use std::fs::File;
 use std::io::Write;
 use std::path::Path;
 
+use chrono::{Months, NaiveDate};
 use clap::{Args, Subcommand};
 use permanence_events::mail::Mailer;
 use permanence_host::plugins::{self, Councils};
@@ -14,7 +15,8 @@ use permanence_service::config::{Config, Mode};
 use permanence_service::{data_files, rules};
 use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
-use permanence_store::{Store, StoreError};
+use permanence_store::first_day::first_day_get;
+use permanence_store::{Conn, Store, StoreError};
 
 use super::{Failure, backup, hints, losses, rulebooks, runtime, secrets};
 use crate::alerts::{self, Alert};
@@ -35,6 +37,9 @@ enum Command {
     /// checks the mail server, the secrets and the recipients of backups. It fails if a part cannot be used, or if the
     /// database may have lost an entry of the destruction log.
     ///
+    /// The lines `first day` show from when each council's own steps are checked. A day that is over a month ahead is a
+    /// warning.
+    ///
     /// Each alert, such as a failed backup, is a warning, and does not make the command fail. docs/operations.md lists them.
     ///
     /// It also warns of files that other users can open, of an identity provider's council that is not loaded, of a team
@@ -50,12 +55,12 @@ enum Command {
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Check = options.command;
     let (mut loaded, mut warnings) = (None, secrets::open_files(config));
-    let mut of_councils = None;
+    let (mut of_councils, mut days) = (None, Vec::new());
     let parts = [
         ("configuration", settings(config)),
         ("identity providers", providers(config)),
         ("plugins", councils(config, &mut loaded)),
-        ("database", database(config, loaded.as_ref(), &mut warnings, &mut of_councils)),
+        ("database", database(config, loaded.as_ref(), &mut warnings, &mut of_councils, &mut days)),
         ("read journal", reads(config)),
     ];
     warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
@@ -79,6 +84,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
             }
         }
     }
+    days.iter().try_for_each(|day| writeln!(out, "ok      first day: {day}"))?;
     let is_complete = of_councils.is_some();
     let alerts = alerts::joined(alerts::of_installation(config), of_councils.unwrap_or_default());
     if alerts.is_empty() && is_complete {
@@ -167,11 +173,39 @@ async fn unused_teams(
     Ok(warnings)
 }
 
+/// A line for each council on the day from which its own steps are checked.
+async fn first_days(
+    councils: &Councils,
+    store: &Store,
+    today: NaiveDate,
+    warnings: &mut Vec<String>,
+) -> Result<Vec<String>, StoreError> {
+    let mut lines = Vec::new();
+    for council in councils.iter() {
+        let code = council.code();
+        let key = format!("`councils.{code}.steps_tracked_from`");
+        let stored = store.read(async |conn: &mut Conn| first_day_get(conn, code).await).await?;
+        lines.push(match (council.tracking_day(), stored) {
+            (Some(day), _) => format!("{code}, {day}, from {key}"),
+            (None, Some(day)) => {
+                format!("{code}, {day}, stored at the first import or the upgrade")
+            }
+            (None, None) => format!("{code}, none until the first import of children"),
+        });
+        let soon = today.checked_add_months(Months::new(1));
+        if let Some(day) = council.tracking_day().filter(|day| Some(*day) > soon) {
+            warnings.push(format!("{key} is {day}, over a month ahead; no meeting or hearing that is due earlier is checked"));
+        }
+    }
+    Ok(lines)
+}
+
 fn database(
     config: &Config,
     councils: Option<&Councils>,
     warnings: &mut Vec<String>,
     alerts: &mut Option<Vec<Alert>>,
+    days: &mut Vec<String>,
 ) -> Result<String, Failure> {
     runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
@@ -188,6 +222,7 @@ fn database(
                 warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
             }
             warnings.extend(unused_teams(config, councils, &store).await?);
+            *days = first_days(councils, &store, today, warnings).await?;
             *alerts = Some(alerts::of_councils(config, &store, councils, config.clock()?).await);
         }
         losses::compare(config, &store, true, warnings).await?;

@@ -21,6 +21,7 @@ pub mod cursor_keys;
 pub mod error;
 pub mod files;
 mod filters;
+pub mod first_day;
 pub mod idempotency;
 pub mod ids;
 pub mod keyed;

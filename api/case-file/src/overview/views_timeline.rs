@@ -97,7 +97,9 @@ impl CareTimeline {
     pub(super) fn of(sheet: &Sheet<'_>, has_tracking_day: bool) -> Self {
         let (timeline, complete) = (&sheet.timeline, sheet.complete);
         let last_day = |kind: Option<Current>| Some(kind?.to.unwrap_or(sheet.as_of));
-        let has_steps = has_tracking_day || complete.episodes.source != Source::Files;
+        let has_steps = has_tracking_day
+            || sheet.child.first_day.is_some()
+            || complete.episodes.source != Source::Files;
         Self {
             times_in_care: timeline.times_in_care().iter().map(TimeInCareView::from).collect(),
             plans_outside_care: plans(timeline.plans_outside_care(), None),

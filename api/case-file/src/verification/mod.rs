@@ -12,8 +12,9 @@
 //! - `webhooks`, `calendar_feeds`: the keys, and the times of a webhook.
 //! - any: columns that only serve searches.
 //! - `audit_reads`, `audit_read_cases`, `sitting_days`: all, as they serve searches, such as that for the reads of a case.
-//! - `cursor_keys`, `file_uploads`, `idempotency_keys`, `import_chunks`, `import_issues`, `job_runs`, `read_journals`,
-//!   `log_decisions`, `log_openings`, `log_periods`, `lost_protections`, `rulebooks`, `webhook_deliveries`, `webhook_states`: all.
+//! - `cursor_keys`, `file_uploads`, `first_days`, `idempotency_keys`, `import_chunks`, `import_issues`, `job_runs`,
+//!   `read_journals`, `log_decisions`, `log_openings`, `log_periods`, `lost_protections`, `review_senders`, `rulebooks`,
+//!   `webhook_deliveries`, `webhook_states`: all.
 //!
 //! A record and its event are compared as the same Rust type, so both get the same defaults for newer fields. Nothing is
 //! locked: a record that changes meanwhile is left to the next run.

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
 use permanence_service::access::is_in_scope;
@@ -37,6 +38,8 @@ pub struct Child {
     pub stated: Vec<Stated>,
     /// The periods that the council's imports cover. Outside them a missing record proves nothing.
     pub coverage: Arc<Coverage>,
+    /// The day of the council's first import of children.
+    pub first_day: Option<NaiveDate>,
 }
 
 /// Loads the records of a child if the case is within the scope.
@@ -122,7 +125,7 @@ pub async fn children_as_stored(
 }
 
 fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {
-    let ChildRecords { events, said, listed, stated, syncs, coverage, .. } = records;
+    let ChildRecords { events, said, listed, stated, syncs, coverage, first_day, .. } = records;
     let (days, coverage) = (days_by_case(syncs), Arc::new(coverage));
     let mut events = by_case(events.into_iter().map(|it| (it.case_id, it)));
     let mut said = by_case(said.into_iter().map(|it| (it.case_id, it)));
@@ -139,6 +142,7 @@ fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {
             listed: listed.remove(&case.id).unwrap_or_default(),
             stated: stated.remove(&case.id).unwrap_or_default(),
             coverage: Arc::clone(&coverage),
+            first_day,
             case,
         };
         child.set_synced_on(synced_on);

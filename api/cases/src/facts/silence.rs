@@ -5,10 +5,12 @@ use permanence_core::care::{GROUPS, Settled, Teller, TimeInCare};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
+use permanence_core::rulebook::Step;
 use serde_json::{Map, Value, json};
 
 use super::complete::{REVIEWS_KNOWN_TO, Source, is_listed_without_plan};
 use super::sheet::Sheet;
+use crate::imported::is_imported;
 use crate::syncs::is_quiet;
 
 /// About when the second review is due, and with it the plan.
@@ -32,12 +34,18 @@ impl Sheet<'_> {
         members.insert(camel(fact::PLANS_COMPLETE), json!(has_every_plan));
         let undated = self.timeline.plan().filter(|it| it.is_undated());
         members.extend(undated.map(|it| (camel(fact::UNDATED_PLAN_SEEN_ON), json!(it.started_on))));
-        // The council's setting replaces this day. It stays if files take over from a sync.
+        // The council's setting replaces these days. That of a sync stays if files take over from it.
+        let first_day = self.child.first_day;
         let steps_from = match complete.episodes.source {
             Source::Staff => complete.delivered_to,
-            Source::Files if self.child.synced_on().is_none() => return,
+            Source::Files if self.child.synced_on().is_none() => {
+                return members.extend(first_day.map(|on| (camel(Step::TRACKED_FROM), json!(on))));
+            }
             Source::Sync | Source::Files => self.child.first_stored_on(),
         };
+        // A step that was missed while the child was only in files is still missed after a sync or staff have taken over.
+        let in_files_from = first_day.filter(|_| is_imported(&self.child.case));
+        let steps_from = steps_from.map(|own| in_files_from.map_or(own, |on| on.min(own)));
         members.insert(camel(fact::STEPS_UNKNOWN_UNTIL), json!(steps_from));
         if complete.episodes.source == Source::Files {
             return;

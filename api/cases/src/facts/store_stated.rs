@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use chrono::NaiveDate;
 use diesel::pg::Pg;
 use diesel::prelude::*;
 use futures_util::future::BoxFuture;
@@ -15,7 +16,8 @@ use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{
     bookings, care_events, case_facts, cases, decisions, exception_reports, external_refs,
-    follow_ups, form_submissions, legal_advice, paperwork, sittings, source_facts, tracker_entries,
+    first_days, follow_ups, form_submissions, legal_advice, paperwork, sittings, source_facts,
+    tracker_entries,
 };
 use permanence_store::{
     Conn, Document, Row as _, StoreError, among, last_coverage, load_together, on,
@@ -45,6 +47,7 @@ pub(crate) struct ChildRecords {
     pub stated: Vec<(CaseId, Stated)>,
     pub syncs: Vec<SyncRow>,
     pub coverage: Coverage,
+    pub first_day: Option<NaiveDate>,
 }
 
 /// Also reads the case `with_case`, if there is one. The caller checks that the cases are within the scope.
@@ -91,6 +94,7 @@ pub(crate) fn child_records<'a>(
                 reports: Report = rows!(Report in exception_reports by id);
                 syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));
                 imported: CoverageRow = last_coverage!(council.as_str());
+                first: (NaiveDate,) = first_days::table.find(council.as_str()).select((first_days::began_on,));
             }
             all.case = CaseRow::records(case).pop();
             all.events.extend(events);
@@ -98,6 +102,7 @@ pub(crate) fn child_records<'a>(
             all.listed.extend(listed);
             all.syncs.extend(syncs);
             all.coverage = coverage_in(imported)?;
+            all.first_day = first.first().map(|(day,)| *day);
             found.forms(forms);
             found.bookings(booked)?;
             found.decisions(with_details(conn, council, decided).await?)?;

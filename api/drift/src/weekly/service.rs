@@ -158,8 +158,10 @@ async fn lists(
         None => cases.sums(|sums| &sums.lists, sort).await?,
     };
     let policy = context.policy(window.as_of)?;
+    // A server stores a day with its first import, and `permanence report` does not.
     let is_untracked_step = |clause: &ClauseId| {
-        !context.council.has_tracking_day()
+        context.services.store.is_temporary()
+            && !context.council.has_tracking_day()
             && policy.rules_of(clause).any(|rule| rule.step.is_some())
     };
     let sight = Sight::of(&context.caller, None);

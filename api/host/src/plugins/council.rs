@@ -138,6 +138,11 @@ impl Council {
         self.steps_on_record.get_or_init(|| FactValue::List(names.collect()));
     }
 
+    /// The day that the configuration or an option gives.
+    pub fn tracking_day(&self) -> Option<NaiveDate> {
+        self.steps_tracked_from.get().copied()
+    }
+
     pub fn has_tracking_day(&self) -> bool {
         self.steps_tracked_from.get().is_some()
     }
@@ -191,10 +196,10 @@ impl Council {
         })
     }
 
-    /// Builds a question from stored facts and the council's settings, as of a date.
+    /// Builds a question from stored facts and the council's settings, as of a date. A configured day for steps replaces the
+    /// stored one.
     pub fn ask(&self, as_of: NaiveDate, mut facts: Facts) -> Asked {
         if let Some(day) = self.steps_tracked_from.get()
-            && facts.is_absent(Step::TRACKED_FROM)
             && let Ok(name) = FactName::new(Step::TRACKED_FROM)
         {
             facts.insert(name, FactValue::Date(*day));

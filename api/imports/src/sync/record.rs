@@ -171,6 +171,11 @@ impl SentChild {
         self.lacks_open_episode || self.unread_in(EPISODE, id).any(|it| [ENDED, ALL].contains(&it))
     }
 
+    pub(super) fn has_held_review(&self, today: NaiveDate) -> bool {
+        let reviews = self.events.iter().filter(|(_, it)| it.kind.as_str() == REVIEW);
+        reviews.filter_map(|(_, it)| it.started_on).any(|on| on <= today)
+    }
+
     /// The day of the first review that is still to come.
     pub(crate) fn review_booked_on(&self, today: NaiveDate) -> Option<NaiveDate> {
         let reviews = self.events.iter().filter(|(_, it)| it.kind.as_str() == REVIEW);

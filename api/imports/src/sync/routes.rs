@@ -52,7 +52,8 @@ pub struct CasesSync {
     #[schema(example = false)]
     pub confirm: bool,
     /// The kinds of care event of which your system has every one, so that a missing one did not happen. It matters for `review`,
-    /// `permanence_plan` and `placed_for_adoption`: a child is overdue only for a kind that is named here. Default: `review`.
+    /// `permanence_plan` and `placed_for_adoption`: a child is overdue only for a kind that is named here. Default: `review`
+    /// once your system has sent a review for any child, and until then none.
     #[rule(items(0, 14))]
     pub complete_kinds: Option<Vec<CareEventKind>>,
     /// The children. Those who are not listed stay as they are.
@@ -173,7 +174,7 @@ pub struct CareEventSync {
 /// An invalid value is skipped, alone or with its care event, and the rest is stored: read `notUsed`, `warnings` and each result.
 /// If an unusual share of the children would lose records or leave care, those changes wait for `confirm`.
 ///
-/// If `completeKinds` does not name `review`, the reviews count as complete as far as your imported files have them, or up to
+/// If `review` is not a complete kind, the reviews count as complete as far as your imported files have them, or up to
 /// today once staff enter one.
 ///
 /// A child is `refused` if their id or reference is missing, repeated or another child's, or if their case was merged or
@@ -213,7 +214,10 @@ async fn sync_cases(
     if !who.scope_of(Right::CasesWrite).all {
         children.iter_mut().for_each(|child| child.leave_out(&who.principal().subject));
     }
-    let complete_kinds = complete_kinds.unwrap_or_else(|| vec![CareEventKind::Review]);
+    let complete_kinds = match complete_kinds {
+        Some(kinds) => kinds,
+        None => service::default_kinds(who.services(), &who.caller(), &system, &children).await?,
+    };
     let follows_recovery =
         service::follows_recovery(who.services(), &who.caller(), &system).await?;
     let has_many_behind = changes_only

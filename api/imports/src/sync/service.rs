@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use permanence_cases::care_events::history::EPISODE;
+use permanence_cases::care_events::history::{EPISODE, REVIEW};
+use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::protections::service::log_changes;
 use permanence_returns::report::Action;
 use permanence_returns::{is_majority, is_many};
@@ -11,13 +12,16 @@ use permanence_service::audit::kinds::SYNC_DAY;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::store::external_ref_create_in_txn;
 use permanence_service::{Audited as _, Caller, ServiceError, Services, Subject};
-use permanence_store::Tx;
 use permanence_store::ids::CaseId;
+use permanence_store::{Conn, Tx};
 use serde_json::json;
 
 use super::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 use super::run::import_of;
-use super::store::{has_recovery_since_sync, open_days_by_id, sync_note_in_txn};
+use super::store::{
+    has_recovery_since_sync, is_review_sender, open_days_by_id, review_sender_note_in_txn,
+    sync_note_in_txn,
+};
 use super::unchanged::{self, Unchanged};
 use crate::staff::Staff;
 use crate::store::import_create_in_txn;
@@ -43,6 +47,21 @@ pub(super) async fn name_users(
     let staff = Staff::load(services, &caller.council).await?;
     children.iter_mut().for_each(|child| child.name_users(&staff, system));
     Ok(Arc::new(staff))
+}
+
+/// The complete kinds of a request that names none: reviews, once the system has sent a held one for any child.
+pub(super) async fn default_kinds(
+    services: &Services,
+    caller: &Caller,
+    system: &str,
+    children: &[SentChild],
+) -> Result<Vec<CareEventKind>, ServiceError> {
+    let today = services.today();
+    let sends_reviews = children.iter().any(|it| it.has_held_review(today)) || {
+        let read = async |conn: &mut Conn| is_review_sender(conn, &caller.council, system).await;
+        services.store.read(read).await?
+    };
+    Ok(Vec::from_iter(sends_reviews.then_some(CareEventKind::Review)))
 }
 
 /// Whether the database was restored since the system last sent a child.
@@ -173,6 +192,8 @@ async fn write(
     }
     let (council, caller, system) = (caller.council.clone(), caller.clone(), sent.system.clone());
     let is_protected = !restricted.is_empty() || all.changed_cases.iter().any(|it| it.restricted);
+    let mut events = all.new_events.iter().chain(&all.changed_events);
+    let stores_review = events.any(|it| it.kind == REVIEW && it.id_in(&system).is_some());
     let logged = council.clone();
     let written = services.store.write_once(async move |tx: &mut Tx| {
         for (case, key) in &ids {
@@ -181,6 +202,9 @@ async fn write(
         }
         let is_sealed = all.write_in_txn(tx, &council).await?;
         rule_in_txn(tx, &caller, &restricted, now).await?;
+        if stores_review {
+            review_sender_note_in_txn(tx, &council, &system).await?;
+        }
         import_create_in_txn(tx, &council, &import).await?;
         import_issues_add_in_txn(tx, &council, import.id, issues).await?;
         let mut has_moved = follows_recovery && !current.is_empty();

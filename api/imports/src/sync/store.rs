@@ -1,4 +1,4 @@
-//! Notes the day of a sync.
+//! Notes the day of a sync, and whether its system sends reviews.
 
 use chrono::NaiveDate;
 use diesel::{
@@ -10,7 +10,7 @@ use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::{RECOVERY, SYNC_DAY};
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::{CaseId, ImportId};
-use permanence_store::schema::{audit_events, cases, external_refs, imports};
+use permanence_store::schema::{audit_events, cases, external_refs, imports, review_senders};
 use permanence_store::{Conn, StoreError, Tx, on};
 
 /// Whether the audit log has a recovery after the last request of the system that moved a child's day.
@@ -96,4 +96,25 @@ pub(super) async fn sync_note_in_txn(
         .filter(external_refs::external_id.eq_any(ids))
         .filter(external_refs::synced_on.is_null().or(external_refs::synced_on.ne(day)));
     Ok(on!(tx, execute(diesel::update(behind).set(external_refs::synced_on.eq(day))))? > 0)
+}
+
+pub(super) async fn is_review_sender(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    system: &str,
+) -> Result<bool, StoreError> {
+    let row = review_senders::table.find((council.as_str(), system));
+    let count: i64 = on!(conn, get_result(row.count()))?;
+    Ok(count > 0)
+}
+
+pub(super) async fn review_sender_note_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    system: &str,
+) -> Result<(), StoreError> {
+    let row = (review_senders::council.eq(council.as_str()), review_senders::system.eq(system));
+    let insert = diesel::insert_into(review_senders::table).values(row);
+    on!(tx, execute(insert.on_conflict_do_nothing()))?;
+    Ok(())
 }

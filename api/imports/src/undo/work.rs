@@ -15,6 +15,7 @@ use permanence_core::CouncilCode;
 use permanence_service::{Audited as _, Caller, ServiceError, Services};
 use permanence_store::audit::imports::{audit_cases_of_import, audit_changes_of_cases};
 use permanence_store::audit::record::{CaseChanges, ChangedRecord};
+use permanence_store::first_day::first_day_undo_in_txn;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError, Tx};
 
@@ -232,6 +233,9 @@ impl Work<'_> {
             let Some(undo) = kept else { return Ok(false) };
             let import = import_get(unit.tx, unit.council, undo.import_id).await?;
             let import = import.ok_or(ServiceError::NotFound)?;
+            if undo.status == ImportStatus::Succeeded {
+                first_day_undo_in_txn(unit.tx, unit.council, undo.import_id).await?;
+            }
             unit.audit_as(import.subject(), &undo, Some(undo.reason.clone()))?;
             Ok(true)
         })

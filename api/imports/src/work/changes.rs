@@ -104,6 +104,12 @@ impl Changes {
         self.history.is_empty() && self.lines.is_empty() && self.rulings.is_empty()
     }
 
+    /// Whether files add to the care history of a child. A table of staff, facts or decisions does not.
+    pub(super) fn has_care_records(&self) -> bool {
+        let mut events = self.new_events.iter().chain(&self.changed_events);
+        !self.listed.is_empty() || events.any(|it| Teller::of(&it.source).is_import())
+    }
+
     /// Compares a child with the stored records.
     pub(super) fn child(
         &mut self,

@@ -87,10 +87,10 @@ const DATABASE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Processes an import that this process has claimed.
 pub async fn work_on(services: &Services, council: CouncilCode, import: Import) {
-    work_and_list_plans(services, council, import, Vec::new()).await;
+    work(&mut Writer::new(services, council, import)).await;
 }
 
-/// The same, and returns the texts of the plans in the files, which are not stored. `references` are those of an
+/// The same for a report, and returns the texts of the plans in the files, which are not stored. `references` are those of an
 /// earlier report, and decide like those of cases which id of an SSD extract is used.
 pub async fn work_and_list_plans(
     services: &Services,
@@ -100,6 +100,8 @@ pub async fn work_and_list_plans(
 ) -> Vec<PlanText> {
     let mut writer = Writer::new(services, council, import);
     writer.references = references;
+    // A report has no staff who would record their steps from today.
+    writer.gives_first_day = false;
     work(&mut writer).await;
     writer.plan_texts
 }

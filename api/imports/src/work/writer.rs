@@ -8,6 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_returns::{PlanText, reference_key};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Tx;
+use permanence_store::first_day::first_day_create_in_txn;
 
 use super::changes::Changes;
 use super::children::{Compared, Step};
@@ -42,6 +43,8 @@ pub(crate) struct Writer<'a> {
     pub(crate) unnamed: HashSet<String>,
     /// Why the whole import is held back.
     pub(crate) held_because: Option<String>,
+    /// Whether the first children that it stores give the council a first day, if it has none.
+    pub(crate) gives_first_day: bool,
     places: Places,
     statistics_at: u32,
 }
@@ -61,6 +64,7 @@ impl<'a> Writer<'a> {
             },
             plan_texts: Vec::new(),
             references: Vec::new(),
+            gives_first_day: true,
             unnamed: HashSet::new(),
             statistics_at: FIRST_STATISTICS,
             import,
@@ -119,6 +123,8 @@ impl<'a> Writer<'a> {
         let (council, dry_run) = (self.council.clone(), self.stores_nothing());
         let rulings = std::mem::take(&mut changes.rulings);
         let (caller, now) = (self.caller(), self.services.now());
+        let first_day =
+            (self.gives_first_day && changes.has_care_records()).then(|| self.services.today());
         let outcome = self.services.store.write_once(async move |tx: &mut Tx| {
             let begun = Instant::now();
             if !import_touch_in_txn(tx, &council, &mut import).await? {
@@ -128,6 +134,9 @@ impl<'a> Writer<'a> {
             if !dry_run {
                 is_protected = changes.write_in_txn(tx, &council).await? || !rulings.is_empty();
                 rule_in_txn(tx, &caller, &rulings, now).await?;
+                if let Some(day) = first_day {
+                    first_day_create_in_txn(tx, &council, import.id, day).await?;
+                }
             }
             import_issues_add_in_txn(tx, &council, import.id, lines).await?;
             Ok(Some((import, begun, is_protected)))
@@ -136,6 +145,7 @@ impl<'a> Writer<'a> {
         if is_protected {
             log_changes(self.services, &self.council).await;
         }
+        self.gives_first_day &= first_day.is_none();
         self.pace.learn(count, begun.elapsed());
         self.import.version = import.version;
         self.progress = progress;

@@ -20,9 +20,9 @@ pub use retention::{
     holds, log_decisions, log_openings, log_periods, lost_protections, redactions,
 };
 pub use service::{
-    audit_events, audit_heads, calendar_feeds, cursor_keys, external_refs, idempotency_keys,
-    import_chunks, import_issues, import_undos, imports, job_runs, read_journals, rulebooks,
-    webhook_deliveries, webhook_states, webhooks,
+    audit_events, audit_heads, calendar_feeds, cursor_keys, external_refs, first_days,
+    idempotency_keys, import_chunks, import_issues, import_undos, imports, job_runs, read_journals,
+    review_senders, rulebooks, webhook_deliveries, webhook_states, webhooks,
 };
 
 diesel::allow_tables_to_appear_in_same_query!(

@@ -164,6 +164,26 @@ diesel::table! {
 
 diesel::table! {
     use diesel::sql_types::*;
+    use crate::types::Uid;
+
+    first_days (council) {
+        council -> Text,
+        began_on -> Date,
+        import_id -> Nullable<Uid>,
+    }
+}
+
+diesel::table! {
+    use diesel::sql_types::*;
+
+    review_senders (council, system) {
+        council -> Text,
+        system -> Text,
+    }
+}
+
+diesel::table! {
+    use diesel::sql_types::*;
 
     cursor_keys (council) {
         council -> Text,

@@ -184,3 +184,25 @@ on_both_databases!(
         assert!(!printed.contains("CH-2"), "{printed}");
     }
 );
+
+#[tokio::test]
+async fn the_check_shows_the_first_day_and_warns_of_one_far_ahead() {
+    const KEY: &str = "PERMANENCE__COUNCILS__DERBY__STEPS_TRACKED_FROM";
+    let own = Installation::new(&[]);
+    let check = |more: &[(&str, &str)]| own.run("config check", more).unwrap();
+    assert!(check(&[]).contains("first day: derby, none until the first import of children"));
+    let list = "Child Unique ID,Date Started to be Looked After,Date Ceased to be Looked After\nCH-2,2025-10-01,\n";
+    let system = own.server.client("derby", Role::IntegrationClient);
+    system.import_files([json!({ "name": "list 8 2026-03-01.csv", "content": list })]).await;
+    assert!(
+        check(&[(CLOCK, "2026-03-05T09:00:00Z")]).contains("first day: derby, 2026-03-02, stored")
+    );
+    for (day, is_far) in [("2026-04-02", false), ("2027-03-02", true)] {
+        let printed = check(&[(KEY, day)]);
+        assert!(
+            printed.contains(&format!("first day: derby, {day}, from `councils.")),
+            "{printed}"
+        );
+        assert_eq!(printed.contains("over a month ahead"), is_far, "{printed}");
+    }
+}

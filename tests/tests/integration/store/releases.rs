@@ -347,7 +347,8 @@ async fn each_upgraded_database_moves_to_postgres() {
 
 /// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.
 async fn the_sync_continues(database: TestDatabase, release: &Release, kind: &str) {
-    let app = upgraded(database, release, kind).await;
+    let app = upgraded(database.clone(), release, kind).await;
+    assert_eq!(database.lines("SELECT system AS line FROM review_senders").await, ["lcs"]);
     let (system, head) =
         (app.client("derby", Role::IntegrationClient), app.client("derby", Role::HeadOfService));
     let then = releases::responses(&format!("{}.{kind}", release.commit));

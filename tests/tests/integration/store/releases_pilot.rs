@@ -172,3 +172,13 @@ async fn the_table_of_missing_facts_dates_a_plan() {
     assert_eq!(listed(&day, "missing_data", "plan_day_unknown").await, ["13008", "13010"]);
     assert_eq!(listed(&day, "overdue", "permanent_fostering_not_booked").await, ["13009"]);
 }
+
+#[tokio::test]
+async fn the_day_of_the_upgrade_is_the_first_day_of_a_council_with_imported_children() {
+    let before = chrono::Utc::now().date_naive();
+    let days =
+        upgraded().await.lines("SELECT council || ' ' || began_on AS line FROM first_days").await;
+    let expected =
+        [before, chrono::Utc::now().date_naive()].map(|day| vec![format!("derby {day}")]);
+    assert!(expected.contains(&days), "{days:?}");
+}

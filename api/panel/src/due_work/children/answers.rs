@@ -37,7 +37,8 @@ use crate::sittings::record::SittingStatus;
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
-/// Without `steps_tracked_from`, an occasion is history if it was longer than this before the case was entered.
+/// For a synced or typed child without `steps_tracked_from`, an occasion is history if it was longer than this before the case
+/// was entered.
 pub(super) const HISTORY: Days = Days::new(60);
 
 #[derive(Default)]

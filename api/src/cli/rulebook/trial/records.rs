@@ -21,7 +21,16 @@ pub(super) fn without_records(born: NaiveDate) -> Result<Child, Failure> {
         "version": 1, "restricted": false, "createdAt": DateTime::UNIX_EPOCH, "updatedAt": DateTime::UNIX_EPOCH,
     }))?;
     let (events, withdrawn, said, listed, stated) = Default::default();
-    Ok(Child { case, events, withdrawn, said, listed, stated, coverage: Arc::default() })
+    Ok(Child {
+        case,
+        events,
+        withdrawn,
+        said,
+        listed,
+        stated,
+        coverage: Arc::default(),
+        first_day: None,
+    })
 }
 
 pub(super) fn add(

@@ -97,6 +97,7 @@ fn facts(case: &Case, events: &[CareEvent], said: &[CaseFact], as_of: &str) -> F
         listed: Vec::new(),
         stated: Vec::new(),
         coverage: Arc::default(),
+        first_day: None,
     };
     child.facts(&dictionary(), day(as_of)).unwrap()
 }

@@ -15,8 +15,8 @@ use crate::support::{Client, Spec};
 /// The tables that have no text of a child in the stories. Add a new table here only if it cannot have any. Otherwise plant a
 /// marker in it, and add it to `api/case-file/src/redactions`.
 const WITHOUT_TEXT: &str = "__continuity __diesel_schema_migrations audit_heads audit_read_cases audit_reads calendar_feeds \
-    cursor_keys file_uploads import_chunks import_issues import_undos imports job_runs letter_templates panel_members people \
-    log_decisions log_openings log_periods lost_protections read_journals redactions rulebooks sitting_days sittings webhook_deliveries webhook_states webhooks";
+    cursor_keys file_uploads first_days import_chunks import_issues import_undos imports job_runs letter_templates panel_members people \
+    log_decisions log_openings log_periods lost_protections read_journals redactions review_senders rulebooks sitting_days sittings webhook_deliveries webhook_states webhooks";
 
 const LIST_NAME: &str = "list 8 invented";
 const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked After,Start date of current legal status,\

@@ -1,0 +1,2 @@
+DROP TABLE review_senders;
+DROP TABLE first_days;
