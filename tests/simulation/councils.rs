@@ -1,13 +1,16 @@
 //! The six sets of rules, and what a user has to know to bring a child to each panel.
 
+use std::path::Path;
 use std::sync::{Arc, LazyLock};
 
-use permanence_api::plugins::Councils;
-use permanence_tests::support::{compiled, councils, tutorial};
+use permanence_api::plugins::{Councils, LoadSettings, Source, load};
+use permanence_tests::support::{build_folder, compiled, councils, library, tutorial};
 
 #[derive(Debug)]
 pub struct Council {
     pub code: &'static str,
+    /// The clause by which a panel must approve a long-term foster home.
+    pub long_term_clause: Option<&'static str>,
     pub panel: Option<Panel>,
 }
 
@@ -24,9 +27,10 @@ pub struct Panel {
 }
 
 pub const COUNCILS: &[Council] = &[
-    Council { code: "law", panel: None },
+    Council { code: "law", long_term_clause: None, panel: None },
     Council {
         code: "bradford",
+        long_term_clause: Some("BRA-ROUTE-03"),
         panel: Some(Panel {
             code: None,
             other: None,
@@ -37,6 +41,7 @@ pub const COUNCILS: &[Council] = &[
     },
     Council {
         code: "derby",
+        long_term_clause: Some("DER-ROUTE-04"),
         panel: Some(Panel {
             code: None,
             other: None,
@@ -47,6 +52,7 @@ pub const COUNCILS: &[Council] = &[
     },
     Council {
         code: "dudley",
+        long_term_clause: Some("DUD-DECISION-04"),
         panel: Some(Panel {
             code: Some("early_permanence_panel"),
             other: Some("fostering_panel"),
@@ -57,6 +63,7 @@ pub const COUNCILS: &[Council] = &[
     },
     Council {
         code: "east-riding",
+        long_term_clause: None,
         panel: Some(Panel {
             code: None,
             other: None,
@@ -67,6 +74,7 @@ pub const COUNCILS: &[Council] = &[
     },
     Council {
         code: "somerset",
+        long_term_clause: Some("SOM-ROLE-02"),
         panel: Some(Panel {
             code: None,
             other: None,
@@ -78,7 +86,7 @@ pub const COUNCILS: &[Council] = &[
 ];
 
 /// The rulebook that `docs/rulebook.md` builds. Only pilots use it.
-pub static TUTORIAL: Council = Council { code: "anytown", panel: None };
+pub static TUTORIAL: Council = Council { code: "anytown", long_term_clause: None, panel: None };
 
 impl Council {
     pub fn named(code: &str) -> Result<&'static Self, String> {
@@ -96,6 +104,22 @@ impl Council {
             "anytown" => tutorial(),
             _ => councils(),
         };
+        self.among(&all)
+    }
+
+    /// Rules that have no settings yet: those in a folder of libraries and built rulebooks, or else its own.
+    pub fn own_rules(&self, folder: Option<&Path>) -> Councils {
+        if folder.is_none() && self.panel.is_none() {
+            return tutorial();
+        }
+        let source = Source::Folder(folder.map_or_else(build_folder, Path::to_owned));
+        let loaded = load(&LoadSettings::new(source, true, library("permanence")));
+        let rules = self.among(&loaded.expect("the folder can be read").councils);
+        assert!(!rules.is_empty(), "the folder has no usable rules of {}", self.code);
+        rules
+    }
+
+    fn among(&self, all: &Councils) -> Councils {
         all.iter().filter(|it| it.code().as_str() == self.code).map(Arc::clone).collect()
     }
 }

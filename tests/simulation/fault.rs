@@ -27,6 +27,9 @@ pub enum Symptom {
     HoldIgnored,
     NotRestored,
     AuditBroken,
+    BlamedForNoCopy,
+    DueBeforeCause,
+    PanelPassedOver,
     /// A 5xx, or the refusal of a request that has to work. The run ends, because the model no longer describes the server.
     Failed,
 }
@@ -51,6 +54,7 @@ impl Symptom {
             | Self::WorkNotPassedOn => 5,
             Self::Leak | Self::AuthorityRaised => 6,
             Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,
+            Self::BlamedForNoCopy | Self::DueBeforeCause | Self::PanelPassedOver => 8,
         }
     }
 

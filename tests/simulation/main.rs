@@ -57,12 +57,22 @@ struct Options {
     /// Runs each pilot twice, by a sync and by SSD tables, and compares the rows and tasks.
     #[arg(long, requires = "pilot")]
     both_ways: bool,
+    /// Runs each pilot by SSD tables alone, and counts the work of its staff.
+    #[arg(long, requires = "pilot", conflicts_with = "both_ways")]
+    by_tables: bool,
+    #[command(flatten)]
+    tables: pilot::tables::Setup,
 }
 
 impl Options {
     /// Runs a pilot and prints its report. Returns whether it has found nothing.
     fn run_pilot(&self, seed: u64, council: &'static Council, weeks: u16) -> bool {
         let council = if council.code == "law" { &TUTORIAL } else { council };
+        if self.by_tables {
+            let figures = pilot::tables::run(council, &self.tables, seed, weeks, self.postgres);
+            println!("pilot {seed}, {}: {figures}", council.code);
+            return figures.report.is_clean();
+        }
         if self.both_ways {
             let comparison = pilot::twins::run(council, seed, weeks, self.postgres);
             println!("pilot {seed}, {}: {comparison}", council.code);

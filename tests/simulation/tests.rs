@@ -14,6 +14,7 @@ use crate::model::generate;
 use crate::model::staff::Person;
 use crate::model::step::{Child, Step, print};
 use crate::model::truth::is_working_day;
+use crate::pilot::tables::Setup;
 use crate::run::{Checks, Simulation};
 
 const LENGTH: usize = 25;
@@ -68,6 +69,14 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     // Staff do their tasks before their rows, so a short pilot may not meet these kinds as a row.
     let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
     assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
+}
+
+#[test]
+fn a_short_pilot_by_tables_finds_nothing_without_a_setting() {
+    let setup = Setup { children: 10, new_plans: 4, rules: None, no_assessments: false };
+    let figures = crate::pilot::tables::run(Council::named("dudley").unwrap(), &setup, 1, 2, false);
+    assert!(figures.report.is_clean(), "{figures}");
+    assert!(figures.report.rows_and_failures().0 > 0, "{figures}");
 }
 
 fn assert_both_ways_agree(council: &str) {
@@ -274,6 +283,32 @@ const CORRECTED: &[(&str, &str)] = &[
     (
         "law",
         "Use(B, Sync); SiblingsEnter; Remark(B); Merge(A, B); Life(B, Review); Life(B, GoesHome); UndoMerge; Dispose(B)",
+    ),
+    // A review that is entered by hand does not make a stopped sync current, and the child is off the list once they are back.
+    (
+        "law",
+        "Use(A, Sync); Life(A, Enters); Life(A, Review); Drop(A); Wait(30); TypeReview(A); Wait(1)",
+    ),
+    ("law", "Use(A, Sync); Life(A, Enters); Drop(A); Wait(14); TypeReview(A); Resend(A)"),
+    // Second care proceedings count from their own start.
+    (
+        "law",
+        "Life(A, Enters); Life(A, InterimOrder); RecordIssue(A); Wait(100); Life(A, InterimOrderEnds); Wait(100); Life(A, InterimOrder); Wait(14)",
+    ),
+    // No one is blamed for a form that they have not copied, and a long-term home needs its panel.
+    (
+        "east-riding",
+        "Use(B, Sync); Life(B, Enters); Life(B, Review); Wait(14); Life(B, Review); Life(B, Plan(Fostering)); Wait(14)",
+    ),
+    ("dudley", "Use(B, Sync); Life(B, Enters); Life(B, Plan(Fostering)); Life(B, LongTermMatch)"),
+    (
+        "somerset",
+        "Use(B, Files); Life(B, Enters); Life(B, Plan(Fostering)); Life(B, LongTermMatch)",
+    ),
+    // The review after a lost home is not due before the loss, and a booking says that its carers have gone.
+    (
+        "derby",
+        "Life(B, Enters); Life(B, CareOrder); Life(B, Plan(Fostering)); Life(B, LongTermMatch); Wait(900); Book(B); Life(B, Breakdown)",
     ),
     // A match that the panel approved needs a disruption meeting, although the placement has an ordinary code.
     ("bradford", "Life(B, Enters); Book(B); Hear; Wait(200); Life(B, Breakdown)"),

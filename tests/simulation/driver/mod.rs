@@ -63,7 +63,8 @@ pub struct Records {
     seals: BTreeMap<Child, u8>,
     holds: BTreeMap<Child, Value>,
     pub sitting: String,
-    bookings: BTreeMap<Child, String>,
+    /// The path of each booking on that sitting.
+    pub bookings: BTreeMap<Child, String>,
     /// The id, the day and the attendance list of the last sitting that was held.
     heard: Option<(String, NaiveDate, Value)>,
     /// The children for whom the member stood down.
@@ -113,6 +114,7 @@ impl Driver {
             Step::EnterTwice(child) => self.enter_twice(child).await?,
             Step::TwoOpenRows(child) => self.import_two_open_rows(child).await?,
             Step::CloseEarly(child) => self.close(child, self.world.today).await?,
+            Step::TypeReview(child) => self.type_review(child).await?,
             Step::Remark(child) => self.remark(child).await?,
             Step::DoTasks => tasks::complete_all(self).await?,
             Step::Book(child) => self.book(child).await?,

@@ -64,6 +64,12 @@ impl Driver {
         before.compare(self, "undoImport").await
     }
 
+    pub(super) async fn type_review(&self, child: Child) -> Outcome {
+        let review = json!({ "kind": "review", "startedOn": self.world.today });
+        let path = self.path(child) + "/care-events";
+        self.server.post(self.keeper(child), &path, review).send().await.map(drop)
+    }
+
     /// The world if this turn had happened in place of the current step.
     fn imagined(&self, child: Child, turn: Turn) -> World {
         let mut world = self.before.clone();

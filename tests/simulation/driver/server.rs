@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 
 use chrono::NaiveDate;
 use permanence_api::clock::Clock;
+use permanence_api::plugins::Councils;
 use permanence_tests::databases::TestDatabase;
 use permanence_tests::support::{Answered, Asked, Client, TestApp};
 use regex::Regex;
@@ -25,6 +26,8 @@ pub struct Server {
     clients: RefCell<BTreeMap<Person, Client>>,
     /// The responses that have not been searched for leaks yet.
     pub responses: RefCell<Vec<Shown>>,
+    /// The number of changes that people have made, by request.
+    pub entries: RefCell<BTreeMap<String, usize>>,
 }
 
 /// A text that a person got.
@@ -44,15 +47,22 @@ impl Server {
         let code = council.code.to_uppercase().replace('-', "_");
         let tracked = format!("PERMANENCE__COUNCILS__{code}__STEPS_TRACKED_FROM");
         let first_day = FIRST_DAY.to_string();
-        let own = [(tracked.as_str(), first_day.as_str()), ("PERMANENCE__SERVER__WORKERS", "1")];
-        let app = TestApp::with_clock(
-            database,
-            council.rules(),
-            Clock::Moved(clock),
-            &[&own, settings].concat(),
-        )
-        .await;
-        Self { app, council, clock, clients: RefCell::default(), responses: RefCell::default() }
+        let settings = [&[(tracked.as_str(), first_day.as_str())], settings].concat();
+        Self::with_rules(council, council.rules(), database, clock, &settings).await
+    }
+
+    /// The same with other rules, and without a setting for the first day.
+    pub async fn with_rules(
+        council: &'static Council,
+        rules: Councils,
+        database: TestDatabase,
+        clock: &'static AtomicI64,
+        settings: &[(&str, &str)],
+    ) -> Self {
+        let settings = [&[("PERMANENCE__SERVER__WORKERS", "1")], settings].concat();
+        let app = TestApp::with_clock(database, rules, Clock::Moved(clock), &settings).await;
+        let (clients, responses, entries) = Default::default();
+        Self { app, council, clock, clients, responses, entries }
     }
 
     /// Moves the clock to a day, or by a second within it.
@@ -155,6 +165,9 @@ impl Request<'_> {
         let response = asked.try_send().await.ok_or_else(|| failed("no response"))?;
         if response.status >= 300 && !statuses.contains(&response.status) {
             return Err(failed(&problem(&response)));
+        }
+        if response.status < 300 && person != Person::System && !place.starts_with("GET") {
+            *server.entries.borrow_mut().entry(place.clone()).or_default() += 1;
         }
         server.responses.borrow_mut().push(Shown {
             to: person,

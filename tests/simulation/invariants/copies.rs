@@ -104,9 +104,7 @@ impl Copies {
         )
         .await?;
         let ids = [0, 1].map(|place| text(&results[place]["caseId"]).to_owned());
-        let placed_on = life.in_care().expect("in care").with_carers_since;
-        let current = life.facts().map(|(name, day)| (name, day.filter(|day| *day >= placed_on)));
-        for (id, facts) in ids.iter().zip([life.facts(), current]) {
+        for (id, facts) in ids.iter().zip([life.facts(), life.current_facts()]) {
             self.facts.set(&self.server, Clerk, &format!("/cases/{id}"), &facts).await?;
         }
         Ok(ids)

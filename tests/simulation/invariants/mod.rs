@@ -1,6 +1,7 @@
 //! What has to hold after every step. `CONTRIBUTING.md` lists the invariants by number.
 
 mod children;
+pub mod claims;
 pub mod copies;
 pub mod damage;
 mod ends;
@@ -26,6 +27,7 @@ pub async fn check(driver: &mut Driver, copies: &mut Copies, is_thorough: bool) 
     let faults = [
         children::have_cases(driver).await?,
         children::are_listed(driver, &findings).await?,
+        claims::hold(driver).await?,
         quiet::is_noticed(driver).await?,
         copies.compare(driver, &findings).await?,
         tasks::have_owners(driver).await?,

@@ -33,6 +33,7 @@ pub async fn is_noticed(driver: &Driver) -> Outcome<Vec<Fault>> {
         faults.push(Symptom::QuestionStays.of(None, "restore_sync", format!("{open} are open")));
     }
     let questions = driver.server.list(Officer, "/overdue-children?list=questions").await?;
+    let dropped = driver.server.list(Officer, "/overdue-children?list=not_in_files").await?;
     for (child, case) in world.separate_cases() {
         let is_left_out = world.routes[&child] == [Route::Sync]
             && world.truth(child).is_some()
@@ -46,6 +47,17 @@ pub async fn is_noticed(driver: &Driver) -> Outcome<Vec<Fault>> {
         });
         if is_left_out && !is_asked && !has_task {
             faults.push(Symptom::QuietUnnoticed.of(child, "not_in_sync", case.delivered_on));
+        }
+        let is_dropped = dropped.iter().any(|it| it["caseId"] == driver.records.cases[&child]);
+        if is_asked && !is_dropped {
+            faults.push(Symptom::QuietUnnoticed.of(child, "not_in_files", case.delivered_on));
+        }
+        if is_dropped && world.delivers(child, Route::Sync) && case.delivered_on == world.today {
+            faults.push(Symptom::QuestionStays.of(
+                child,
+                "not_in_files",
+                "the sync sends the child",
+            ));
         }
     }
     Ok(faults)

@@ -46,6 +46,19 @@ impl World {
             Application(child) => life(child).in_care().is_some_and(|care| {
                 care.is_with_adopters && life(child).applied_on < Some(care.with_carers_since)
             }),
+            RecordIssue(child) => {
+                let ordered_on = life(child).in_care().and_then(|care| care.interim_order_on);
+                ordered_on > life(child).issued_on
+                    && life(child).turns.last().map(|it| it.0) == ordered_on
+            }
+            TypeReview(child) => {
+                self.routes[&child] == [Route::Sync]
+                    && !self.delivers(child, Route::Sync)
+                    && is_plain(child)
+                    && has(child, |case| !case.sources.contains(&Route::Files))
+                    && self.stored.cases[&child].life.turns == life(child).turns
+                    && self.can_take_over(child)
+            }
             EndPlan(child) => {
                 life(child).left_on().is_some_and(|left| !life(child).plans_ended.contains(&left))
             }

@@ -87,7 +87,10 @@ fn weight(world: &World, step: Step) -> u32 {
         }
         Life(child, Turn::Breakdown) if care(child).is_with_adopters => 50,
         Life(Child::A, Turn::Plan(Plan::Adoption)) => 20,
-        Life(_, Turn::AdoptionOrder | Turn::LongTermMatch) | Application(_) => 30,
+        Life(_, Turn::AdoptionOrder | Turn::LongTermMatch)
+        | Application(_)
+        | RecordIssue(_)
+        | TypeReview(_) => 30,
         Life(child, Turn::GoesHome) if care(child).has_plan => 20,
         Life(_, Turn::Review | Turn::GuardianshipOrder) => 20,
         Life(_, Turn::Moves(Placement::Parents)) => 15,
@@ -101,7 +104,7 @@ fn weight(world: &World, step: Step) -> u32 {
         Use(child, route) if route != Route::Hand && !world.uses(child, Route::Hand) => 20,
         Drop(_) | Resend(_) => 15,
         Use(_, Route::Files) | Life(_, Turn::Dies | Turn::Transfers) => 2,
-        Life(_, Turn::Remand | Turn::Sentenced) => 20,
+        Life(_, Turn::InterimOrderEnds | Turn::Remand | Turn::Sentenced) => 20,
         ChairPromotes | OtherPanelSits | SyncAdopted | Cover(_) | TwoOpenRows(_) => 2,
         StandDown(_) | DeputyChaired | Emergency(_) | LateFile(_) => 10,
         Damage(_) => 12,

@@ -9,6 +9,8 @@ use super::staff::Person;
 use super::step::Child;
 use super::truth::{self, InCare};
 
+const ISSUED: &str = "proceedingsIssuedOn";
+
 impl Child {
     /// The word in the child's reference, name and texts, by which any copy of them is found.
     pub fn marker(self) -> String {
@@ -31,6 +33,8 @@ pub struct Life {
     pub turns: Vec<(NaiveDate, Turn)>,
     pub worker: u8,
     pub applied_on: Option<NaiveDate>,
+    /// The day of issue that the worker last recorded. It stays when new proceedings begin.
+    pub issued_on: Option<NaiveDate>,
     /// The days of leaving care on which the plan was ended too.
     pub plans_ended: Vec<NaiveDate>,
     pub lives_with_sibling: Option<bool>,
@@ -46,6 +50,7 @@ impl Life {
             turns: Vec::new(),
             worker: u8::from(child == Child::C),
             applied_on: None,
+            issued_on: None,
             plans_ended: Vec::new(),
             lives_with_sibling: None,
             reunited_on: None,
@@ -134,12 +139,22 @@ impl Life {
         plans.clone().map(|(day, plan)| (day, end(day), plan)).collect()
     }
 
-    /// The facts that no care event has, so that the worker sets them by name. Each is about a placement.
-    pub fn facts(&self) -> [(&'static str, Option<NaiveDate>); 2] {
+    /// The facts that no care event has, so that the worker sets them by name.
+    pub fn facts(&self) -> [(&'static str, Option<NaiveDate>); 3] {
         [
             ("matchedOn", self.last_day_of(Turn::PlacedForAdoption)),
             ("adoptionApplicationLodgedOn", self.applied_on),
+            (ISSUED, self.issued_on),
         ]
+    }
+
+    /// The same without those of an earlier placement or earlier proceedings.
+    pub fn current_facts(&self) -> [(&'static str, Option<NaiveDate>); 3] {
+        let care = self.in_care().expect("in care");
+        self.facts().map(|(name, day)| match name {
+            ISSUED => (name, day.filter(|_| day == care.interim_order_on)),
+            _ => (name, day.filter(|day| *day >= care.with_carers_since)),
+        })
     }
 }
 

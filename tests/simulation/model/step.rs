@@ -34,6 +34,8 @@ pub enum Step {
     SiblingsEnter,
     /// The adopters apply to the court.
     Application(Child),
+    /// The worker records the day on which the present care proceedings were issued.
+    RecordIssue(Child),
     /// The plan of a child who has left care gets its end date, which workers often forget.
     EndPlan(Child),
 
@@ -47,6 +49,8 @@ pub enum Step {
     /// The sync goes on without the child, as with a faulty query, until it sends them again.
     Drop(Child),
     Resend(Child),
+    /// A review is held tomorrow. The sync does not bring it, so it is entered by hand.
+    TypeReview(Child),
     /// The sync and the files arrive a second time.
     Repeat,
     /// `Review`, `GoesHome` or `Moves(Relative)` is delivered although it did not happen, and is corrected the day after.
@@ -128,8 +132,18 @@ impl Step {
         all.extend([DeputyChaired, ChairPromotes, OtherPanelSits, SyncAdopted]);
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
-        let of_records =
-            [Application, EndPlan, AddFiles, Drop, Resend, Damage, UndoImport, EnterTwice];
+        let of_records = [
+            Application,
+            RecordIssue,
+            TypeReview,
+            EndPlan,
+            AddFiles,
+            Drop,
+            Resend,
+            Damage,
+            UndoImport,
+            EnterTwice,
+        ];
         let of_work = [Reallocate, WorkerLeaves, TwoOpenRows, CloseEarly, Remark, Book, UseOffers];
         let of_privacy =
             [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose, Rehearse];
@@ -151,9 +165,10 @@ impl Step {
     pub fn delivers(self) -> bool {
         use Step::*;
         match self {
-            Wait(_) | Life(..) | SiblingsEnter | Application(_) | EndPlan(_) | Use(..)
-            | AddFiles(_) | Resume(_) | Resend(_) | Repeat | Mistake(..) | UndoImport(_)
-            | Reallocate(_) | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
+            Wait(_) | Life(..) | SiblingsEnter | Application(_) | RecordIssue(_)
+            | TypeReview(_) | EndPlan(_) | Use(..) | AddFiles(_) | Resume(_) | Resend(_)
+            | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_) | WorkerLeaves(_)
+            | CloseEarly(_) | Hear | UndoMerge | Restore => true,
             Pause(_) | Drop(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_)
             | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
             | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_)

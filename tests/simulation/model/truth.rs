@@ -4,6 +4,7 @@
 
 use chrono::{Datelike as _, Days, Months, NaiveDate, Weekday};
 use permanence_api::demo::Turn;
+use permanence_core::care::Placement;
 
 /// The time in care of a child who is in care now.
 #[derive(Debug, Default)]
@@ -12,8 +13,16 @@ pub struct InCare {
     pub with_carers_since: NaiveDate,
     pub has_plan: bool,
     pub is_with_adopters: bool,
+    /// Whether the child lives with foster carers who are not relatives.
+    pub is_fostered: bool,
+    /// The last breakdown with adopters or long-term carers.
+    pub lost_home_on: Option<NaiveDate>,
     pub back_from_adopters_on: Option<NaiveDate>,
     pub reviews: Vec<NaiveDate>,
+    /// The first day of the latest care proceedings.
+    pub interim_order_on: Option<NaiveDate>,
+    /// The day on which the present foster carers became long-term carers.
+    pub long_term_since: Option<NaiveDate>,
     placement_order_on: Option<NaiveDate>,
 }
 
@@ -22,7 +31,9 @@ pub fn in_care(turns: &[(NaiveDate, Turn)]) -> Option<InCare> {
     let mut care = InCare::default();
     for &(day, turn) in &turns[first..] {
         match turn {
-            Turn::Enters => (care.since, care.with_carers_since) = (day, day),
+            Turn::Enters => {
+                (care.since, care.with_carers_since, care.is_fostered) = (day, day, true)
+            }
             Turn::Review => care.reviews.push(day),
             Turn::Plan(_) => care.has_plan = true,
             Turn::PlacementOrder => care.placement_order_on = Some(day),
@@ -31,11 +42,19 @@ pub fn in_care(turns: &[(NaiveDate, Turn)]) -> Option<InCare> {
                 if care.is_with_adopters {
                     care.back_from_adopters_on = Some(day);
                 }
+                if turn == Turn::Breakdown
+                    && (care.is_with_adopters || care.long_term_since.is_some())
+                {
+                    care.lost_home_on = Some(day);
+                }
+                care.is_fostered = matches!(turn, Turn::Breakdown | Turn::Moves(Placement::Foster));
                 care.is_with_adopters = turn == Turn::PlacedForAdoption;
-                care.with_carers_since = day;
+                (care.with_carers_since, care.long_term_since) = (day, None);
             }
+            Turn::InterimOrder => care.interim_order_on = Some(day),
+            Turn::LongTermMatch => care.long_term_since = Some(day),
             // CPR 47B changes the duties only for a child who was not looked after before the remand.
-            Turn::InterimOrder | Turn::LongTermMatch | Turn::Remand => {}
+            Turn::InterimOrderEnds | Turn::Remand => {}
             Turn::GoesHome
             | Turn::AdoptionOrder
             | Turn::GuardianshipOrder

@@ -209,9 +209,12 @@ impl World {
         }
         self.pass(match step {
             Wait(days) => self.today + Days::new(days.into()),
-            Step::Life(..) | SiblingsEnter | Application(_) | UndoImport(_) | CloseEarly(_) => {
-                self.today + Days::new(1)
-            }
+            Step::Life(..)
+            | SiblingsEnter
+            | Application(_)
+            | TypeReview(_)
+            | UndoImport(_)
+            | CloseEarly(_) => self.today + Days::new(1),
             Use(child, Route::Hand) if self.case(child).is_some() => self.today + Days::new(1),
             // A shorter pause is a weekend, in which files do not take over.
             Pause(Route::Sync) | Drop(_) => self.today + Days::new(4),
@@ -242,6 +245,15 @@ impl World {
                 life.reunited_on = life.lives_with_sibling.replace(true).and(Some(today));
             }),
             Application(child) => self.life(child).applied_on = Some(today),
+            RecordIssue(child) => {
+                let life = self.life(child);
+                life.issued_on = life.last_day_of(Turn::InterimOrder);
+            }
+            TypeReview(child) => {
+                self.take(child, Turn::Review);
+                // The server has the review, but the last day of its data stays.
+                self.stored.cases.get_mut(&child).expect("a case").life.take(Turn::Review, today);
+            }
             EndPlan(child) => {
                 let life = self.life(child);
                 life.plans_ended.extend(life.left_on());

@@ -160,6 +160,10 @@ impl Child {
         self.plans.last().map(|(_, plan)| option(*plan))
     }
 
+    pub fn has_new_plan(&self) -> bool {
+        self.plans.last().is_some_and(|(on, _)| *on >= FIRST_DAY)
+    }
+
     pub fn has_plan(&self, plan: Plan) -> bool {
         self.plans.last().is_some_and(|(_, last)| *last == plan)
     }

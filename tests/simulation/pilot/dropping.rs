@@ -14,6 +14,8 @@ const DROP_EVERY: usize = 5;
 
 #[derive(Default)]
 pub(super) struct Dropping {
+    /// Whether staff do every task.
+    pub(super) is_off: bool,
     /// The number of tasks that could have been dropped.
     seen: usize,
     /// The tasks that were dropped by mistake, each with its owner.
@@ -24,7 +26,8 @@ impl Pilot {
     /// Whether the owner has dropped the task instead of doing it.
     pub(super) async fn drops(&mut self, owner: Person, task: &Value) -> Outcome<bool> {
         let is_offered = items(&task["operations"]).iter().any(|it| it == "cancelFollowUp");
-        if !is_offered || task["kind"] != "action" || items(&task["clauses"]).is_empty() {
+        let is_required = task["kind"] == "action" && !items(&task["clauses"]).is_empty();
+        if self.dropping.is_off || !is_offered || !is_required {
             return Ok(false);
         }
         self.dropping.seen += 1;

@@ -8,18 +8,22 @@ mod bookings;
 mod case_system;
 mod dropping;
 mod exception_reports;
+mod feeds;
+mod lives;
 mod mishaps;
 mod office;
 mod report;
 mod rows;
 mod sittings;
 mod steps;
+pub mod tables;
 mod tasks;
 pub mod twins;
 
 use std::collections::BTreeSet;
 
 use chrono::{Datelike as _, NaiveDate, Weekday};
+use permanence_api::plugins::Councils;
 use permanence_tests::databases::TestDatabase;
 use permanence_tests::support::{Answered, Random, filled_on};
 use reqwest::Method;
@@ -27,6 +31,7 @@ use serde_json::Value;
 
 use self::case_system::CaseSystem;
 use self::dropping::Dropping;
+use self::lives::Lives;
 use self::office::Office;
 pub use self::report::{Problem, Report};
 use crate::councils::Council;
@@ -74,7 +79,7 @@ pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) 
     runtime().block_on(async {
         let mut random = Random::of(seed);
         let system = CaseSystem::invent(&mut random);
-        let mut pilot = Pilot::start(council, system, random, on_postgres).await;
+        let mut pilot = Pilot::start(council, None, system, random, on_postgres).await;
         if let Err(fault) = pilot.play(weeks).await {
             pilot.report.add(Problem::Failed, &fault.subject, "", fault.detail);
         }
@@ -87,17 +92,23 @@ fn runtime() -> tokio::runtime::Runtime {
 }
 
 impl Pilot {
+    /// With its own rules, the server has no setting for the first day.
     async fn start(
         council: &'static Council,
+        own_rules: Option<Councils>,
         system: CaseSystem,
         random: Random,
         on_postgres: bool,
     ) -> Self {
         let database = if on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
-        let office = Office::of(council);
+        let office = Office::of(&own_rules.clone().unwrap_or_else(|| council.rules()));
         let mail = office.mailbox.settings();
+        let server = match own_rules {
+            Some(rules) => Server::with_rules(council, rules, database, new_clock(), &mail).await,
+            None => Server::start(council, database, new_clock(), &mail).await,
+        };
         Self {
-            server: Server::start(council, database, new_clock(), &mail).await,
+            server,
             today: FIRST_DAY,
             system,
             office,
@@ -122,14 +133,11 @@ impl Pilot {
             self.server.move_to(day);
             if day.weekday() == Weekday::Mon {
                 for case in self.system.live_on(day, &mut self.random) {
-                    self.matched.remove(&case);
-                    // A breakdown, for example, brings back a row that last week's step has ended.
-                    self.taken.retain(|row| !row.contains(&case));
+                    self.note_turn(&case);
                 }
             }
             self.system.sync(&self.server).await?;
-            let jobs = self.server.app.run_jobs().await;
-            jobs.map_err(|cause| Symptom::Failed.of(None, "daily work", cause))?;
+            self.run_jobs().await?;
             self.hold_sittings().await?;
             // In some weeks the list comes first, so that its steps are also taken where a task asks for the same.
             let is_list_first = day.weekday() == Weekday::Mon && day.iso_week().week() % 2 == 0;
@@ -144,6 +152,28 @@ impl Pilot {
             if is_list_first {
                 self.do_tasks().await?;
             }
+        }
+        Ok(())
+    }
+
+    /// A breakdown, for example, ends a match, and brings back a row that last week's step has ended.
+    fn note_turn(&mut self, case_id: &str) {
+        self.matched.remove(case_id);
+        self.taken.retain(|row| !row.contains(case_id));
+    }
+
+    async fn run_jobs(&self) -> Outcome {
+        let jobs = self.server.app.run_jobs().await;
+        jobs.map(drop).map_err(|cause| Symptom::Failed.of(None, "daily work", cause))
+    }
+
+    /// Takes these children, with the ids of their cases.
+    async fn find_cases(&mut self, lives: &Lives) -> Outcome {
+        let cases = self.server.list(Person::Head, "/cases").await?;
+        self.system.children.clone_from(&lives.children);
+        for child in &mut self.system.children {
+            let case = cases.iter().find(|it| it["reference"] == child.reference);
+            child.case_id = case.map(|it| text(&it["id"]).to_owned()).unwrap_or_default();
         }
         Ok(())
     }

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{Months, NaiveDate, TimeDelta};
+use permanence_api::plugins::Councils;
 use permanence_core::Code;
 use permanence_core::calendar::Pattern;
 use permanence_core::rulebook::Panel;
 use serde_json::{Value, json};
 
-use crate::councils::Council;
 use crate::driver::mailbox::Mailbox;
 use crate::driver::server::{Server, day, items};
 use crate::fault::Outcome;
@@ -29,8 +29,7 @@ pub struct Office {
 }
 
 impl Office {
-    pub fn of(council: &Council) -> Self {
-        let rules = council.rules();
+    pub fn of(rules: &Councils) -> Self {
         let policy = rules.iter().find_map(|it| it.policy().on(FIRST_DAY)).expect("a policy");
         let panels = policy.rulebook.panels.clone();
         let mut staff: Vec<Person> = (0..WORKERS).map(Worker).collect();

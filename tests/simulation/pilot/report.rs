@@ -9,8 +9,10 @@ const EXCUSED: [(&str, &str); 1] =
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Problem {
-    /// A child in care is not in the list by stage.
+    /// A child in care is not in the list by stage, or not on a list that must have them.
     Hidden,
+    /// A row is certain about something that only the case system can know.
+    ClaimsTooMuch,
     /// No one has the task, or the owner of the row cannot read it.
     NoOwner,
     SeveralOwners,
@@ -66,6 +68,20 @@ impl Report {
             true => _ = self.not_tried.insert(code.to_owned()),
             false => self.add(Problem::NotTried, code, key, "the pilot cannot take its step"),
         }
+    }
+
+    /// The number of different rows, and of those whose step does not work.
+    pub fn rows_and_failures(&self) -> (usize, usize) {
+        let is_row = |key: &&String| key.starts_with('[');
+        let of_steps = self.found.iter().filter(|((it, _), _)| *it != Problem::ClaimsTooMuch);
+        let failed: BTreeSet<&String> =
+            of_steps.flat_map(|(_, (keys, _))| keys).filter(is_row).collect();
+        (self.seen.iter().filter(is_row).count(), failed.len())
+    }
+
+    pub fn count(&self, problem: Problem) -> usize {
+        let found = self.found.iter().filter(|((it, _), _)| *it == problem);
+        found.map(|(_, (keys, _))| keys.len()).sum()
     }
 
     pub fn is_clean(&self) -> bool {

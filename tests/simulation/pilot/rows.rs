@@ -141,7 +141,9 @@ impl Pilot {
 
     /// The row as it reads now. An earlier step of the day can have changed its words.
     async fn read_again(&self, row: &Row) -> Outcome<Option<Row>> {
-        let all = self.server.list(Head, &path_of(row.list)).await?;
+        let of_worker = row.worker.iter().map(|it| format!("&socialWorker={it}"));
+        let all =
+            self.server.list(Head, &(path_of(row.list) + &of_worker.collect::<String>())).await?;
         let own = all.iter().filter(|it| it["caseId"] == row.case_id);
         let mut rows =
             own.flat_map(|child| reasons(child).map(|it| Row::new(row.list, child, it, row.owner)));

@@ -20,6 +20,8 @@ pub struct Row {
     pub list: &'static str,
     pub case_id: Value,
     pub reference: String,
+    /// The child's social worker.
+    pub worker: Option<String>,
     pub reason: Value,
     pub owner: Person,
 }
@@ -40,7 +42,15 @@ pub enum Taken {
 impl Row {
     pub fn new(list: &'static str, child: &Value, reason: &Value, owner: Person) -> Self {
         let reference = text(&child["reference"]).to_owned();
-        Self { list, case_id: child["caseId"].clone(), reference, reason: reason.clone(), owner }
+        let worker = child["socialWorker"].as_str().map(str::to_owned);
+        Self {
+            list,
+            case_id: child["caseId"].clone(),
+            reference,
+            worker,
+            reason: reason.clone(),
+            owner,
+        }
     }
 
     pub fn step(&self) -> &Value {

@@ -28,6 +28,8 @@ pub enum Turn {
     Review,
     Plan(Plan),
     InterimOrder,
+    /// The proceedings end without an order, and the child stays in care under section 20.
+    InterimOrderEnds,
     /// Also revokes a placement order.
     CareOrder,
     PlacementOrder,
@@ -56,8 +58,14 @@ pub enum Turn {
 
 impl Turn {
     /// The kinds that most lives do not have.
-    pub const RARE: &[Self] =
-        &[Self::Remand, Self::Sentenced, Self::Transfers, Self::Dies, Self::ShortBreak];
+    pub const RARE: &[Self] = &[
+        Self::InterimOrderEnds,
+        Self::Remand,
+        Self::Sentenced,
+        Self::Transfers,
+        Self::Dies,
+        Self::ShortBreak,
+    ];
 
     /// One of each other kind, with every plan and the usual placements.
     pub const ALL: &[Self] = &[
@@ -136,6 +144,7 @@ impl InventedChild {
             Turn::Transfers => !has(Plan::Adoption),
             Turn::Plan(plan) => !has(plan),
             Turn::InterimOrder => under(Section20),
+            Turn::InterimOrderEnds => under(LegalStatus::InterimCareOrder),
             Turn::CareOrder if under(PlacementOrder) => !has(Plan::Adoption),
             Turn::CareOrder => !under(CareOrder),
             Turn::PlacementOrder => has(Plan::Adoption) && self.life.placement_order_on().is_none(),
@@ -165,6 +174,7 @@ impl InventedChild {
                 }
             }
             Turn::InterimOrder => life.law(day, LegalStatus::InterimCareOrder),
+            Turn::InterimOrderEnds => life.law(day, LegalStatus::Section20),
             Turn::CareOrder => life.law(day, LegalStatus::CareOrder),
             Turn::PlacementOrder => life.law(day, LegalStatus::PlacementOrder),
             Turn::Moves(placement) => life.moves(day, placement, chance),

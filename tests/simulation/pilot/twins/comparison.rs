@@ -5,7 +5,7 @@ use std::fmt;
 
 use chrono::NaiveDate;
 
-use super::lives::Lives;
+use crate::pilot::lives::Lives;
 
 /// The only differences that may remain: the field that one way lacks, and the clauses that need it.
 const EXPLAINED: [(Lack, &[&str]); 3] = [

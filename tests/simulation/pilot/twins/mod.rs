@@ -3,8 +3,6 @@
 //! Staff then do two thirds of the work that both servers ask for, in the same way on both.
 
 mod comparison;
-mod feeds;
-mod lives;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,17 +12,20 @@ use serde_json::Value;
 
 pub use self::comparison::Comparison;
 use self::comparison::Item;
-use self::lives::Lives;
 use super::case_system::{CaseSystem, Child};
+use super::lives::Lives;
 use super::rows::{LISTS, path_of, reasons};
 use super::steps::Row;
-use super::{Pilot, runtime};
+use super::{Pilot, feeds, runtime};
 use crate::councils::Council;
 use crate::driver::server::{items, text};
 use crate::fault::{Outcome, Symptom};
 use crate::model::life::episode;
 use crate::model::staff::Person::Head;
 use crate::model::world::FIRST_DAY;
+
+const CHILDREN: usize = 20;
+const PLANS_A_WEEK: usize = 2;
 
 /// The tasks that only a faulty or doubtful feed may raise.
 const ABOUT_THE_FEED: [&str; 5] = [
@@ -53,13 +54,13 @@ pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) 
     runtime().block_on(async {
         let start = || {
             let system = CaseSystem { children: Vec::new() };
-            Pilot::start(council, system, Random::of(seed), on_postgres)
+            Pilot::start(council, None, system, Random::of(seed), on_postgres)
         };
         let mut random = Random::of(seed);
         let mut twins = Twins {
             by_sync: start().await,
             by_ssd: start().await,
-            lives: Lives::invent(&mut random),
+            lives: Lives::invent(CHILDREN, &mut random),
             random,
             comparison: Comparison::default(),
         };
@@ -81,7 +82,7 @@ impl Twins {
                 continue;
             }
             if is_monday && day > FIRST_DAY {
-                self.lives.live_until(day, &mut self.random);
+                self.lives.live_until(day, PLANS_A_WEEK, &mut self.random);
             }
             self.begin(day).await?;
             for pilot in self.in_step() {
@@ -107,16 +108,10 @@ impl Twins {
             pilot.server.move_to(day);
         }
         feeds::send_sync(&self.by_sync.server, &self.lives).await?;
-        feeds::send_tables(&self.by_ssd.server, &self.lives, day).await?;
+        feeds::send_tables(&self.by_ssd.server, feeds::tables_of(&self.lives), day).await?;
         for pilot in [&mut self.by_sync, &mut self.by_ssd] {
-            let cases = pilot.server.list(Head, "/cases").await?;
-            pilot.system.children.clone_from(&self.lives.children);
-            for child in &mut pilot.system.children {
-                let case = cases.iter().find(|it| it["reference"] == child.reference);
-                child.case_id = case.map(|it| text(&it["id"]).to_owned()).unwrap_or_default();
-            }
-            let jobs = pilot.server.app.run_jobs().await;
-            jobs.map_err(|cause| Symptom::Failed.of(None, "daily work", cause))?;
+            pilot.find_cases(&self.lives).await?;
+            pilot.run_jobs().await?;
         }
         self.check_ordinary_work().await
     }

@@ -1,4 +1,4 @@
-//! The children of both servers, and what happens to them in a week.
+//! The children of a pilot with SSD tables, and what happens to them in a week.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,6 @@ use crate::model::world::FIRST_DAY;
 use crate::pilot::case_system::Child;
 use crate::pilot::office::WORKERS;
 
-const AT_THE_START: usize = 20;
 const PLANS: [Plan; 5] =
     [Plan::Fostering, Plan::Fostering, Plan::Home, Plan::Guardianship, Plan::Adoption];
 const OTHER_TURNS: [Turn; 10] = [
@@ -33,22 +32,30 @@ pub struct Lives {
     pub restricted: Child,
     /// The former worker of some children, with the day of the handover.
     pub handovers: BTreeMap<String, (u8, NaiveDate)>,
+    /// Whether a child gets no second plan in the pilot, unless a row asks for one.
+    pub changes_plans_once: bool,
     /// The plans that a worker has changed in the child's present form, which keeps its start.
     changed_in_place: BTreeSet<(String, NaiveDate)>,
 }
 
 impl Lives {
-    pub fn invent(random: &mut Random) -> Self {
-        let children = (0..AT_THE_START).map(|number| Child::with_history(number, random));
+    pub fn invent(count: usize, random: &mut Random) -> Self {
+        let children = (0..count).map(|number| Child::with_history(number, random));
         let children = children.collect();
         let mut restricted = Child::new(999, 9, &mut Random::of(0));
         restricted.take(Turn::Enters, FIRST_DAY - Days::new(100));
         restricted.take(Turn::GoesHome, FIRST_DAY - Days::new(90));
-        Self { children, restricted, handovers: BTreeMap::new(), changed_in_place: BTreeSet::new() }
+        Self {
+            children,
+            restricted,
+            handovers: BTreeMap::new(),
+            changes_plans_once: false,
+            changed_in_place: BTreeSet::new(),
+        }
     }
 
-    /// The week up to a Monday: reviews, two new plans, two other turns, a handover, and in some weeks a new child.
-    pub fn live_until(&mut self, monday: NaiveDate, random: &mut Random) {
+    /// The week up to a Monday: reviews, so many new plans, two other turns, a handover, and in some weeks a new child.
+    pub fn live_until(&mut self, monday: NaiveDate, plans: usize, random: &mut Random) {
         let ago = |days| monday - Days::new(days);
         for child in self.children.iter_mut().filter(|it| it.is_in_care()) {
             let began_on = child.invented.episodes()[0].started_on;
@@ -65,10 +72,14 @@ impl Lives {
             let turn = *random.one_of(&OTHER_TURNS);
             self.take(turn, ago(4), random);
         }
-        self.take(Turn::Plan(*random.one_of(&PLANS)), ago(3), random);
-        // The tables show such a change only by its extract, so it is made on that day.
-        if let Some(child) = self.take(Turn::Plan(*random.one_of(&PLANS)), monday, random) {
-            self.changed_in_place.insert((child, monday));
+        for number in 0..plans {
+            let turn = Turn::Plan(*random.one_of(&PLANS));
+            // The tables show a change in place only by its extract, so it is made on that day.
+            if number % 2 == 0 {
+                self.take(turn, ago(3), random);
+            } else if let Some(child) = self.take(turn, monday, random) {
+                self.changed_in_place.insert((child, monday));
+            }
         }
         let is_next =
             |it: &&mut Child| it.is_in_care() && !self.handovers.contains_key(&it.reference);
@@ -94,6 +105,9 @@ impl Lives {
             child.invented.can_take(turn, day) && ((is_settled && !is_reviewed) || !is_plan)
         };
         let mut fitting: Vec<&mut Child> = self.children.iter_mut().filter(fits).collect();
+        if is_plan && self.changes_plans_once {
+            fitting.retain(|it| !it.has_new_plan());
+        }
         if is_plan && fitting.iter().any(|it| it.plans.is_empty()) && random.below(2) == 0 {
             fitting.retain(|it| it.plans.is_empty());
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use chrono::NaiveDate;
+use chrono::{Days, NaiveDate};
 use permanence_api::demo::Plan;
 use permanence_core::care::{AdoptionDecision, LegalStatus, Placement};
 use serde_json::{Value, json};
@@ -19,8 +19,11 @@ pub async fn send_sync(server: &Server, lives: &Lives) -> Outcome {
     sync(server, lives.children.iter().map(record).collect()).await.map(drop)
 }
 
-pub async fn send_tables(server: &Server, lives: &Lives, today: NaiveDate) -> Outcome {
-    let mut tables: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
+/// The rows of each table.
+pub type Tables = BTreeMap<&'static str, Vec<Value>>;
+
+pub fn tables_of(lives: &Lives) -> Tables {
+    let mut tables = Tables::new();
     for child in lives.children.iter().chain([&lives.restricted]) {
         for (table, row) in rows(child, lives.start_of_row(child)) {
             tables.entry(table).or_default().push(row);
@@ -30,6 +33,25 @@ pub async fn send_tables(server: &Server, lives: &Lives, today: NaiveDate) -> Ou
     }
     tables
         .insert("restricted", vec![json!({ "restricted_person_id": lives.restricted.reference })]);
+    tables
+}
+
+/// Four children in five have an assessment in their first month in care.
+pub fn assessments(lives: &Lives, today: NaiveDate) -> Vec<Value> {
+    let assessed =
+        lives.children.iter().enumerate().filter(|(number, _)| number % 5 != number / 10 % 5);
+    let row = |(_, child): (usize, &Child)| {
+        let (id, began_on) = (&child.reference, child.invented.episodes()[0].started_on);
+        let done_on = Some(began_on + Days::new(30)).filter(|on| *on <= today);
+        json!({
+            "cina_assessment_id": format!("{id}-1"), "cina_person_id": id, "cina_assessment_start_date": began_on,
+            "cina_assessment_auth_date": done_on,
+        })
+    };
+    assessed.map(row).collect()
+}
+
+pub async fn send_tables(server: &Server, tables: Tables, today: NaiveDate) -> Outcome {
     let file = |(table, rows): (&str, Vec<Value>)| json!({ "name": format!("{today}/{table}.csv"), "content": csv_of(&rows) });
     let files: Vec<Value> = tables.into_iter().map(file).collect();
     let body = json!({ "kind": "ssd", "complete": true, "storeNames": true, "files": files });
