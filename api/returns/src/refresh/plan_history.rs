@@ -18,7 +18,7 @@ use crate::plans::PlanReading;
 use crate::told::{SourceFact, SourceFacts};
 use crate::unread::find;
 
-/// An option that is changed back so soon, in the same row, was a mistake. A row may lack its option for as long.
+/// An option that is changed back so soon was a mistake, even if a new version had it too. A row may lack its option for as long.
 const CORRECTED_WITHIN: Days = Days::new(14);
 /// How long after its start a new child's plan may reach the tables.
 const ENTERED_WITHIN: Months = Months::new(1);
@@ -102,11 +102,14 @@ impl History {
         let row_started_on = new.row_started_on;
         let is_new_row = Some(row_started_on) > self.row_started_on.replace(row_started_on);
         let changed_on = if is_new_row { row_started_on } else { new.seen_on };
-        // If that plan comes back soon, the mistake was to take it back.
+        // If that plan comes back, the mistake may have been to take it back. In one row, the wrong option is not the one with which
+        // the row began, nor the one that lasted longer.
         let is_back = |(plan, on): &mut (SsdPlan, NaiveDate)| {
+            let was_right = plan.row_started_on == row_started_on
+                && (plan.started_on == row_started_on || *on - plan.seen_on > new.seen_on - *on);
             plan.is_same_as(&new)
                 && plan.row_started_on <= row_started_on
-                && is_recent(*on, new.seen_on)
+                && (was_right || is_recent(*on, new.seen_on))
         };
         match self.taken_back.take_if(is_back) {
             Some((plan, _)) => self.plans.push(plan),
@@ -145,7 +148,8 @@ impl History {
         {
             let is_deleted = last.row_started_on > before.row_started_on
                 && new.row_started_on <= before.row_started_on;
-            if is_deleted || is_recent(last.seen_on, new.seen_on) {
+            let began_in_this_row = last.started_on >= new.row_started_on;
+            if is_deleted || began_in_this_row || is_recent(last.seen_on, new.seen_on) {
                 self.taken_back = self.plans.pop().map(|plan| (plan, new.seen_on));
             }
         }

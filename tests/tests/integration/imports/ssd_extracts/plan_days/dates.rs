@@ -96,19 +96,36 @@ async fn a_change_that_the_case_system_takes_back_was_a_mistake() {
     assert_eq!(pilot.plan().await, UNDATED);
     assert_eq!(pilot.reason("overdue", "BRA-MEETING-12").await, None);
 
-    // A wrong tick is corrected within days. After a month it is a second change.
-    for (night, plan) in
-        [("2026-03-12", UNDATED), ("2026-05-11", "return_home 2026-05-11 - 2026-05-11")]
-    {
-        pilot
-            .night(
-                if plan == UNDATED { "2026-03-10" } else { "2026-04-07" },
-                Some(("2025-11-03", FOSTERING)),
-            )
-            .await;
-        pilot.night(night, Some(("2025-11-03", HOME))).await;
-        assert_eq!(pilot.plan().await, plan);
+    // A wrong tick is corrected within days, or after months.
+    for (wrong, corrected) in [("2026-03-10", "2026-03-12"), ("2026-04-07", "2026-08-11")] {
+        pilot.night(wrong, Some(("2025-11-03", FOSTERING))).await;
+        assert_eq!(pilot.plan().await, format!("permanent_fostering {wrong} - {wrong}"));
+        pilot.night(corrected, Some(("2025-11-03", HOME))).await;
+        assert_eq!(pilot.plan().await, UNDATED);
     }
+}
+
+#[tokio::test]
+async fn a_plan_keeps_its_day_after_weeks_with_the_tick_of_the_plan_before_it() {
+    // The plan came with a new row, or as another tick in the old one.
+    for start in ["2026-02-02", "2025-11-03"] {
+        let pilot = pilot(&TestDatabase::sqlite()).await;
+        pilot.night("2026-02-02", Some((start, FOSTERING))).await;
+        pilot.night("2026-05-04", Some((start, HOME))).await;
+        pilot.night("2026-06-08", Some((start, FOSTERING))).await;
+        assert_eq!(pilot.plan().await, CHANGED, "{start}");
+    }
+}
+
+#[tokio::test]
+async fn a_real_change_does_not_get_the_day_of_an_earlier_wrong_tick() {
+    let pilot = pilot(&TestDatabase::sqlite()).await;
+    for (night, ticked) in
+        [("2026-02-02", FOSTERING), ("2026-03-09", HOME), ("2026-09-07", FOSTERING)]
+    {
+        pilot.night(night, Some(("2025-11-03", ticked))).await;
+    }
+    assert_eq!(pilot.plan().await, "permanent_fostering 2026-09-07 - 2026-09-07");
 }
 
 #[tokio::test]
