@@ -132,7 +132,8 @@ fn post(role: &str) -> Option<Post> {
     match role.as_str() {
         // Since version 1.4.5 the SSD has the codes `CW`, for case worker, and `IRO`.
         "cw" | "caseworker" | "allocatedworker" | "allocatedcaseworker" => Some(Post::Worker),
-        "allocatedsocialworker" | "socialworker" => Some(Post::Worker),
+        // Mosaic has `ALLWKR`.
+        "allwkr" | "allocatedsocialworker" | "socialworker" => Some(Post::Worker),
         "iro" | "allocatediro" | "reviewingofficer" => Some(Post::Officer),
         "independentreviewingofficer" | "independentreviewingofficeriro" => Some(Post::Officer),
         _ => None,

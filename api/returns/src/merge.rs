@@ -22,6 +22,7 @@ use super::ledger::{Ledger, RowAt};
 use super::parts::{Part, Parts};
 use super::records::{Header, Record};
 use super::report::{Action, Rule};
+use super::ssd::SsdPeriod;
 use super::told::{self, SourceFacts};
 
 /// A child with everything that the files contain about it.
@@ -61,6 +62,10 @@ pub struct Child {
     pub(super) plan_started_on: Option<NaiveDate>,
     /// The ids of the rows that replace their stored record, also if they give no new one, as a cancelled review does.
     pub(super) row_ids: BTreeMap<Table, BTreeSet<String>>,
+    /// The completed assessments of an SSD extract.
+    pub(super) assessments: Vec<SsdPeriod>,
+    /// The ids of the child's families in it.
+    pub(super) families: BTreeSet<String>,
     pub(super) allocations: Vec<Allocation>,
     /// The latest involvement of a reviewing officer.
     pub(super) officer: Option<Allocation>,
@@ -211,7 +216,13 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     rows.sort_by_key(|(at, _)| ledger.year(at));
     let (mut returned, mut lists) = (Parts::default(), Vec::new());
     let mut others: BTreeMap<Teller, Parts> = BTreeMap::new();
+    let (mut assessments, mut families) = (Vec::new(), BTreeSet::new());
     for (at, (mut part, facts)) in rows {
+        match &part {
+            Part::Assessment(period) => assessments.push(*period),
+            Part::Family(id) => families.extend([id.clone()]),
+            _ => {}
+        }
         if !facts.known.is_empty() {
             lists.push((at.clone(), facts));
         }
@@ -248,7 +259,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
         lists.retain(|(at, _)| ledger.table(at) != Some(Table::SsdClaEpisodes));
     }
     let facts = told::together(lists, ledger);
-    Child { sex, history, facts, others, ..Child::default() }
+    Child { assessments, families, sex, history, others, facts, ..Child::default() }
 }
 
 pub(super) fn merged<T: Repeated>(rows: Vec<(RowAt, T)>, ledger: &mut Ledger) -> Vec<T> {

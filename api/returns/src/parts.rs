@@ -20,6 +20,7 @@ use super::ledger::{Ledger, RowAt};
 use super::merge::merged;
 use super::records::Header;
 use super::same_day;
+use super::ssd::SsdPeriod;
 
 /// The content of one row.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -38,6 +39,9 @@ pub(super) enum Part {
     SocialWorker(Stretch),
     LibertyOrder(Stretch),
     AsylumEnd(Option<NaiveDate>),
+    Assessment(SsdPeriod),
+    /// The id of a family.
+    Family(String),
     /// The row only identifies the child, or has only facts.
     Nothing,
 }
@@ -114,7 +118,7 @@ impl Parts {
             Part::SocialWorker(stretch) => self.workers.push((at, stretch)),
             Part::LibertyOrder(stretch) => self.liberty.push((at, stretch)),
             Part::AsylumEnd(day) => self.asylum.push((at, day)),
-            Part::Nothing => {}
+            Part::Assessment(_) | Part::Family(_) | Part::Nothing => {}
         }
     }
 

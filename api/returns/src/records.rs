@@ -101,6 +101,8 @@ fn read_part(table: Table, cells: &mut Cells<'_>) -> Option<Part> {
         Table::SsdClaPreviousPermanence => ssd::previous_permanence(cells),
         Table::SsdMissing => ssd::missing(cells),
         Table::SsdInvolvements => super::allocation::involvement(cells),
+        Table::SsdCinAssessments => ssd::assessment(cells),
+        Table::SsdFamily => Some(ssd::family(cells)),
         Table::CscPlacements => csc::placement(cells),
         Table::CscWorkers => csc::worker(cells),
         // These tables are not stored.

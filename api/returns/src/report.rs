@@ -251,7 +251,7 @@ rules! {
     NamesAbsent = "names_not_in_files", Warning, "The files have no names. They are read from ssd_person, or from a column Name, Forename or Surname in Annex A list 8.";
     NameInvalid = "name_not_usable", Warning, "The name is longer than 200 characters.";
     AllocationInvalid = "allocation_not_usable", Warning, "The team or worker is longer than 200 characters or contains control characters.";
-    RoleNotAllocated = "role_not_allocated_worker", Notice, "The professional's role is not that of the child's allocated worker or reviewing officer.";
+    RoleNotAllocated = "role_not_allocated_worker", Notice, "The role is not that of an allocated worker or a reviewing officer. If no row of the table names a worker, map your code for that role to CW.";
     SexInvalid = "101", Warning, "The code for sex is not valid.";
     BirthInvalid = "102", Error, "The date of birth is not a date.";
     AsylumEndInvalid = "104", Warning, "The day on which asylum-seeking status ends is not a date.";
@@ -327,8 +327,9 @@ rules! {
     RowEndInvalid = "row_end_invalid", Error, "The last day is not a date, or is before the first day.";
     StatusNotOfCare = "legal_status_not_of_care", Notice, "The legal status is not one under which a child is looked after.";
     ReviewNotHeld = "review_not_held", Notice, "The review was cancelled, or has not been held yet.";
-    CancellationInvalid = "review_cancelled_not_readable", Error, "The cell that shows whether the review was cancelled cannot be read.";
-    CancellationUnknown = "review_cancelled_unknown", Warning, "The answer to whether the review was cancelled is neither yes nor no; the review counts as held.";
+    CancellationInvalid = "review_cancelled_not_readable", Error, "The cell that shows whether the review was cancelled is neither yes nor no.";
+    AssessmentsCut = "assessments_implausible", Warning, "The table has no assessment of the last three months, so it does not show that a child lacks one. Check the period of its query.";
+    FamilyTooLarge = "family_implausible", Warning, "Over 15 children have the same family id, so it links none of them. Check that the column has the ids of families.";
     Purged = "marked_for_removal", Notice, "The record is marked for removal.";
     LibertyStartInvalid = "liberty_order_start_invalid", Error, "The first day of the deprivation of liberty is not a date.";
     LibertyEndInvalid = "liberty_order_end_invalid", Error, "The last day of the deprivation of liberty is not a date, or is before the first day.";

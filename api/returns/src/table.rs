@@ -96,6 +96,10 @@ tables! {
     SsdMissing = "ssd_missing",
     /// SSD: professionals who work with the children.
     SsdInvolvements = "ssd_involvements",
+    /// SSD: assessments of the children's needs.
+    SsdCinAssessments = "ssd_cin_assessments",
+    /// SSD: the families that people belong to.
+    SsdFamily = "ssd_family",
     /// CSC API: identity of the children.
     CscChildren = "csc_children",
     /// CSC API: placements of looked-after children.

@@ -57,6 +57,8 @@ names! {
         LAST_PLANNING_MEETING_ON = "last_planning_meeting_on",
         PLANNING_MEETING_ON = "planning_meeting_on",
         ASSESSMENT_COMPLETED_ON = "assessment_completed_on",
+        SINGLE_ASSESSMENT_COMPLETED_ON = "single_assessment_completed_on",
+        SIBLING_GROUP_ID = "sibling_group_id",
         PRESENTED_AT_PANEL_ON = "presented_at_panel_on",
         PANEL_HEARINGS = "panel_hearings",
         PANEL_DECISIONS = "panel_decisions",

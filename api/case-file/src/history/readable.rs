@@ -9,7 +9,7 @@ use permanence_cases::service::case_of;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_panel::sittings::texts::ON_WHOLE_SITTINGS;
-use permanence_returns::SsdPlan;
+use permanence_returns::{SsdPeriod, SsdPlan};
 use permanence_service::access::is_in_scope;
 use permanence_service::audit::kinds;
 use permanence_service::audit::seal::SEAL;
@@ -123,10 +123,11 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
                 }
             }
         }
-        // The next import needs these notes. The timeline shows the plans that follow from them.
+        // The next import needs these notes. The timeline shows the plans that follow from them, and the periods are about siblings too.
         "source_facts" => {
             if let Some(Value::Array(facts)) = document.get_mut("facts") {
-                facts.retain(|fact| fact.get("name").is_none_or(|it| it != SsdPlan::ENTRY));
+                let is_note = |name: &Value| *name == SsdPlan::ENTRY || *name == SsdPeriod::ENTRY;
+                facts.retain(|fact| !fact.get("name").is_some_and(is_note));
             }
         }
         // These ids lead to a sibling's records.

@@ -10,6 +10,7 @@ mod corrected;
 mod coverage;
 mod found;
 mod gaps;
+mod listed_events;
 mod listed_plans;
 pub(crate) mod of_case;
 mod of_records;

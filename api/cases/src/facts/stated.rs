@@ -189,6 +189,6 @@ impl Child {
             let record = Record { kind: RecordKind::CareEvent, date, members };
             Some(record.with("kind", &event.kind).with("ended_on", event.ended_on))
         });
-        self.listed_plan_records().chain(stored)
+        self.listed_plan_records().chain(self.listed_event_records()).chain(stored)
     }
 }

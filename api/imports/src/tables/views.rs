@@ -68,6 +68,10 @@ pub enum ImportTable {
     SsdMissing,
     /// SSD: professionals.
     SsdInvolvements,
+    /// SSD: assessments.
+    SsdCinAssessments,
+    /// SSD: families.
+    SsdFamily,
 }
 
 /// How one kind of table is read from a sheet. Several entries may name the same sheet.

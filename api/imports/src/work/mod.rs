@@ -192,7 +192,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let is_missing = restricted.is_none() && lists != Lists::NotSent;
     let mut verdict =
         Verdict { list: is_missing.then_some(ListVerdict::MISSING), ..Verdict::default() };
-    if has_cases || declared.complete || review.is_some() {
+    if has_cases || declared.complete || review.is_some() || reader.has_families() {
         let holds = trial::holds(writer, matcher.clone(), reader, &earlier, &mut review).await?;
         verdict.held_tables = holds.held_tables();
         reader = open(writer, &folder, &earlier, &matcher, holds).await?;
@@ -221,12 +221,16 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     writer.progress.stage = Stage::Writing;
     writer.progress.children = reader.children();
     writer.touch().await?;
+    let mut refresh = reader.refresh(&earlier, confirmed);
+    if of_list.is_some_and(|it| it.doubt.is_some()) {
+        refresh.hide_new_cases();
+    }
     let context = Context {
         caller: writer.caller(),
         import: Some(writer.import.id),
         now: writer.services.now(),
         today: writer.services.today(),
-        refresh: reader.refresh(&earlier, confirmed),
+        refresh,
         dry_run: writer.stores_nothing(),
         redacted: Redacted::load(&writer.services.store, &writer.council).await?,
         disposed: Disposed::load(&writer.services.store, &writer.council).await?,

@@ -25,8 +25,9 @@ impl Update<'_> {
         let names = stored.iter().map(|list| list.list.as_str());
         let mut names: BTreeSet<&str> =
             names.chain(self.child.facts.iter().map(|it| it.list)).collect();
-        // This table can say something about a child without a row.
+        // These tables can say something about a child without a row of facts.
         names.insert(Table::SsdClaCarePlan.name());
+        names.extend(Table::OF_PERIODS.map(Table::name));
         if stored.iter().any(|it| it.list == Table::SsdClaCarePlan.name() && it.version > 1) {
             merging.set_plans_rewritten();
         }

@@ -4,7 +4,7 @@ use permanence_cases::imported::details_of;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::Coverage;
 use permanence_returns::format::Table;
-use permanence_returns::{Holds, Reader, Trial};
+use permanence_returns::{Holds, Openness, Reader, Trial};
 
 use super::children::{READING, next_batch};
 use super::ended::Ended;
@@ -43,6 +43,9 @@ pub(super) async fn holds(
             if let Some(review) = review {
                 matched.iter().try_for_each(|it| review.add_child(&it.child, it.case.as_ref()))?;
             }
+            for it in &matched {
+                trial.add_member(&it.child, openness(it, review.as_ref()));
+            }
             let earlier = earlier.clone();
             let added = tokio::task::spawn_blocking(move || {
                 matched.iter().for_each(|matched| add(&mut trial, matched, &earlier));
@@ -51,6 +54,16 @@ pub(super) async fn holds(
             trial = added.await.map_err(|_| READING)?;
             writer.touch().await?;
         }
+    }
+}
+
+/// Whether the child's case will be restricted after the import.
+fn openness(Matched { child, case, .. }: &Matched, review: Option<&Review<'_>>) -> Openness {
+    let is_listed = review.is_some_and(|it| it.may_restrict(child, case.as_ref()));
+    match case {
+        _ if is_listed || case.as_ref().is_some_and(|it| it.restricted) => Openness::Restricted,
+        Some(_) => Openness::Open,
+        None => Openness::New,
     }
 }
 

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::facts::child::{Child, child_load};
+use permanence_core::care::Teller;
+use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AnyId, CaseId};
@@ -17,6 +19,8 @@ use super::store::booking_list;
 struct Kin<'a> {
     reference: &'a str,
     group: Option<String>,
+    /// Whether the group is from SSD tables, which do not show that the child has no sibling outside it.
+    is_from_tables: bool,
     /// The council's ids for the siblings.
     people: Vec<&'a str>,
 }
@@ -24,12 +28,17 @@ struct Kin<'a> {
 impl<'a> Kin<'a> {
     fn of(child: &'a Child, policy: &Policy, on: NaiveDate, hides: impl Fn(AnyId) -> bool) -> Self {
         let sheet = child.sheet(policy.dictionary(), on).ok();
-        let group = sheet.as_ref().and_then(|it| it.value("sibling_group_id")?.as_str());
+        let group = sheet.as_ref().and_then(|it| it.value(fact::SIBLING_GROUP_ID)?.as_str());
+        let is_from_tables = sheet.as_ref().is_some_and(|sheet| {
+            let listed = sheet.settled.get(fact::SIBLING_GROUP_ID);
+            listed.is_some_and(|it| it.by == Teller::Ssd && it.told.value.as_str() == group)
+        });
         let events = child.events.iter().filter(|it| it.kind == CareEventKind::Sibling.as_str());
         let events = events.filter(|it| !hides(it.id.untyped()));
         Self {
             reference: &child.case.reference,
             group: group.map(str::to_uppercase),
+            is_from_tables,
             people: events.filter_map(|it| it.details.get("person")?.as_str()).collect(),
         }
     }
@@ -81,6 +90,7 @@ pub(super) async fn booked_siblings(
                 || kin.is_sibling_of(&Kin::of(other, policy, today, hides)))
     };
     let siblings: Vec<CaseId> = booked.iter().filter(is_sibling).map(|it| it.case.id).collect();
-    let is_known = kin.group.is_some() || !kin.people.is_empty() || !siblings.is_empty();
+    let has_group = kin.group.is_some() && !kin.is_from_tables;
+    let is_known = has_group || !kin.people.is_empty() || !siblings.is_empty();
     Ok(is_known.then_some(siblings))
 }

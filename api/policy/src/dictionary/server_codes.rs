@@ -111,8 +111,8 @@ const LISTS: &[List] = &[
             records_withdrawn recovery redaction reference_invalid refused rejected removed_from_list report reports
             request_ended requests residential_placement restricted retention_ended retrying review reviews role
             routing row_not_used rule rulebook running scenario scheduled seat sender sibling sign_in signed_off
-            sitting sittings skipped social_worker social_workers source_facts ssd ssd_cla_care_plan
-            ssd_cla_episodes ssd_cla_placement ssd_cla_previous_permanence ssd_cla_reviews ssd_involvements
+            sitting sittings skipped social_worker social_workers source_facts ssd ssd_cin_assessments ssd_cla_care_plan
+            ssd_cla_episodes ssd_cla_placement ssd_cla_previous_permanence ssd_cla_reviews ssd_family ssd_involvements
             ssd_legal_status ssd_missing ssd_permanence ssd_person ssda903 staff stated stored_data_kept substitute
             succeeded superseded table_not_kept tables team text time_in_care timeout tls tracker tracker_entry
             tracker_feedback tracker_move tracking uasc unchanged unknown urgent urgent_decision value_not_used values
@@ -168,7 +168,7 @@ const LISTS: &[List] = &[
         codes: "1004 1005 1006 1009 101 102 104 112 113 114 115 116 119 120 141 142 143 144 145 146 147 148 149 166 167
             178 203 302 352 353 354 355 356 380 381 385 388 501 522 551 553 563 564 567 631 632 635 SW04STG1
             SW05STG1 SW13STG1 action_finished allocation_ahead allocation_not_usable already_used
-            archive_not_readable archive_too_large before_care came_into_care care_breaks_off care_leaver
+            archive_not_readable archive_too_large assessments_implausible before_care came_into_care care_breaks_off care_leaver
             care_start_moved case_ambiguous case_closed case_merged case_restricted case_similar case_unknown
             cases_cleared cases_restricted cases_waiting
             cell_error cell_merged child_ambiguous child_disposed child_missing child_not_a_reference
@@ -177,7 +177,7 @@ const LISTS: &[List] = &[
             column_missing column_required column_twice column_unknown complete_not_used contradiction copy_older
             correction_kept data_redacted date_after_year date_invalid date_of_birth_doubtful date_order_mixed
             date_order_not_known decision_recorded element_too_large episode_not_continued episode_not_linked
-            episode_out_of_date extract_older extract_unchanged fact_unknown
+            episode_out_of_date extract_older extract_unchanged fact_unknown family_implausible
             file_compressed file_empty file_ignored file_is_document file_is_web_page
             file_not_readable file_not_recognised file_not_utf8 file_protected former_reference
             formula_without_value full_sync_needed history_begins_earlier id_of_other_child id_repeated
@@ -196,7 +196,7 @@ const LISTS: &[List] = &[
             reference_changed removes_many_records required
             restrictions_stopped restrictions_unmatched restrictions_unreadable restricts_many
             review_booked review_cancelled_not_readable
-            review_cancelled_unknown review_not_held reviews_implausible role_not_allocated_worker row_contradicted
+            review_not_held reviews_implausible role_not_allocated_worker row_contradicted
             row_end_invalid row_repeated row_start_invalid row_too_large row_too_long row_too_short
             rows_not_recognised rows_older rows_without_value sheet_hidden sheet_not_imported
             sheet_not_recognised sheet_too_large

@@ -25,6 +25,7 @@ impl Reader {
         self.put_newest_first(&mut whose.rows);
         self.drop_older_versions(&mut whose.rows);
         ssd::use_estimated_birth(&mut whose.rows, &mut self.ledger);
+        let last_step = ssd::open_last_step(&mut whose.rows, &self.ledger);
         let mut rows = Vec::with_capacity(whose.rows.len());
         let mut pieces = BTreeMap::new();
         let mut allocations = Allocations::default();
@@ -109,6 +110,9 @@ impl Reader {
         child.places = places;
         child.pieces = pieces;
         (child.has_temporary_plan, child.plan_started_on) = (has_temporary_plan, plan_started_on);
+        if let Some(ended_on) = last_step {
+            ssd::drop_earlier_step(&mut child, ended_on);
+        }
         (child.names, child.unread, child.row_ids) = (names, unread, row_ids);
         (child.allocations, child.officer) = allocations.latest();
         child.history.coverage = self.coverage.clone();

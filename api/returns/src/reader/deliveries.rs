@@ -1,6 +1,7 @@
 //! What the tables of an import deliver, and up to which day.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
@@ -27,6 +28,9 @@ impl Reader {
             confirmed,
             declared: self.holds.declared,
             plan_doubt: self.holds.plan_doubt,
+            families: Arc::clone(&self.holds.families),
+            are_assessments_cut: self.holds.are_assessments_cut,
+            are_new_cases_hidden: false,
         }
     }
 
@@ -91,6 +95,7 @@ impl Reader {
         self.leave_out(&failed);
         self.report_lagging(context.earlier);
         self.report_declared();
+        self.report_optional_tables();
     }
 
     /// Whether a table has only its heading, and this cannot mean that nothing happened.

@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use permanence_core::care::{LegalStatus, Teller};
 
 use super::Reader;
+use crate::delivered::Piece;
 use crate::format::Table;
 use crate::merge::Child;
+use crate::report::{Action, Issue, Rule};
 use crate::ssd::{LastExtract, Wording};
 
 impl Reader {
@@ -25,6 +27,21 @@ impl Reader {
         self.extract = Some((extract, is_stale));
     }
 
+    /// Reports what the trial found in the tables of assessments and families.
+    pub(super) fn report_optional_tables(&mut self) {
+        for (table, is_faulty, rule) in [
+            (Table::SsdCinAssessments, self.holds.are_assessments_cut, Rule::AssessmentsCut),
+            (Table::SsdFamily, self.holds.families.has_placeholder, Rule::FamilyTooLarge),
+        ] {
+            let is_used = self.deliveries.contains_key(&Piece::of(table));
+            let draft = self.drafts.iter().find(|it| it.table == Some(table));
+            if let Some(draft) = draft.filter(|_| is_faulty && is_used) {
+                let issue = Issue::of_file(&draft.file, rule, Action::KeptAsItStands);
+                self.ledger.issues.push(Issue { table: Some(table), ..issue });
+            }
+        }
+    }
+
     /// Whether the child has a placement order, and the extract should therefore have a row of `ssd_permanence`.
     pub(super) fn needs_permanence(&self, child: &Child) -> bool {
         let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
@@ -41,6 +58,12 @@ impl Reader {
     #[must_use]
     pub fn extract(&self) -> Option<(&LastExtract, bool)> {
         self.extract.as_ref().map(|(extract, is_stale)| (extract, *is_stale))
+    }
+
+    /// Whether the files have `ssd_family`. Only a trial sees all children before the first is stored, so it finds the siblings.
+    #[must_use]
+    pub fn has_families(&self) -> bool {
+        self.ledger.has(Table::SsdFamily)
     }
 
     /// Whether `ssd_person` is empty or refused, or is absent although the references depend on it.

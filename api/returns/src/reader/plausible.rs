@@ -58,8 +58,11 @@ impl Reader {
         let Some(checks) = self.checks.take() else { return };
         let leaving = checks.leaving.unwrap_or_default();
         for (place, section) in self.ledger.sections.iter().enumerate() {
-            let Some(piece) = self.ledger.piece(place).filter(|_| section.last_day.is_some())
-            else {
+            // A table in which no role is known has no usable row, and so no last day.
+            let is_read = section.table == Some(Table::SsdInvolvements)
+                && self.drafts.get(place).is_some_and(|it| it.refusal.is_none());
+            let is_judged = is_read || section.last_day.is_some();
+            let Some(piece) = self.ledger.piece(place).filter(|_| is_judged) else {
                 continue;
             };
             let is_stacked = piece.table == Table::AnnexAList8

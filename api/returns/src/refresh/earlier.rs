@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use super::plan_history::{SsdPlan, present_plan};
 use crate::PlanReading;
+use crate::ssd::SsdPeriod;
 use crate::told::{SourceFact, looked_after};
 use crate::unread::find;
 
@@ -30,7 +31,7 @@ impl SourceFact {
     /// Whether this entry of a row holds what earlier files showed, and is not a fact.
     #[must_use]
     pub fn is_history(&self) -> bool {
-        [EARLIER, SsdPlan::ENTRY].contains(&self.name.as_ref())
+        [EARLIER, SsdPlan::ENTRY, SsdPeriod::ENTRY].contains(&self.name.as_ref())
     }
 
     /// The spans that earlier lists showed, if this entry of a row holds them.

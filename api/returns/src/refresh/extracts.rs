@@ -120,6 +120,9 @@ impl Merging<'_> {
     ) -> Option<SourceFacts> {
         let piece = Piece { table: Table::named(name)?, year: None };
         let delivered = self.refresh.deliveries.get(&piece)?.to;
+        if Table::OF_PERIODS.contains(&piece.table) {
+            return self.list_of_periods(piece.table, delivered, stored);
+        }
         let no_plan = (piece.table == PLANS).then(|| self.missing_plan()).flatten();
         let new = self.child.facts.iter().find(|list| list.list == name).or(no_plan.as_ref());
         let Some((written, facts)) = stored else {

@@ -6,26 +6,32 @@
 mod complete;
 mod earlier;
 mod extracts;
+mod families;
 mod in_care;
 mod losses;
 mod missing_plans;
+mod optional;
 mod plan_history;
 mod returns;
 mod trial;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, Coverage, Episode, Teller};
 
 pub use complete::Declared;
 pub use earlier::{LastRow, remember};
+pub use families::Openness;
 pub(crate) use losses::Losses;
 pub use losses::{is_majority, is_many};
 pub use missing_plans::PlanDoubt;
+pub(crate) use missing_plans::in_care_since;
 pub use plan_history::SsdPlan;
 pub use trial::{Holds, Trial, is_unusual};
 
+use self::families::Families;
 use crate::allocation::Allocation;
 use crate::delivered::{Behind, Deliveries, Piece};
 use crate::episodes;
@@ -44,6 +50,11 @@ pub struct Refresh {
     pub(crate) declared: Declared,
     /// Why a complete extract cannot show a missing plan.
     pub(crate) plan_doubt: Option<PlanDoubt>,
+    pub(crate) families: Arc<Families>,
+    /// Whether a complete extract cannot show a missing assessment.
+    pub(crate) are_assessments_cut: bool,
+    /// See [`Self::hide_new_cases`].
+    pub(crate) are_new_cases_hidden: bool,
 }
 
 #[derive(Debug)]

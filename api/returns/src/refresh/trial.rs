@@ -2,11 +2,13 @@
 //! confirmation: older ones, and those that take away an unusual share of the records, values or children.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, CollectionYear, Teller};
 
 use super::complete::{OF_FACTS, first_replaced};
+use super::families::{Families, Members, Openness};
 use super::losses::Losses;
 use super::missing_plans::{MissingPlans, PLANS, PlanDoubt, says_none};
 use super::{Declared, Refresh};
@@ -38,6 +40,9 @@ pub struct Holds {
     pub(crate) declared: Declared,
     /// Why a complete extract cannot show a missing plan.
     pub(crate) plan_doubt: Option<PlanDoubt>,
+    pub(crate) families: Arc<Families>,
+    /// Whether a complete extract cannot show a missing assessment.
+    pub(crate) are_assessments_cut: bool,
     /// Whether cases have the `pers_legacy_id` of an SSD extract as their reference, and another `pers_person_id`.
     pub has_legacy_references: bool,
     /// The extract that an SSD extract must not repeat for long.
@@ -69,6 +74,9 @@ pub struct Trial {
     /// They are counted apart from the workers, who are in the same table.
     officers: Losses,
     plans: MissingPlans,
+    members: Members,
+    /// The day of the latest assessment of any child.
+    assessed_on: Option<NaiveDate>,
 }
 
 /// What one table adds and takes away.
@@ -90,8 +98,21 @@ struct Balance {
 impl Trial {
     #[must_use]
     pub fn new(refresh: Refresh, today: NaiveDate) -> Self {
-        let (officers, plans) = (Losses::default(), MissingPlans::default());
-        Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new(), officers, plans }
+        Self {
+            refresh,
+            today,
+            tables: BTreeMap::new(),
+            losses: BTreeMap::new(),
+            officers: Losses::default(),
+            plans: MissingPlans::default(),
+            members: Members::default(),
+            assessed_on: None,
+        }
+    }
+
+    /// Adds a child of the files to their families.
+    pub fn add_member(&mut self, child: &Child, openness: Openness) {
+        self.members.add(child, openness, self.today);
     }
 
     /// Adds a child of the files, with its stored history from one source.
@@ -195,6 +216,13 @@ impl Trial {
                 self.add_value(child, table, child.facts.iter().any(|it| it.list == table.name()));
             }
         }
+        for table in Table::OF_PERIODS {
+            if facts(table).iter().any(|it| !it.value.is_null()) {
+                self.add_value(child, table, child.has_value_in(table));
+            }
+        }
+        let assessed_on = child.assessments.iter().filter_map(|it| it.ended_on).max();
+        self.assessed_on = self.assessed_on.max(assessed_on);
     }
 
     /// The result, after the reader's last batch.
@@ -214,7 +242,15 @@ impl Trial {
         };
         let held = judged.filter_map(|piece| Some((*piece, reason(*piece)?))).collect();
         let plan_doubt = self.plans.doubt(&self.refresh, reader);
-        Holds { held, unusable, faulty, plan_doubt, ..self.refresh.declared.into() }
+        Holds {
+            held,
+            unusable,
+            faulty,
+            plan_doubt,
+            families: Arc::new(self.members.families()),
+            are_assessments_cut: self.refresh.lacks_recent_assessments(self.assessed_on),
+            ..self.refresh.declared.into()
+        }
     }
 
     fn reason(&self, piece: Piece) -> Option<Refusal> {

@@ -5,8 +5,10 @@
 
 mod births;
 mod ids;
+mod periods;
 mod permanence;
 mod repeats;
+mod steps;
 mod wordings;
 
 use chrono::{Months, NaiveDate};
@@ -14,9 +16,12 @@ use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 
 pub(super) use births::{ESTIMATED_BIRTH, use_estimated_birth};
 pub(super) use ids::{Cases, Id, Ids, PERSON_ID};
+pub use periods::SsdPeriod;
+pub(super) use periods::{assessment, family};
 pub(super) use permanence::{DAYS as PERMANENCE, PLAN, care_plan, is_cut_plan, permanence};
 pub(super) use repeats::Contents;
 pub use repeats::LastExtract;
+pub(super) use steps::{drop_earlier_step, open_last_step};
 pub(super) use wordings::{Wording, Wordings};
 
 use crate::annex_a::born;
@@ -144,11 +149,8 @@ pub(super) fn review(cells: &mut Cells<'_>) -> Option<Part> {
     if is_yes(cells.text(cancelled)) {
         return cells.refuse(Rule::ReviewNotHeld, cancelled);
     }
-    if crate::cells::is_broken(cells.text(cancelled)) {
-        return cells.refuse(Rule::CancellationInvalid, cancelled);
-    }
     if !is_no(cells.text(cancelled)) {
-        cells.note(Rule::CancellationUnknown, Action::ValueNotUsed, cancelled);
+        return cells.refuse(Rule::CancellationInvalid, cancelled);
     }
     let held_on = cells.given_day(held, Rule::ReviewNotHeld, Rule::ReviewInvalid)?;
     if cells.drawn_on().is_some_and(|drawn| held_on > drawn) {
@@ -203,7 +205,9 @@ fn is_yes(text: &str) -> bool {
 }
 
 fn is_no(text: &str) -> bool {
-    matches!(crate::cells::code(text).as_str(), "" | "N" | "NO" | "0" | "FALSE" | "F")
+    let is_word =
+        matches!(crate::cells::code(text).as_str(), "" | "N" | "NO" | "0" | "FALSE" | "F");
+    text == PLACEHOLDER || (is_word && !crate::cells::is_broken(text))
 }
 
 #[cfg(test)]

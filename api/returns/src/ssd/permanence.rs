@@ -16,6 +16,8 @@ const MATCHED: &str = "PERM_MATCHED_DATE";
 const PLACED: &str = "PERM_PLACED_FOR_ADOPTION_DATE";
 const ORDER: &str = "PERM_PERMANENCE_ORDER_TYPE";
 pub(crate) const PLAN: &str = "LACP_CLA_CARE_PLAN_JSON";
+pub(super) const PLAN_STARTED: &str = "LACP_CLA_CARE_PLAN_START_DATE";
+pub(super) const PLAN_ENDED: &str = "LACP_CLA_CARE_PLAN_END_DATE";
 
 /// Date columns, with the fact that each sets.
 pub(crate) const DAYS: Dependents = &[
@@ -76,11 +78,10 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
 
 /// The current care plan. A plan that has ended is ignored. If it has several options at once, `option` is not set.
 pub(crate) fn care_plan(cells: &mut Cells<'_>) -> Option<Facts> {
-    let (from, to) = ("LACP_CLA_CARE_PLAN_START_DATE", "LACP_CLA_CARE_PLAN_END_DATE");
-    let started = cells.required_day(from, Rule::RowStartInvalid)?;
-    let ended = cells.day(to);
+    let started = cells.required_day(PLAN_STARTED, Rule::RowStartInvalid)?;
+    let ended = cells.day(PLAN_ENDED);
     if ended == Cell::Unusable {
-        return cells.refuse(Rule::RowEndInvalid, to);
+        return cells.refuse(Rule::RowEndInvalid, PLAN_ENDED);
     }
     let mut facts = Facts::default();
     let drawn = cells.drawn_on();

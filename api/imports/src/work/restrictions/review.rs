@@ -129,6 +129,17 @@ impl<'a> Review<'a> {
         Ok(())
     }
 
+    /// Whether the list has the child, or cannot clear their new case.
+    pub(crate) fn may_restrict(&self, child: &Child, case: Option<&Case>) -> bool {
+        let [_, legacy] = &child.ssd_ids;
+        match case {
+            Some(case) => {
+                details_of(case).ok().is_none_or(|it| self.list.has_case(child, case, &it.imported))
+            }
+            None => self.list.has_child(child) || !self.list.could_name([true, legacy.is_some()]),
+        }
+    }
+
     /// Adds the cases whose children are not in the files.
     pub(crate) async fn add_the_rest(&mut self, writer: &Writer<'_>) -> Result<(), StoreError> {
         let mut after = None;

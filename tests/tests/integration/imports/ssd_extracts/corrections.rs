@@ -4,6 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{Council, extract};
+use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Callers, text};
 
@@ -191,3 +192,16 @@ on_both_databases!(
         council.send(files, &["complete"]).await.expect([0, 0, 1]);
     }
 );
+
+#[tokio::test]
+async fn a_review_that_is_neither_cancelled_nor_held_is_refused_until_it_is_corrected() {
+    let council = Council::on(&TestDatabase::sqlite()).await;
+    let with = |answer: &str| extract().add("reviews", &format!("r41,c4,2026-03-03,{answer},PN1"));
+    let report = council.complete(&with("Postponed"), 10).await;
+    assert_eq!(report.problems(), ["review_cancelled_not_readable"]);
+    assert_eq!(council.days("S4", "review").await, [""; 0]);
+    assert_eq!(council.overdue("S4", 10).await, ["first_review_overdue cannot_be_known"]);
+
+    council.complete(&with("N"), 11).await.expect([1, 0, 0]);
+    assert_eq!(council.overdue("S4", 11).await, [""; 0]);
+}
