@@ -190,6 +190,9 @@ async fn a_failed_export_imports_nothing_and_is_an_alert_until_one_succeeds() {
         assert!(printed.contains(cause), "{cause}: {printed}");
         assert!(pilot.alerts()[0].contains("imported nothing"), "{:?}", pilot.alerts());
     };
+    fs::write(pilot.path("ssd_department"), "dept_team_id\n------------\n").unwrap();
+    fails(&pilot, "ssd_department is empty");
+    fill_tables(pilot.home.path(), 4);
     fs::remove_file(pilot.path("restricted")).unwrap();
     fails(&pilot, "the query for restricted.csv failed");
     fs::write(pilot.path("restricted"), "person_id\n---\n7002\n").unwrap();
@@ -211,6 +214,29 @@ async fn a_failed_export_imports_nothing_and_is_an_alert_until_one_succeeds() {
 
     pilot.server.take().unwrap().stop();
     fails(&pilot, "the server did not take the files");
+}
+
+#[tokio::test]
+async fn the_optional_tables_are_exported_if_the_database_has_them() {
+    let pilot = Pilot::new();
+    let head = pilot.server().client("derby", Role::HeadOfService);
+    let siblings = async || {
+        let rows = head.all("/overdue-children?list=in_care").await;
+        let row = rows.iter().find(|it| it["reference"] == "7001").unwrap();
+        let path = format!("/overdue-children?list=in_care&siblingOf={}", text(&row["caseId"]));
+        head.all(&path).await.iter().map(|it| text(&it["reference"])).collect::<Vec<_>>()
+    };
+    assert!(pilot.export(&[], 0).contains("ssd_family cannot be read"));
+    assert_eq!(siblings().await, [""; 0]);
+
+    let family = "fami_person_id|fami_family_id\n---|---\n7001|55\n7003|55\n";
+    fs::write(pilot.path("ssd_family"), family).unwrap();
+    assert!(pilot.export(&[], 0).contains("ssd_family, 2 rows read, 2 used"));
+    assert_eq!(siblings().await, ["7003"]);
+
+    fs::remove_file(pilot.path("ssd_family")).unwrap();
+    pilot.export(&[], 0);
+    assert_eq!((siblings().await, pilot.alerts()), (vec!["7003".to_owned()], vec![]));
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use chrono::{Days, Utc};
 
 /// A fake `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
 const SQLCMD: &str = r#"#!/bin/bash
-[[ "$*" =~ ^-Nm\ -b\ -r1\ -k1\ -W\ -s\ \|\ -Q\ .*FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
+[[ "$*" == "-Nm -b -r1 -k1 -W -s | -Q "* && "$*" =~ FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
 "#;
 
 /// The headings, and each child's rows. `#` is the child's id, and `@N` the day N days ago.
@@ -89,6 +89,7 @@ pub(super) fn fill_tables(folder: &Path, planned: usize) {
         }
         std::fs::write(folder.join(format!("ssd_{name}")), printed).unwrap();
     }
+    std::fs::write(folder.join("ssd_department"), "dept_team_id\n------------\nnorth\n").unwrap();
 }
 
 /// A folder with the stand-in, and with the folder `exports` for temporary files.
