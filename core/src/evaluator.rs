@@ -5,6 +5,7 @@
 
 mod certainty;
 mod compose;
+mod deadlines;
 mod first_day;
 mod follow_ups;
 mod last_day;
@@ -18,6 +19,7 @@ mod unknown;
 use std::borrow::{Borrow, Cow};
 
 use compose::compose;
+pub use deadlines::{not_started, too_early_for};
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
 use prepared::{Asked, Prepared};
 pub use steps::Evaluation;

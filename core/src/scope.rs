@@ -89,6 +89,11 @@ impl Scope {
         (Self::AdoptivePlacement..=Self::ResidentialPlacement).contains(&self)
     }
 
+    /// Whether it ends when the child leaves some carers.
+    pub fn is_about_carers(self) -> bool {
+        self.follows_carers() || matches!(self, Self::Placement | Self::PlanAndPlacement)
+    }
+
     /// Its code, such as `time_in_care`.
     pub fn code(self) -> String {
         serde_json::json!(self).as_str().unwrap_or_default().to_owned()

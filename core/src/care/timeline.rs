@@ -12,6 +12,7 @@
 //! action has the scope of its occasion. Episodes and relatives belong to the child. Scopes never apply to a
 //! question that sends its own facts.
 
+mod booked;
 mod changes;
 mod moves;
 mod plans;
@@ -203,6 +204,12 @@ impl Timeline {
     /// Whether a record of this scope and day belongs to a span that lasts.
     pub fn counts(&self, scope: Scope, day: NaiveDate) -> bool {
         self.end_of(scope, day).is_none()
+    }
+
+    /// The first day from `day` on whose records of this scope count.
+    pub fn counts_from(&self, scope: Scope, day: NaiveDate) -> NaiveDate {
+        let next = |day: &NaiveDate| Some(self.end_of(scope, *day)?.keeps_from);
+        std::iter::successors(Some(day), next).last().unwrap_or(day)
     }
 
     /// Whether a day is too early for a plan of the latest time in care.

@@ -54,6 +54,8 @@ pub mod task {
     pub const SIGN_REPORT: &str = "sign_exception_report";
     /// A request on an agenda has been decided outside panel.
     pub const WITHDRAW_DECIDED: &str = "withdraw_decided_item";
+    /// The child has left the carers whom a booking may be about. Reports do not count it.
+    pub const CHECK_BOOKING: &str = "check_booking_after_move";
     /// A letter was issued without the copies that the policy requires.
     pub const SEND_COPIES: &str = "send_letter_copies";
     /// A post has to attend for an item, and the records do not show whom to invite.

@@ -4,11 +4,17 @@ use chrono::{Months, NaiveDate};
 
 use super::course::Course;
 use super::progress::{BEFORE_COURT, INDEPENDENT_FROM};
-use crate::care::{Home, PlacementGroup, Status};
+use crate::Facts;
+use crate::care::{Home, PlacementGroup, Status, Timeline};
 use crate::contract::fact;
 
 /// The law allows no more time between two reviews.
 const NEXT_REVIEW: Months = Months::new(6);
+
+/// The days of the present time in care on which the child lost a permanent home.
+pub fn lost_homes(facts: &Facts, timeline: &Timeline, as_of: NaiveDate) -> Vec<NaiveDate> {
+    Course { facts, timeline, as_of }.losses().collect()
+}
 
 impl Course<'_> {
     /// The placements of this time in care that were meant to last.
@@ -24,9 +30,14 @@ impl Course<'_> {
 
     /// The last day on which such a placement ended, unless the move was a step towards permanence.
     pub(super) fn loss_on(&self) -> Option<NaiveDate> {
-        let mut moves = self.homes().iter().zip(self.homes().iter().skip(1));
-        let lost = moves.rfind(|(left, next)| self.is_loss(left, next));
-        lost.map(|(_, next)| next.started_on).max(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON))
+        self.losses().max()
+    }
+
+    fn losses(&self) -> impl Iterator<Item = NaiveDate> {
+        let moves = self.homes().iter().zip(self.homes().iter().skip(1));
+        let lost = moves.filter(|(left, next)| self.is_loss(left, next));
+        lost.map(|(_, next)| next.started_on)
+            .chain(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON))
     }
 
     /// That day, until a review has followed it or is overdue itself.

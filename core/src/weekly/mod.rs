@@ -18,11 +18,13 @@ use std::collections::BTreeMap;
 use chrono::{Days, NaiveDate};
 
 pub use circumstances::{Circumstances, Difference, Present};
+pub use losses::lost_homes;
 pub use practice::Practice;
 pub use progress::{Progress, Stage};
 pub use rank::Rank;
 pub use reason::{Basis, Part, Reason, length, long_date};
 pub use situation::Situation;
+pub use unseen::fact_of_unseen;
 pub use wait::{Wait, WaitState};
 
 use crate::evaluation::Severity;

@@ -77,7 +77,7 @@ impl Reason {
     }
 
     /// Combines the findings of one matter. The main one is that of the law, otherwise the one that was due first.
-    pub(super) fn of(findings: &[&Finding], part: Part, as_of: NaiveDate) -> Option<Self> {
+    pub fn of(findings: &[&Finding], part: Part, as_of: NaiveDate) -> Option<Self> {
         let mut findings = findings.to_vec();
         findings.sort_by_key(|it| (basis(it, as_of), due_on(it).unwrap_or(NaiveDate::MAX)));
         let main = *findings.first()?;

@@ -4,24 +4,38 @@ use super::course::Course;
 use super::{Progress, Stage};
 use crate::contract::fact;
 
+const MATCHES: &str = "matches with adopters";
+const CONSENT: &str = "the parents' consent to adoption";
+const REVOCATION: &str = "applications to revoke a placement order";
+
+/// The fact with which staff can supply what these words of [`Practice::not_checked`](super::Practice::not_checked) name.
+pub fn fact_of_unseen(words: &str) -> Option<&'static str> {
+    match words {
+        MATCHES => Some(fact::MATCHED_ON),
+        CONSENT => Some("adoption_consent_on"),
+        REVOCATION => Some(fact::REVOCATION_APPLICATION_ON),
+        _ => None,
+    }
+}
+
 /// Each as words that can follow "Not checked:".
 pub(super) fn unseen(progress: &Progress, child: &Course<'_>) -> Vec<&'static str> {
     let lacks = |name: &str| child.facts.is_absent(name);
     let adoption_at = |stage: Stage| child.is_for_adoption() && progress.stage == stage;
     let has_moved = child.recent_moves().next().is_some() && child.is_home_only_listed();
     let all = [
-        (adoption_at(Stage::LookingForFamily) && lacks(fact::MATCHED_ON), "matches with adopters"),
+        (adoption_at(Stage::LookingForFamily) && lacks(fact::MATCHED_ON), MATCHES),
         (
             adoption_at(Stage::WaitingForCourt)
                 && child.has_status(&["care_order", "section_20"])
                 && lacks("adoption_consent_on"),
-            "the parents' consent to adoption",
+            CONSENT,
         ),
         (
             child.has_placement_order()
                 && !child.is_for_adoption()
                 && lacks("revocation_application_on"),
-            "applications to revoke a placement order",
+            REVOCATION,
         ),
         (has_moved && child.listed_moves().is_none(), "moves that no return covers"),
         (

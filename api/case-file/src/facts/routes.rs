@@ -23,8 +23,8 @@ use permanence_service::{Caller, ServiceError, Services};
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::known;
 use super::known::{KnownFact, OtherValue};
+use super::{known, uncounted};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_case_facts).add(get_case_fact).add(put_case_fact).add(withdraw_case_fact);
@@ -100,8 +100,8 @@ pub struct CaseFactView {
     /// to a time in care, a plan or a placement that has ended, or a later record replaces it.
     #[value(true)]
     pub applies: bool,
-    /// In the response to a change of `lookedAfter` or `becameLookedAfterOn`: the contradictions in the child's records. Otherwise
-    /// null.
+    /// In the response to `putCaseFact`: why the value does not count, as `value_does_not_count`; and for `lookedAfter` or
+    /// `becameLookedAfterOn`, the contradictions in the child's records. Otherwise null.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     #[value(None)]
@@ -193,6 +193,9 @@ async fn get_case_fact(
 /// placement's value over the present one. A list of conditions, such as `longTermFosteringConditions`, has no date: set it
 /// again for a later placement.
 ///
+/// If a day does not count, because it belongs to an earlier placement or plan, is too early for its deadline or is in the
+/// future, it is stored, and `warnings` says why.
+///
 /// If a clause needs a value that is not in the council's code lists, the weekly list shows the child under missing data with
 /// `fact_not_accepted`.
 ///
@@ -225,7 +228,12 @@ async fn put_case_fact(
         true => warnings::of_case(&who.context()?, case_id).await,
         false => None,
     };
-    Ok(Tagged::new(CaseFactView { warnings: RecordWarning::list(doubts), ..view }, fact.version))
+    let mut warnings = RecordWarning::list(doubts);
+    if let Some(warning) = Box::pin(uncounted::warning(&who.context()?, &fact, view.applies)).await
+    {
+        warnings.get_or_insert_default().push(warning);
+    }
+    Ok(Tagged::new(CaseFactView { warnings, ..view }, fact.version))
 }
 
 /// Withdraw a fact of a case

@@ -8,15 +8,18 @@ use permanence_cases::views::CaseView;
 use permanence_core::weekly::Stage;
 use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::routes::ExceptionView;
+use permanence_drift::steps::views::StepForm;
 use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_drift::weekly::views::OverdueReason;
 use permanence_drift::weekly::views_child::ChildStep;
+use permanence_drift::weekly::views_unchecked::NotChecked;
 use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
 use uuid::Uuid;
 
+use super::views_moves::BookingToCheck;
 use super::views_story::CarePicture;
 use super::views_timeline::CareTimeline;
 use crate::facts::routes::CaseFactView;
@@ -96,4 +99,19 @@ pub struct CaseOverview {
     /// The last day of the imported or synced data about the child; null if staff keep the records here. What happened later
     /// is not known.
     pub known_to: Option<NaiveDate>,
+    /// What applies to the child and cannot put them on a list, in the order of its causes; null without `exceptions.read`. Unless
+    /// it is empty, a child without `steps` may still be overdue.
+    #[rule(items(0, 200))]
+    pub not_checked: Option<Vec<NotChecked>>,
+    /// The council's forms that record the endorsement of a plan, for `submitForm`. It is empty while the child has no plan.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub endorsement_forms: Vec<StepForm>,
+    /// The day by which one of `steps` or `tasks` asks for a review, if that is before `nextReviewDueOn` or that day is not known.
+    #[schema(example = json!(null))]
+    pub earlier_review_due_on: Option<NaiveDate>,
+    /// Those of `bookings` that may be about carers whom the child has left, as in `getBooking`.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub bookings_to_check: Option<Vec<BookingToCheck>>,
 }

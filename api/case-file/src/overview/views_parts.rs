@@ -16,12 +16,15 @@ use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::listing::exceptions_of_child;
 use permanence_drift::exceptions::routes::{ExceptionView, view as exception_view};
 use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use permanence_drift::steps::is_done_by_review;
 use permanence_drift::steps::sight::Sight;
+use permanence_drift::steps::views::StepForm;
 use permanence_drift::trackers::lists as trackers;
 use permanence_drift::trackers::record::EntryFilter;
 use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_drift::weekly::views::OverdueReason;
-use permanence_drift::weekly::views_child::ChildStep;
+use permanence_drift::weekly::views_child::{ChildStep, review_asked_by};
+use permanence_drift::weekly::views_unchecked::NotChecked;
 use permanence_drift::weekly::words;
 use permanence_http::Reply;
 use permanence_panel::bookings::lists as bookings;
@@ -47,6 +50,7 @@ use tokio::try_join;
 
 use super::views::CaseOverview;
 use super::views_case::case_view;
+use super::views_moves::BookingToCheck;
 use super::views_story::{CarePicture, next_review_due_on};
 use super::views_timeline::CareTimeline;
 use crate::facts::known::of_sheet;
@@ -67,6 +71,8 @@ struct PanelPart {
     bookings: Option<Vec<BookingSummary>>,
     decisions: Option<Vec<DecisionSummary>>,
     tasks: Option<Vec<FollowUpView>>,
+    bookings_to_check: Option<Vec<BookingToCheck>>,
+    review_asked_by: Option<NaiveDate>,
 }
 
 #[derive(Default)]
@@ -78,6 +84,8 @@ struct DriftPart {
     steps: Option<Vec<ChildStep>>,
     waiting_for: Option<String>,
     next_review_due_on: Option<NaiveDate>,
+    review_asked_by: Option<NaiveDate>,
+    not_checked: Option<Vec<NotChecked>>,
     assessments: [Option<Assessment>; 3],
     reports: Option<Vec<ExceptionReportView>>,
     entries: Option<Vec<TrackerEntryView>>,
@@ -93,7 +101,7 @@ pub(super) async fn overview(
     let (mut case, (events, _), panel, drift, form_submissions) = try_join!(
         Box::pin(case_part(context, case)),
         list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
-        Box::pin(panel_part(readers.panel.as_ref(), case, today)),
+        Box::pin(panel_part(readers.panel.as_ref(), sheet)),
         Box::pin(drift_part(readers, sheet)),
         form_part(readers.forms.as_ref(), case),
     )?;
@@ -102,7 +110,10 @@ pub(super) async fn overview(
         case.not_offered = Some(case.operations.not_offered());
     }
     let [route, plan, tracking] = drift.assessments;
-    let (progress, dictionary) = (drift.progress.as_ref(), context.policy(today)?.dictionary());
+    let (progress, policy) = (drift.progress.as_ref(), context.policy(today)?);
+    let next_review_due_on = progress.and(drift.next_review_due_on);
+    let review_asked_by = panel.review_asked_by.into_iter().chain(drift.review_asked_by).min();
+    let has_plan = sheet.timeline.in_care().and(sheet.timeline.plan()).is_some();
     Ok(CaseOverview {
         id: case.id,
         etag: case.etag.clone(),
@@ -113,14 +124,19 @@ pub(super) async fn overview(
             .map(CaseFactView::from)
             .collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
-        timeline: CareTimeline::of(sheet, context.council.has_tracking_day()),
+        timeline: CareTimeline::of(sheet, &caller.access.seal, context.council.has_tracking_day()),
         stage: progress.map(|it| it.stage),
         stage_since: progress.and_then(Progress::known_since),
         picture: CarePicture::of(sheet),
-        plan_label: progress.map(|it| words::plan(it, dictionary.vocabulary())),
+        plan_label: progress.map(|it| words::plan(it, policy.dictionary().vocabulary())),
         waiting_for: drift.waiting_for,
         last_review_on: progress.and_then(|it| it.last_review_on),
-        next_review_due_on: progress.and(drift.next_review_due_on),
+        next_review_due_on,
+        earlier_review_due_on: review_asked_by
+            .filter(|on| next_review_due_on.is_none_or(|in_law| *on < in_law)),
+        not_checked: drift.not_checked,
+        endorsement_forms: if has_plan { StepForm::of_endorsement(policy) } else { Vec::new() },
+        bookings_to_check: panel.bookings_to_check,
         as_of: today,
         known_to: sheet.complete.episodes.to,
         steps: drift.steps,
@@ -152,16 +168,18 @@ async fn case_part(context: &CouncilContext, case: &Case) -> Result<CaseView, Se
 
 async fn panel_part(
     reader: Option<&CouncilContext>,
-    case: &Case,
-    today: NaiveDate,
+    sheet: &Sheet<'_>,
 ) -> Result<PanelPart, ServiceError> {
     let Some(context) = reader else { return Ok(PanelPart::default()) };
+    let (case, today) = (&sheet.child.case, sheet.as_of);
+    let policy = context.policy(today)?;
     let bookings = async {
         let filter = BookingFilter { case_id: Some(case.id), ..BookingFilter::default() };
         let (all, _) = bookings::list_as_stored(context, filter, None, MAX_ENTRIES).await?;
         let offers = BookingOffers::of_list(context, &all).await?;
         let view = |one| BookingSummary::new(one, Some(case), today).checked(&offers);
-        Ok::<_, ServiceError>(Some(all.iter().map(view).collect()))
+        let to_check = all.iter().filter_map(|it| BookingToCheck::of(it, sheet, policy));
+        Ok::<_, ServiceError>((Some(all.iter().map(view).collect()), Some(to_check.collect())))
     };
     let decisions = async {
         let filter = DecisionFilter { case_id: Some(case.id), ..DecisionFilter::default() };
@@ -184,10 +202,13 @@ async fn panel_part(
             title: Some(titles.of(one)),
             ..FollowUpView::listed(one, today, &names, &offers)
         };
-        Ok(Some(all.iter().map(view).collect()))
+        let reviews = all.iter().filter(|it| is_done_by_review(it.code.as_str(), policy));
+        let review_asked_by = reviews.map(|it| it.due_on.unwrap_or(today)).min();
+        Ok((Some(all.iter().map(view).collect()), review_asked_by))
     };
-    let (bookings, decisions, tasks) = try_join!(bookings, decisions, tasks)?;
-    Ok(PanelPart { bookings, decisions, tasks })
+    let ((bookings, bookings_to_check), decisions, (tasks, review_asked_by)) =
+        try_join!(bookings, decisions, tasks)?;
+    Ok(PanelPart { bookings, decisions, tasks, bookings_to_check, review_asked_by })
 }
 
 async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, ServiceError> {
@@ -200,15 +221,23 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
     let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
     let capabilities =
         [Capability::Routing, Capability::PlanCheck, Capability::Tracking, Capability::Checkpoints];
+    let facts = sheet.facts();
     let (found, (reports, _), (entries, _), [answers @ .., due_dates]) = try_join!(
         Box::pin(exceptions_of_child(context, sheet.child.clone(), &question, &sight)),
         exception_reports::list(context, reports, None, MAX_ENTRIES),
         trackers::list(context, entries, None, MAX_ENTRIES),
-        context.ask_several(capabilities, today, sheet.facts()),
+        context.ask_several(capabilities, today, facts.clone()),
     )?;
     let names = Names::default().with_case(case);
     let policy = context.policy(today)?;
+    let (listed, asked) = (found.listed.as_deref(), context.council.ask(today, facts).question);
+    let notes = answers.iter().chain([&due_dates]).flat_map(|it| &it.findings);
+    let mut not_checked =
+        listed.map(|it| NotChecked::all(it, (sheet, &asked), notes, policy)).unwrap_or_default();
+    not_checked.truncate(MAX_ENTRIES.into());
     Ok(DriftPart {
+        not_checked: Some(not_checked),
+        review_asked_by: listed.and_then(|it| review_asked_by(it, &sight, today, policy)),
         has_nothing_to_report: !found.is_reportable,
         progress: found.listed.as_ref().and_then(|it| it.tracked.progress.clone()),
         steps: found.listed.as_ref().map(|it| ChildStep::all(it, &sight, today, policy)),

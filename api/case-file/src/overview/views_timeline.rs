@@ -5,6 +5,9 @@ use permanence_api_macros::dto;
 use permanence_cases::facts::complete::{Current, Source};
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::{CodedValue as _, Episode, Home, Plan, TimeInCare};
+use permanence_service::access::sealed::Seal;
+
+use super::views_moves::CareMove;
 
 /// A child's times in care from all sources. Rules see only the records of the spans that have not ended.
 #[dto]
@@ -25,6 +28,9 @@ pub struct CareTimeline {
     pub plans_complete_to: Option<NaiveDate>,
     /// The same for the council's own steps, such as meetings and applications.
     pub steps_complete_to: Option<NaiveDate>,
+    /// The changes of carers, oldest first. A move is two episodes: staff record it here if `keptHere`, and otherwise in the case system.
+    #[rule(items(0, 1000))]
+    pub moves: Vec<CareMove>,
 }
 
 /// An unbroken time in care. Each list is in order of date.
@@ -94,7 +100,7 @@ pub struct CareEpisodeView {
 }
 
 impl CareTimeline {
-    pub(super) fn of(sheet: &Sheet<'_>, has_tracking_day: bool) -> Self {
+    pub(super) fn of(sheet: &Sheet<'_>, seal: &Seal, has_tracking_day: bool) -> Self {
         let (timeline, complete) = (&sheet.timeline, sheet.complete);
         let last_day = |kind: Option<Current>| Some(kind?.to.unwrap_or(sheet.as_of));
         let has_steps = has_tracking_day
@@ -108,6 +114,7 @@ impl CareTimeline {
             reviews_complete_to: last_day(complete.reviews),
             plans_complete_to: last_day(complete.plans),
             steps_complete_to: has_steps.then_some(sheet.as_of),
+            moves: CareMove::all(sheet, seal),
         }
     }
 }

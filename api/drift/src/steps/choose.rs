@@ -118,7 +118,10 @@ fn at_panel(booked: Booked, work: Work<'_>) -> Action {
     match booked.held_on >= work.given.as_of {
         _ if work.is_recommended(booked) && is_late => Action::ObtainDecision(booked),
         _ if work.is_recommended(booked) => Action::WaitForDecision(booked),
-        true => Action::WaitForPanel(booked),
+        true => match work.carers_left_on(booked) {
+            Some(on) => Action::CheckBooking(booked, on),
+            None => Action::WaitForPanel(booked),
+        },
         false if work.needs_recommendation(booked) => Action::RecordRecommendation(booked),
         false => Action::RecordDecision(booked),
     }

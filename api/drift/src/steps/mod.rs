@@ -10,16 +10,20 @@ pub(crate) mod remedy;
 mod sentence;
 pub mod sight;
 pub(crate) mod store_dropped;
+mod unchecked;
 pub mod views;
 mod work;
 
 use chrono::NaiveDate;
+use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::facts::child::Child;
+use permanence_core::care::Timeline;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::weekly::{Part, Progress, Reason, Wait};
 use permanence_core::{Code, FactName};
 
 use place::Place;
+pub use place::is_done_by_review;
 use remedy::{Remedies, Supply};
 use store_dropped::Dropped;
 use work::{Booked, Decided, Seen, SetAside, Written};
@@ -76,6 +80,8 @@ enum Action {
     SignReport(Written, Code),
     Book(Vec<Code>, WhyBook),
     WaitForPanel(Booked),
+    /// Withdraw or confirm a booking, because the child left its carers on this day.
+    CheckBooking(Booked, NaiveDate),
     /// The panel has made a recommendation, on which another person decides.
     WaitForDecision(Booked),
     /// The same, over a week after the sitting.
@@ -116,6 +122,7 @@ pub(crate) struct Given<'a> {
     pub child: &'a Child,
     pub policy: &'a Policy,
     pub as_of: NaiveDate,
+    pub timeline: &'a Timeline,
     pub progress: Option<&'a Progress>,
     pub wait: Option<&'a Wait>,
     pub remedies: Remedies,
@@ -155,12 +162,27 @@ impl Step {
         }
     }
 
+    /// Whether a statutory review takes the step, also through a task that the rulebook has it complete.
+    pub(crate) fn asks_for_review(&self, policy: &Policy) -> bool {
+        match &self.action {
+            Action::WaitToReview(_) => true,
+            Action::Record(Place::CareEvent(kind) | Place::CaseSystem(Some(kind))) => {
+                *kind == CareEventKind::Review
+            }
+            Action::Record(Place::Tasks(codes)) => {
+                codes.iter().any(|it| place::is_done_by_review(it.as_str(), policy))
+            }
+            _ => false,
+        }
+    }
+
     fn new(action: Action, reason: &Reason, given: &Given<'_>) -> Self {
         let owner = owner::of(&action, reason, given);
         let text = sentence::of(&action, reason, &owner, given.policy);
         let to_book: &[Code] = match &action {
             Action::Book(requests, _) => requests,
             Action::WaitForPanel(_)
+            | Action::CheckBooking(..)
             | Action::WaitForDecision(_)
             | Action::ObtainDecision(_)
             | Action::RecordDecision(_)

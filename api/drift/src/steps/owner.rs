@@ -23,6 +23,7 @@ pub(super) struct Owner {
 pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
     let named = match action {
         Action::SignReport(_, post) => post.as_str(),
+        Action::CheckBooking(..) => SOCIAL_WORKER,
         Action::RecordDecision(_) | Action::RecordRecommendation(_) | Action::ObtainDecision(_) => {
             PANEL_ADMINISTRATOR
         }

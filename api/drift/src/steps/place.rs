@@ -45,22 +45,47 @@ impl Place {
         };
         let some = |codes: Vec<Code>| (!codes.is_empty()).then_some(codes);
         let named = |kind, member| some(entries(kind).flat_map(|it| codes(it, member)).collect());
-        let forms = |gives: &dyn Fn(&Form) -> bool| {
-            let all =
-                policy.rulebook.forms.iter().filter(|it| it.about == About::Case && gives(it));
-            some(all.map(|it| it.code.clone()).collect()).map(Self::Forms)
-        };
         let event = || {
             let stated = named(RecordKind::CareEvent, "kind");
             let stated = stated.and_then(|it| CareEventKind::parse(it.first()?.as_str()));
             stated.or_else(|| event_giving(name, policy)).map(|it| given.remedies.place_of(it))
         };
-        forms(&|form| entries(RecordKind::Form).any(|entry| is_read_by(form, entry, name)))
+        (some(forms_read_for(name, policy)).map(Self::Forms))
             .or_else(|| named(RecordKind::FollowUp, "code").map(Self::Tasks))
             .or_else(|| entries(RecordKind::TrackerEntry).find_map(|it| tracker(it, policy)))
             .or_else(event)
-            .or_else(|| forms(&|form| is_of_child(name) && has_field(form, name)))
+            .or_else(|| some(forms_with_field(name, policy)).map(Self::Forms))
     }
+}
+
+/// Whether the rulebook has a statutory review complete the tasks with this code.
+#[must_use]
+pub fn is_done_by_review(task: &str, policy: &Policy) -> bool {
+    policy.rulebook.recorded.iter().any(|entry| {
+        entry.from == RecordKind::CareEvent
+            && entry.completes.iter().any(|it| *it == *task)
+            && codes(entry, "kind").iter().any(|it| *it == *CareEventKind::Review.as_str())
+    })
+}
+
+/// The forms about a case that give a fact in any way.
+pub(super) fn forms_giving(name: &FactName, policy: &Policy) -> Vec<Code> {
+    [forms_read_for(name, policy), forms_with_field(name, policy)].concat()
+}
+
+fn forms_read_for(name: &FactName, policy: &Policy) -> Vec<Code> {
+    let all = policy.rulebook.recorded.iter();
+    let entries = all.filter(|it| it.from == RecordKind::Form && it.fact.as_ref() == Some(name));
+    forms(policy, |form| entries.clone().any(|entry| is_read_by(form, entry, name)))
+}
+
+fn forms_with_field(name: &FactName, policy: &Policy) -> Vec<Code> {
+    forms(policy, |form| is_of_child(name) && has_field(form, name))
+}
+
+fn forms(policy: &Policy, gives: impl Fn(&Form) -> bool) -> Vec<Code> {
+    let all = policy.rulebook.forms.iter().filter(|it| it.about == About::Case && gives(it));
+    all.map(|it| it.code.clone()).collect()
 }
 
 /// The types of request of the panel from whose hearings a fact is read, if a hearing of any of them gives it.

@@ -78,6 +78,11 @@ fn of_action(action: &Action, reason: &Reason, policy: &Policy) -> String {
         Action::WaitForPanel(booked) => {
             format!("Wait for the panel on {}: the child is booked.", long_date(booked.held_on))
         }
+        Action::CheckBooking(booked, left_on) => format!(
+            "The child moved on {}, after they were booked for the panel on {}. Withdraw the booking, or confirm it by completing its task.",
+            long_date(*left_on),
+            long_date(booked.held_on)
+        ),
         Action::WaitForDecision(booked) => format!(
             "Wait for the decision on the panel's recommendation of {}.",
             long_date(booked.held_on)

@@ -56,6 +56,7 @@ impl Sight {
                 hides(Some(report.id.untyped()), report.on)
             }
             Action::WaitForPanel(booked)
+            | Action::CheckBooking(booked, _)
             | Action::WaitForDecision(booked)
             | Action::ObtainDecision(booked)
             | Action::RecordDecision(booked)

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::contract::code::task::CHECK_BOOKING;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, FactName};
 use permanence_http::Reply;
@@ -225,6 +226,11 @@ impl NextStep {
                 self.booking_id = Some(booked.id.into());
                 self.on = Some(booked.held_on);
             }
+            Action::CheckBooking(booked, _) => {
+                self.task_codes = vec![CHECK_BOOKING.to_owned()];
+                self.booking_id = Some(booked.id.into());
+                self.on = Some(booked.held_on);
+            }
             Action::WaitToReport(on) | Action::WaitToReview(on) | Action::LookAgain(on) => {
                 self.on = Some(*on)
             }
@@ -259,6 +265,7 @@ impl StepKind {
             }
             Action::Supply(supply) => Self::of_place(&supply.place),
             Action::Confirm => Self::ConfirmRecords,
+            Action::CheckBooking(..) => Self::CompleteTask,
             Action::ReopenCase => Self::ReopenCase,
             Action::ReopenTask { .. } => Self::ReopenTask,
             Action::CloseCase => Self::CloseCase,

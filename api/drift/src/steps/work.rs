@@ -3,12 +3,14 @@
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::reports::CurrentReport;
 use permanence_cases::facts::stated::Named;
+use permanence_core::care::About;
 use permanence_core::contract::code::postpones;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::outcomes::allowed;
 use permanence_core::vocabulary::CodeEntry;
 use permanence_core::{Code, Question};
+use permanence_panel::bookings::carers_left::BookedRequest;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_store::ids::{BookingId, ExceptionReportId, FollowUpId};
 
@@ -149,6 +151,21 @@ impl<'a> Work<'a> {
     fn postpones(self, decision: &Record) -> bool {
         let outcome = decision.text("outcome").and_then(|code| Code::new(code).ok());
         outcome.is_some_and(|it| postpones(self.given.policy.dictionary(), &it))
+    }
+
+    /// The day on which the child left the carers whom a booking may be about.
+    pub(super) fn carers_left_on(self, booking: Booked) -> Option<NaiveDate> {
+        let own =
+            self.of_panels(RecordKind::Booking).find(|it| it.booking_id == Some(booking.id))?;
+        let request = BookedRequest {
+            id: booking.id,
+            request_type: own.record.text("requestType")?,
+            about: About::of(&own.record),
+            booked_on: own.record.date,
+            held_on: booking.held_on,
+        };
+        let Given { child, timeline, policy, .. } = self.given;
+        request.carers_left_on(child, timeline, policy.dictionary())
     }
 
     pub(super) fn is_recommended(self, booking: Booked) -> bool {

@@ -36,4 +36,5 @@ mod views_answer;
 pub mod views_child;
 mod views_figures;
 pub(crate) mod views_summary;
+pub mod views_unchecked;
 pub mod words;

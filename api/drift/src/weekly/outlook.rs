@@ -138,7 +138,10 @@ pub(crate) fn evaluate(
         findings.extend(not_accepted(policy, Capability::Exceptions, &child.rejected));
         let earlier = take_earlier_steps(&child.now.question, &mut findings);
         let mut unchecked = child.unchecked(&findings, policy);
-        unchecked.add_earlier_steps(earlier);
+        unchecked.add_earlier_steps(&earlier);
+        if whom == Whom::All {
+            unchecked.earlier = earlier;
+        }
         let is_named = || findings.iter().any(|it| it.missing.contains(&chosen_on));
         if needs_day && child.reach.has_later_undated_plan(&child.now.question.facts) && !is_named()
         {

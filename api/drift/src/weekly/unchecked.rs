@@ -50,6 +50,8 @@ pub(crate) struct Unchecked {
     pub(super) clauses: BTreeSet<ClauseId>,
     /// Whether a step was due before the council began to record its steps.
     pub(super) has_earlier_step: bool,
+    /// The findings on those steps. The lists of a whole council do not keep them.
+    pub(super) earlier: Vec<Finding>,
 }
 
 impl Reach {
@@ -158,7 +160,7 @@ impl Reach {
             facts: facts.difference(&named).copied().cloned().collect(),
             matters: hidden.difference(&open).copied().cloned().collect(),
             clauses,
-            has_earlier_step: false,
+            ..Unchecked::default()
         }
     }
 }
@@ -181,9 +183,9 @@ fn missing_start<'a>(finding: &'a Finding, policy: &Policy) -> Option<&'a String
 }
 
 impl Unchecked {
-    pub(super) fn add_earlier_steps(&mut self, findings: Vec<Finding>) {
+    pub(super) fn add_earlier_steps(&mut self, findings: &[Finding]) {
         self.has_earlier_step = !findings.is_empty();
-        self.clauses.extend(findings.into_iter().flat_map(|it| it.clauses));
+        self.clauses.extend(findings.iter().flat_map(|it| it.clauses.iter().cloned()));
     }
 
     pub(crate) fn has_fact(&self, name: &str) -> bool {
@@ -191,6 +193,10 @@ impl Unchecked {
     }
 
     pub(crate) fn has_reason(&self, reason: &Reason) -> bool {
-        self.matters.contains(&reason.matter)
+        self.has_matter(&reason.matter)
+    }
+
+    pub(super) fn has_matter(&self, matter: &Code) -> bool {
+        self.matters.contains(matter)
     }
 }

@@ -23,6 +23,19 @@ pub struct ChildStep {
     pub needs_action: bool,
 }
 
+/// The first day by which one of the child's rows asks for a statutory review. A row without a day asks for it now.
+#[must_use]
+pub fn review_asked_by(
+    child: &Entry,
+    sight: &Sight,
+    as_of: NaiveDate,
+    policy: &Policy,
+) -> Option<NaiveDate> {
+    let asks = |it: &&Reason| child.step(it, sight).is_some_and(|it| it.asks_for_review(policy));
+    let reasons = child.listed_reasons().map(|(_, it)| it);
+    reasons.filter(asks).map(|it| it.due_on.unwrap_or(as_of)).min()
+}
+
 impl ChildStep {
     /// The reasons of all lists, the gravest first.
     #[must_use]

@@ -41,7 +41,8 @@ const FIELDS: &[(&str, &str)] = &[
     (SERVER, "actorRole CallerProfile.roles ChecklistEntryView.keptAs"),
     ("sessions", "session PanelSessionView.code"),
     ("ssda903_legal_status", "CareEpisodeView.legalStatus CareEventDetails.legalStatus"),
-    ("ssda903_placement", "CareEpisodeView.placement CareEventDetails.placement"),
+    ("ssda903_placement", "CareEpisodeView.placement CareEventDetails.placement CareMove.fromPlacement CareMove.toPlacement"),
+    ("ssda903_placement_change", "CareMove.reason"),
     ("stages", "CaseOverview.stage OverdueChild.stage StageCount.stage"),
     ("tracker_sections", "fromSection section toSection"),
 ];

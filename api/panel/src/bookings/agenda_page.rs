@@ -7,6 +7,7 @@ use permanence_pages::{Document, Text};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
+use super::carers_left::warning;
 use super::lists::AgendaItem;
 use super::unknown_papers::is_known;
 use crate::papers::record::Paper;
@@ -103,6 +104,7 @@ fn row(
     }
     let mut request = label(policy, booking.request_type.as_str());
     request.extend(booking.about().map(|it| format!("\nAbout: {}", label(policy, it.as_str()))));
+    request.extend(item.carers_left_on.map(|on| format!("\n{}", warning(on))));
     vec![
         Text::bold(&format!("{}\n{time}", item.number)),
         format!("{}\n{}", item.case.full_name(), item.case.reference).into(),

@@ -15,7 +15,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::approvals::unconfirmed;
 use super::item::Item;
 use super::terms::PAPERS_DUE;
-use super::unknown_papers;
+use super::{carers_left, unknown_papers};
 use crate::papers::record::{Paper, text_version};
 use crate::posts::record::OnBehalf;
 use crate::sittings::deadlines::in_date_order;
@@ -44,6 +44,8 @@ pub struct Judgement {
     pub booking: Answer,
     pub routing: Answer,
     pub findings: Vec<Finding>,
+    /// The day on which the child left the carers whom the booking may be about.
+    pub carers_left_on: Option<NaiveDate>,
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
     papers: Vec<Paper>,
@@ -83,6 +85,7 @@ impl Judgement {
             self.findings.iter().any(|real| real.code == one.code)
                 || of_day.iter().all(|findings| !findings.contains(one))
         });
+        given.carers_left_on = self.carers_left_on;
         Self { booking: self.booking, routing: self.routing, question: self.question, ..given }
     }
 }
@@ -182,6 +185,8 @@ impl Item {
         findings.extend(unknown_papers::warning(policy, &self.papers));
         findings.extend(self.posts_not_held(policy));
         findings.extend(self.decided_outside(policy));
+        let carers_left_on = self.carers_left_on(policy, as_of)?;
+        findings.extend(carers_left_on.and_then(carers_left::finding));
         findings.extend(self.question_on_carers(context).await?);
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         let mut rules = policy.rules(Capability::Paperwork);
@@ -202,6 +207,7 @@ impl Item {
             dates,
             item_status: Output::ItemStatus.code(policy, &paperwork).known(),
             findings,
+            carers_left_on,
             silent,
             notices,
             paperwork,

@@ -93,6 +93,7 @@ pub struct AgendaItem {
     /// Role and name of each person who presents the case.
     pub presenters: Vec<(Code, Option<String>)>,
     pub social_worker_name: Option<String>,
+    pub carers_left_on: Option<NaiveDate>,
 }
 
 /// Returns the agenda of a sitting in the order of time. Cases outside the caller's scope are left out.
@@ -115,13 +116,17 @@ pub async fn agenda(
     let names = attendee_names(context, &attendance).await?;
     let workers = items.iter().filter_map(|item| item.child.case.social_worker.clone());
     let people = Names::load(context, [], [], workers).await?;
-    let mut entries = Vec::new();
+    let (today, mut entries) = (context.services.today(), Vec::new());
     for item in &items {
         let Some(&number) = numbers.get(&item.booking.id) else { continue };
-        let mut received = match item.with_all_papers(context, context.services.today()).await {
+        let mut received = match item.with_all_papers(context, today).await {
             // A case whose facts cannot be read must not keep the others off the agenda.
             Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => item.papers.clone(),
             all => all?.papers.clone(),
+        };
+        let carers_left_on = match item.carers_left_on(context.policy(today)?, today) {
+            Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => None,
+            on => on?,
         };
         // Of a paper that is kept with a sibling whom the caller does not see here, only the type is shown.
         for paper in received
@@ -150,6 +155,7 @@ pub async fn agenda(
                 .map(|it| (it.role.clone(), names.get(&it.id).cloned()))
                 .collect(),
             social_worker_name: worker.and_then(|it| people.by_reference(it)).map(str::to_owned),
+            carers_left_on,
         });
     }
     entries.sort_by_key(|item| (item.number, item.listed.booking.id));

@@ -4,6 +4,7 @@ pub(crate) mod additions;
 pub mod adjournment;
 pub mod agenda_page;
 pub(crate) mod approvals;
+pub mod carers_left;
 pub(crate) mod continuation;
 mod decided_outside;
 pub(crate) mod due;

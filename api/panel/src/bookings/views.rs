@@ -142,6 +142,10 @@ pub struct BookingView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[rule(items(0, 50))]
     pub forms: Option<Vec<OperationForm>>,
+    /// The day on which the child left the carers whom the booking may be about. It is null again once the booking is decided,
+    /// deferred or withdrawn, or its task `check_booking_after_move` is closed.
+    #[schema(example = json!(null))]
+    pub carers_left_on: Option<NaiveDate>,
 }
 
 impl From<&Judged> for BookingView {
@@ -189,6 +193,7 @@ impl From<&Judged> for BookingView {
             outcomes: None,
             offered_outcomes: None,
             forms: None,
+            carers_left_on: judgement.carers_left_on,
             target: target.map(TargetSitting::from),
             notices: item.notices.iter().map(notice).collect(),
         }

@@ -115,6 +115,9 @@ pub struct AgendaEntry {
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
     pub etag: String,
+    /// The day on which the child left the carers whom the booking may be about, as in `getBooking`.
+    #[schema(example = json!(null))]
+    pub carers_left_on: Option<NaiveDate>,
 }
 
 /// A person who presents a case.
@@ -165,6 +168,7 @@ impl AgendaEntry {
             outcome: booking.status_reason.clone().filter(|_| decided),
             decision_id: listed.decision_id.map(Uuid::from),
             operations,
+            carers_left_on: item.carers_left_on,
             etag: ETag::version(booking.version).into(),
             paper_details: submitted
                 .map(|paper| PaperView::new(paper, booking).about(case))

@@ -38,12 +38,28 @@ const SPELLINGS: &[(&str, &str)] = &[
 ];
 
 /// The codes of the statutory return that rules read. One code can be in several of these lists, with another meaning in each.
-const OF_RETURNS: [(Named, &[(&str, &str)]); 5] = [
+const OF_RETURNS: [(Named, &[(&str, &str)]); 6] = [
     (("ssda903_end", "Reasons for the end of an episode"), EndReason::MEANINGS),
     (("ssda903_legal_status", "Legal statuses"), LegalStatus::MEANINGS),
     (("ssda903_placement", "Placements"), Placement::MEANINGS),
+    (("ssda903_placement_change", "Reasons for a change of placement"), PLACEMENT_CHANGES),
     (("ssda903_provider", "Providers of placements"), Provider::MEANINGS),
     (("ssda903_start", "Reasons for a new episode"), EpisodeStart::MEANINGS),
+];
+
+const PLACEMENT_CHANGES: &[(&str, &str)] = &[
+    ("CARPL", "Planned move under the care plan"),
+    ("CLOSE", "The home closed or the carer resigned"),
+    ("ALLEG", "An allegation"),
+    ("STAND", "Concern about the standard of care"),
+    ("APPRR", "The carer's approval was removed"),
+    ("CREQB", "The carer asked, because of the child's behaviour"),
+    ("CREQO", "The carer asked, for another reason"),
+    ("CHILD", "The child asked"),
+    ("LAREQ", "The responsible or area authority asked"),
+    ("PLACE", "The status of the placement changed"),
+    ("CUSTOD", "Custody"),
+    ("OTHER", "Another reason"),
 ];
 
 const STAGES: Named = ("stages", "How far a child has come towards a permanent home");
@@ -67,7 +83,7 @@ const LISTS: &[List] = &[
         codes: "adoption_not_decided adoption_plan_without_order assignee_cannot_see_case awaits_panel care_denied_by_fact care_starts_in_future
             care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
             decided_outside_panel end_before_change end_does_not_fit episode_never_ended episodes_overlap
-            fact_not_accepted
+            booked_carers_left fact_not_accepted value_does_not_count
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
@@ -138,6 +154,11 @@ const LISTS: &[List] = &[
             interim_care_order left_care match_ended
             matched merged missing_data moved new new_question newly_overdue newly_waiting no_permanent_home not_in_care not_in_files
             not_known off_list placement_order questions resolved section_20 to_do turned_adult waiting_longest",
+    },
+    List {
+        name: SERVER.0,
+        title: SERVER.1,
+        codes: "before_first_day in_case_system not_in_records not_started",
     },
     List {
         name: "problems",

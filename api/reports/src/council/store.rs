@@ -5,7 +5,7 @@ use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
 use permanence_core::contract::code::task::{APPOINT_CHAIR, CHECK_CARERS_STAFF, GIVE_ADVICE};
 use permanence_core::contract::code::task::{
-    APPROVE_MINUTES, CHASING, FOR_EACH_POST, SUBMIT_PAPERS,
+    APPROVE_MINUTES, CHASING, CHECK_BOOKING, FOR_EACH_POST, SUBMIT_PAPERS,
 };
 use permanence_panel::bookings::record::BookingStatus;
 use permanence_panel::follow_ups::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS};
@@ -73,6 +73,7 @@ pub async fn report_action_list(
                 SUBMIT_PAPERS,
                 GIVE_ADVICE,
                 APPOINT_CHAIR,
+                CHECK_BOOKING,
                 CHECK_CARERS_STAFF
             ]))
             .filter(follow_ups::code.ne_all(FOR_EACH_POST))

@@ -1,6 +1,7 @@
 //! The children who are overdue.
 
 mod board;
+mod child_page;
 mod exception_reports;
 mod first_morning;
 mod invented;

@@ -182,6 +182,7 @@ pub(super) async fn entries(
                 child: &child,
                 policy,
                 as_of: window.as_of,
+                timeline: &seen.timeline,
                 progress,
                 wait: seen.wait.as_ref(),
                 remedies: seen.remedies,

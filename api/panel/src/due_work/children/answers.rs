@@ -51,6 +51,8 @@ pub(super) struct Answers {
     pub(super) papers: Vec<MissingPapers>,
     /// The bookings on a coming sitting whose request has been decided outside panel, with that day.
     pub(super) decided_outside: Vec<(BookingId, NaiveDate)>,
+    /// The bookings on a coming sitting about carers whom the child may have left, with the day of the move.
+    pub(super) carers_left: Vec<(BookingId, NaiveDate)>,
     /// The tasks that a sibling's form about the same carers has made unnecessary, with the day of that form.
     pub(super) done_by_sibling: Vec<(Code, NaiveDate)>,
     /// The post that decides on the recommendation of a booking.
@@ -153,6 +155,7 @@ impl Answers {
                 advice_from,
             });
         }
+        self.carers_left.extend(said.carers_left_on.map(|on| (booking_id, on)));
         self.decided_outside
             .extend(item.decided_outside_on(file.policy).map(|on| (booking_id, on)));
         let Some(child) = file.child.filter(|_| !self.occasions.is_empty()) else { return Ok(()) };

@@ -3,6 +3,7 @@
 
 mod access;
 mod allocation;
+mod carers_left;
 mod carers_staff;
 mod decided_outside;
 mod emergency;
@@ -27,6 +28,7 @@ pub(super) const KINDS: &[Kind] = &[
     recall::KIND,
     next_step::KIND,
     decided_outside::KIND,
+    carers_left::KIND,
     papers::KIND,
     signatures::KIND,
     carers_staff::KIND,

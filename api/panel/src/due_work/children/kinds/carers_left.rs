@@ -1,0 +1,30 @@
+//! The social worker withdraws a booking about carers whom the child has left, or says that the panel is still to hear it.
+
+use chrono::NaiveDate;
+use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_core::contract::code::task::CHECK_BOOKING;
+use permanence_core::tasks::{A_WEEK, Returns};
+use permanence_store::ids::BookingId;
+
+use super::{ChildFile, Kind};
+use crate::bookings::carers_left::warning;
+use crate::follow_ups::record::{Task, Wanted};
+use crate::follow_ups::service::{Draft, Origin};
+
+pub(super) const KIND: Kind = Kind { codes: &[CHECK_BOOKING], wanted };
+
+fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
+    file.answers.carers_left.iter().filter_map(|(id, on)| task(file, *id, *on)).collect()
+}
+
+fn task(file: &ChildFile<'_>, id: BookingId, left_on: NaiveDate) -> Option<Wanted> {
+    let booking = file.booking(Some(id))?;
+    // A feed can bring the move long after its day.
+    let due_on = file.today.checked_add_days(A_WEEK)?.min(file.panel.held_on(booking.sitting_id)?);
+    let text = format!(
+        "{} Withdraw the booking. If the panel should still hear it, complete this task instead.",
+        warning(left_on)
+    );
+    let draft = Draft::own(CHECK_BOOKING, SOCIAL_WORKER, due_on)?.saying(text);
+    Some(draft.since(left_on, Origin::from(booking), Returns::Never))
+}
