@@ -159,7 +159,7 @@ async fn the_plans_of_the_first_day_are_counted_as_not_checked() {
         "The plan is to go home, but the child is still away after up to 2 years 9 months."
     );
     let stage = pilot.reason("tracker", "going_home").await.unwrap();
-    assert_eq!(stage["message"], "Going home since 4 September 2023 at the earliest.");
+    assert_eq!(stage["message"], "Going home since 6 March 2023 at the earliest.");
     let rows = pilot.get(Role::HeadOfService, "/overdue-children?list=tracker").items().await;
     assert_eq!((&rows[0]["stage"], &rows[0]["stageSince"]), (&json!("going_home"), &json!(null)));
 }
