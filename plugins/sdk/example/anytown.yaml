@@ -134,6 +134,11 @@ clauses:
     requires: { all: [{ fact: documents, has_all: [matching_meeting_report, medicals] }, { fact: present, has: social_worker }] }
     otherwise: refuse
 
+  - id: ANY-MATCH-03
+    says: The panel agrees each long-term foster home.
+    long_term_home_needs: permanent_fostering_match
+    responsible: social_worker
+
   - id: ANY-BOOKING-01
     says: A plan is booked in good time and after a review.
     about: booking

@@ -10,16 +10,19 @@ use serde_json::{Map, Value, json};
 
 use super::complete::{REVIEWS_KNOWN_TO, Source, is_listed_without_plan};
 use super::sheet::Sheet;
+use crate::care_history::kinds::CareEventKind;
 use crate::imported::is_imported;
 use crate::syncs::is_quiet;
 
 /// About when the second review is due, and with it the plan.
 const PLAN_DUE: Months = Months::new(4);
+const SINGLE_ASSESSMENT: &str = "single_assessment_completed_on";
 
 impl Sheet<'_> {
     pub(super) fn conclude_from_silence(&mut self) {
         self.keep_listed_plan();
         self.conclude_on_plan();
+        self.conclude_on_assessment();
         if self.complete.episodes.source != Source::Files {
             self.settled.remove(fact::RECORDS_KNOWN_TO);
             self.conclude_on_reviews();
@@ -123,6 +126,15 @@ impl Sheet<'_> {
         {
             none.told.value = Value::Null;
             self.settled.entry(fact::OPTION.to_owned()).or_insert(none);
+        }
+    }
+
+    fn conclude_on_assessment(&mut self) {
+        if self.complete.episodes.source == Source::Sync
+            && !self.settled.contains_key(SINGLE_ASSESSMENT)
+            && self.child.imported().is_complete(CareEventKind::Assessment.as_str())
+        {
+            self.conclude(SINGLE_ASSESSMENT, Value::Null);
         }
     }
 

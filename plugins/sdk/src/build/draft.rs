@@ -41,7 +41,8 @@ pub(super) const KEYS: [&str; 20] = [
 ];
 
 /// The keys that make a clause of the short format a rule.
-pub(super) const RULE_KEYS: [&str; 5] = ["due", "requires", "task", "coded", "rules"];
+pub(super) const RULE_KEYS: [&str; 6] =
+    ["due", "requires", "task", "long_term_home_needs", "coded", "rules"];
 
 pub(super) struct Draft<'a> {
     pub rulebook: Rulebook,

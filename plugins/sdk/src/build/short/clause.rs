@@ -3,6 +3,7 @@
 mod coded;
 mod ends;
 mod findings;
+mod long_term;
 mod task;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,7 +28,7 @@ use coded::Coded;
 use ends::Clocks;
 use task::Task;
 
-/// A statement of the policy. With `due`, `requires` or `task` it is a rule; without, it is shown as guidance.
+/// A statement of the policy. With `due`, `requires`, `task` or `long_term_home_needs` it is a rule; without, it is shown as guidance.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Clause")]
@@ -65,6 +66,8 @@ pub(super) struct ShortClause {
     otherwise: Option<Otherwise>,
     /// A task for the `responsible` role.
     task: Option<Task>,
+    /// The types of request by which a panel agrees [a long-term foster home](rulebook.md#a-long-term-home-needs-the-panel). A child whose home becomes long-term without that is on the weekly list.
+    long_term_home_needs: Option<Many<Code>>,
     /// Long form: a rule in [a plugin's code](plugins.md), such as `{ quorum: half_the_members }`.
     coded: Option<Coded>,
     /// The role that must act.
@@ -191,6 +194,7 @@ impl Expansion<'_> {
             clause.due.as_ref().and_then(|due| self.due_rule(&clause, due, node)),
             clause.requires.as_ref().map(|requires| self.requirement(&clause, requires, node)),
             clause.task.as_ref().and_then(|task| self.task(&clause, task, node)),
+            self.long_term_home(&clause, node),
             clause.coded.as_ref().and_then(|coded| self.coded(&clause, coded, node)),
         ];
         // Also if its rule has a mistake, so that this is reported only once.
@@ -248,7 +252,9 @@ impl ShortClause {
 
     /// The first key that cannot have the effect that its author expects.
     fn contradiction(&self, node: &Node) -> Option<(&'static str, String)> {
-        let has_rule = self.due.is_some()
+        let is_about_home = self.long_term_home_needs.is_some();
+        let has_rule = is_about_home
+            || self.due.is_some()
             || self.requires.is_some()
             || self.task.is_some()
             || self.coded.is_some();
@@ -273,13 +279,19 @@ impl ShortClause {
             && ["about", "per", "due", "requires", "task"].iter().any(|key| node.get(key).is_some())
         {
             ("coded", "a coded clause has no about, per, due, requires or task.")
+        } else if is_about_home
+            && ["about", "per", "due", "requires", "coded"]
+                .iter()
+                .any(|key| node.get(key).is_some())
+        {
+            ("long_term_home_needs", "this clause has no about, per, due, requires or coded.")
         } else if self.per.is_some() && !is_child && self.due.is_none() && self.requires.is_none() {
             ("per", "each booking or decision gets its task, so per has no effect.")
         } else if is_child && self.panel.is_some() && self.coded.is_none() {
             ("panel", "panel needs about: booking or about: decision.")
         } else if self.otherwise.is_some() && self.requires.is_none() {
             ("otherwise", "otherwise needs requires.")
-        } else if self.since.is_some() && self.requires.is_none() {
+        } else if self.since.is_some() && self.requires.is_none() && !is_about_home {
             ("since", "since needs requires.")
         } else if self.earlier.is_some() && (self.requires.is_none() || !is_child) {
             ("earlier", "earlier needs requires, in a clause about the child.")

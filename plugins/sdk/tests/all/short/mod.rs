@@ -2,6 +2,7 @@
 
 mod expansion;
 mod limits;
+mod long_term;
 mod mistakes;
 mod reference;
 mod unstated;
