@@ -17,7 +17,7 @@ const REASON: &str = "view_not_obtained_reason";
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     let people = all_entries(context);
-    // A stored child has an entry for each conversation, and one for each connected parent.
+    // A stored child has an entry for each conversation.
     let heard_in_another = |person: &FactValue| {
         is_stored(context)
             && people.iter().any(|other| is_same(person, other) && heard(context, other))
@@ -46,8 +46,15 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         }
     }
     give(&mut answer, "missing_persons", missing.clone());
-    if !missing.is_empty() {
-        answer.findings.extend(flag(context, rule, "parent_view_missing"));
+    if !missing.is_empty()
+        && let Some(mut finding) = flag(context, rule, "parent_view_missing")
+    {
+        // Only a stored child's entries are sure to be roles, and a message has no names.
+        if is_stored(context) {
+            let roles = missing.join(", ").replace('_', " ");
+            finding.message = format!("{} Missing: {roles}.", finding.message);
+        }
+        answer.findings.push(finding);
     }
     answer
 }
