@@ -88,7 +88,7 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Imports",
         about: "Returns, extracts and spreadsheets, with a report on each.",
-        operations: "createImport getImport listImportIssues listImports undoImport",
+        operations: "createImport getImport listImportIssues listImports undoImport endDataFeed",
     },
     Group {
         name: "Cases",

@@ -48,6 +48,7 @@ pub fn with_templates(routes: &mut Routes) {
         .configure(imports::conflicts::routes::configure)
         .configure(imports::routes::configure)
         .configure(imports::undo::routes::configure)
+        .configure(imports::feed::routes::configure)
         .configure(panel::sittings::routes::configure)
         .configure(panel::sittings::routes_changes::configure)
         .configure(case_file::history::routes_sittings::configure)

@@ -7,33 +7,33 @@ use permanence_core::CouncilCode;
 use permanence_core::care::{CareState, Coverage, SourceState};
 use permanence_core::case::Reopening;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{Admits, Caller, ServiceError, Services, Unit};
+use permanence_service::{Admits, Caller, CouncilContext, ServiceError, Services, Unit};
 use permanence_store::Tx;
 use permanence_store::ids::CaseId;
 
 use crate::care_history::history::{EPISODE, history};
 use crate::care_history::record::CareEvent;
 use crate::care_history::store::care_event_list_for_cases;
+use crate::facts::absence::dropped_after;
 use crate::imported::details_of;
 use crate::merged::refuse_merged;
 use crate::record::{Case, CaseStatus};
 use crate::service::change;
 use crate::store::case_lock_in_txn;
 
-/// Closes a case.
+/// Closes a case. That answers the question about a child whom their source has dropped.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`] if the date is in the future;
 /// [`ServiceError::Conflict`] if the case is already closed.
 pub async fn close(
-    services: &Services,
-    caller: &Caller,
+    context: &CouncilContext,
     id: CaseId,
     admits: Admits,
     closed_on: Option<NaiveDate>,
     reason: String,
 ) -> Result<Case, ServiceError> {
-    let today = services.today();
+    let today = context.services.today();
     let closed_on = closed_on.unwrap_or(today);
     if closed_on > today {
         return Err(ServiceError::invalid(
@@ -43,13 +43,20 @@ pub async fn close(
         ));
     }
     let why = Some(reason.clone());
-    change(services, caller, id, admits, why, move |case| {
+    // A case can be closed even if its records cannot be read. The child then stays on the list.
+    let last_seen = Box::pin(dropped_after(context, id)).await.ok().flatten();
+    change(&context.services, &context.caller, id, admits, why, move |case| {
         if case.status == CaseStatus::Closed {
             return Err(ServiceError::Conflict("The case is already closed.".to_owned()));
         }
         case.status = CaseStatus::Closed;
         case.closed_on = Some(closed_on);
         case.closed_reason = Some(reason);
+        if last_seen.is_some() {
+            let mut details = details_of(case)?;
+            details.imported.closed_as_absent = last_seen;
+            details.write(&mut case.details);
+        }
         Ok(())
     })
     .await

@@ -9,6 +9,7 @@ use chrono::NaiveDate;
 use permanence_core::care::{Doubt, Teller};
 use permanence_core::case::Confirmation;
 use permanence_returns::Behind;
+pub use permanence_returns::IN_CARE;
 use permanence_returns::format::Table;
 use permanence_service::external::record::ExternalRef;
 use permanence_store::StoreError;
@@ -42,8 +43,7 @@ pub const SYNCED: [&str; 8] = [
     "service",
 ];
 
-/// Entries of [`Coverage::tables`](permanence_core::care::Coverage::tables): the last day on which the files had every child in care, and that of one child's sync.
-pub const IN_CARE: &str = "children_in_care";
+/// The entry of [`Coverage::tables`](permanence_core::care::Coverage::tables) with the last day of one child's sync.
 pub const LAST_SYNC: &str = "sync";
 
 pub type CaseDetails = permanence_core::case::CaseDetails<Imported>;
@@ -97,6 +97,12 @@ pub struct Imported {
     pub open_in_source: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub absence: Option<Absence>,
+    /// The child's last day in their source, if a user closed the case while that source lacked them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closed_as_absent: Option<NaiveDate>,
+    /// The tables of an SSD extract with a change that the open episode lacks, each with the day of the first such extract.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub ahead_of_episode: BTreeMap<Table, NaiveDate>,
     /// Whether the last list of restricted records had the child.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_listed_as_restricted: bool,

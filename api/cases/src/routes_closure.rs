@@ -46,8 +46,8 @@ pub struct CaseReopen {
 /// dated up to the day of the closure. To record a later episode, reopen the case first.
 ///
 /// If current records show that the child is still in care, the response has `warnings`, and the child stays on the weekly list,
-/// also under `questions`. They do not stay on it if they are an adult, if the newest imported files lack them, or if the data
-/// ends over a year before the closure.
+/// also under `questions`. They do not stay on it if they are an adult, if the files or the sync have dropped them, or if the
+/// data ends over a year before the closure.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
     who: Authz<scope::CasesWrite>,
@@ -57,9 +57,9 @@ async fn close_case(
 ) -> Reply<Tagged<CaseView>> {
     let (closed_on, reason) = (body.closed_on, body.0.reason.clone());
     let admits = admits(version);
-    let id = path.case_id.into();
-    let case = closure::close(who.services(), &who.caller(), id, admits, closed_on, reason).await?;
-    CaseView::warned(&who.context()?, &case).await
+    let (context, id) = (who.context()?, path.case_id.into());
+    let case = closure::close(&context, id, admits, closed_on, reason).await?;
+    CaseView::warned(&context, &case).await
 }
 
 /// Reopen a case

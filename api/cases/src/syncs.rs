@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
+use permanence_store::coverage::import_coverage;
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::CASES;
 use permanence_store::{Conn, StoreError};
@@ -15,16 +16,7 @@ use crate::store_synced::{open_case_count, open_sync_days};
 /// The number of days without data after which a source is quiet.
 pub const QUIET_AFTER: i64 = 14;
 
-/// A child whose current source has gone quiet.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Unsent {
-    /// The last day of that source.
-    pub since: NaiveDate,
-    /// `None` for files.
-    pub system: Option<String>,
-}
-
-/// The syncs of a council on one day.
+/// The syncs of a council on one day. Those of a feed that has ended are not among the failed ones.
 #[derive(Debug, Default)]
 pub struct Syncs {
     pub systems: BTreeMap<String, SyncState>,
@@ -82,6 +74,10 @@ impl Syncs {
                 }
             }
         }
+        if systems.values().any(SyncState::has_failed) {
+            let ends_on = import_coverage(conn, council).await?.feed_ends_on;
+            systems.retain(|_, state| Some(state.last_day) > ends_on);
+        }
         let sends_most = sent > 0 && sent * 2 > open_case_count(conn, council).await?;
         Ok(Self { systems, sends_most })
     }
@@ -91,14 +87,12 @@ impl Syncs {
         self.systems.values().any(|it| !it.has_stopped)
     }
 
-    /// Whether such a child gets a question. Otherwise one task covers all of them, or no sync is expected to send the child.
-    pub fn asks_about(&self, child: &Unsent) -> bool {
-        match &child.system {
-            Some(system) => {
-                self.systems.get(system).is_some_and(|it| !it.has_stopped && !it.has_failed())
-            }
-            None => self.sends_most,
-        }
+    /// Whether it means something that this system, or else any, has not sent a child. Otherwise one task covers all such
+    /// children, or no sync is expected to send them.
+    pub(crate) fn is_reliable(&self, system: Option<&str>) -> bool {
+        system.map_or(self.sends_most, |system| {
+            self.systems.get(system).is_some_and(|it| !it.has_stopped && !it.has_failed())
+        })
     }
 }
 

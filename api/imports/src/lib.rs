@@ -3,6 +3,7 @@
 pub mod conflicts;
 pub(crate) mod content;
 mod edits;
+pub mod feed;
 pub mod folders;
 mod handover;
 pub mod latest;

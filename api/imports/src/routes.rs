@@ -80,7 +80,7 @@ pub struct ImportCreate {
     pub again: bool,
     /// Whether the SSD extract has all that the case system holds on the children in it, for the tables that it has and the
     /// last six years. Their other records of that time are then withdrawn, a review that is missing counts as not held, and a
-    /// child in care without a present plan in `ssd_cla_care_plan` has no plan.
+    /// child in care without a present plan in `ssd_cla_care_plan` has no plan. A child in care whom it lacks is a record to check.
     #[serde(default)]
     #[schema(example = false)]
     pub complete: bool,

@@ -10,6 +10,7 @@ use permanence_service::rights::Right;
 use serde::Deserialize as _;
 use uuid::Uuid;
 
+use crate::feed::service::FEED_END;
 use crate::record::{Import, ImportFile, ImportStatus};
 use crate::service::{ImportResult, Progress, Stage};
 use crate::sync::record::SYNC;
@@ -92,6 +93,9 @@ pub struct ImportView {
     pub created_at: DateTime<Utc>,
     /// Time of completion.
     pub finished_at: Option<DateTime<Utc>>,
+    /// Whether it has no files, and only records a call of `endDataFeed`.
+    #[schema(example = false)]
+    pub ends_data_feed: bool,
 }
 
 /// A file of an import.
@@ -276,6 +280,7 @@ impl ImportView {
             operations: Operations::of([("undoImport", Right::ImportsWrite, can_be_undone)]),
             created_at: import.created_at,
             finished_at: import.finished_at,
+            ends_data_feed: import.kind == FEED_END,
         })
     }
 }

@@ -67,6 +67,7 @@ fn years_of(coverage: &mut Coverage, table: Table) -> Option<&mut Vec<Collection
 /// confirmed, or gives a better estimate: a few rows of a faulty file can look complete up to any day.
 pub(super) fn covered(earlier: &Coverage, deliveries: &Deliveries, confirmed: bool) -> Coverage {
     let mut after = earlier.clone();
+    after.feed_ends_on.take_if(|_| deliveries.contains_key(&Piece::of(Table::SsdClaEpisodes)));
     for (piece, delivery) in deliveries {
         if let Some(year) = piece.year {
             let Some(years) = years_of(&mut after, piece.table) else { continue };
@@ -157,6 +158,7 @@ impl Behind {
             adoption_decisions: council.adoption_decisions.clone(),
             known_to: council.known_to.clone(),
             tables: BTreeMap::new(),
+            feed_ends_on: council.feed_ends_on,
         };
         for (name, day) in &self.0 {
             let Some((table, year)) = name.split_once(' ') else { continue };

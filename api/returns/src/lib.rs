@@ -68,8 +68,8 @@ pub use onto::{Years, onto};
 pub use plans::{PlanReading, PlanText};
 pub use reader::{Batch, Context, Reader, open, open_mapped};
 pub use refresh::{
-    Declared, Holds, LastRow, Merging, Openness, PlanDoubt, Refresh, SsdPlan, Trial, is_majority,
-    is_many, is_unusual, remember,
+    Declared, Holds, IN_CARE, LastRow, Merging, Openness, PlanDoubt, Refresh, SsdPlan, Trial,
+    is_majority, is_many, is_unusual, remember,
 };
 pub use ssd::complete_from as ssd_complete_from;
 pub use ssd::{LastExtract, SsdPeriod};

@@ -125,7 +125,8 @@ tables! {
 
 impl Table {
     /// The table with this name.
-    pub(super) fn named(name: &str) -> Option<Self> {
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
         let mut tables = Self::ALL.iter().copied();
         tables.find(|table| table.name() == name)
     }

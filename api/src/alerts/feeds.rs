@@ -21,6 +21,7 @@ const WEEKLY_DAYS: i64 = 9;
 /// A nightly source counts as replaced when another has gone on for so many days without it.
 const REPLACED_DAYS: i64 = 30;
 const MAX_TEAMS: usize = 20;
+const IF_ENDED: &str = "If the council has stopped it on purpose, call endDataFeed.";
 
 pub(super) async fn alerts(
     config: &Config,
@@ -47,15 +48,20 @@ fn stopped(days: &SourceDays, today: NaiveDate) -> Vec<Alert> {
     let is_late = |day: &NaiveDate, limit| (today - *day).num_days() >= limit;
     let newest_nightly = days.systems.iter().filter_map(|(_, day)| *day).max().max(days.ssd);
     let newest = newest_nightly.max(days.files).unwrap_or(today);
-    let has_stopped =
-        |day: &NaiveDate| is_late(day, NIGHTLY_DAYS) && (newest - *day).num_days() < REPLACED_DAYS;
+    let has_stopped = |day: &NaiveDate| {
+        is_late(day, NIGHTLY_DAYS)
+            && (newest - *day).num_days() < REPLACED_DAYS
+            && Some(*day) > days.feed_ends_on
+    };
+    let of_feed =
+        |source: &str, day, advice: &str| alert(source, day, &format!("{advice} {IF_ENDED}"));
     let mut alerts = Vec::new();
     for (system, day) in &days.systems {
         let (source, advice) = (format!("the sync of {system}"), "Check the job that sends it.");
-        alerts.extend(day.filter(has_stopped).map(|day| alert(&source, day, advice)));
+        alerts.extend(day.filter(has_stopped).map(|day| of_feed(&source, day, advice)));
     }
     let advice = "Check that the SSD is still refreshed, and that the nightly export runs: `systemctl status permanence-export.timer`.";
-    alerts.extend(days.ssd.filter(has_stopped).map(|day| alert("the SSD", day, advice)));
+    alerts.extend(days.ssd.filter(has_stopped).map(|day| of_feed("the SSD", day, advice)));
     let files = days.files.filter(|day| is_late(day, WEEKLY_DAYS) && Some(*day) > newest_nightly);
     alerts.extend(files.map(|day| alert("files", day, "Import current files.")));
     alerts

@@ -15,6 +15,8 @@ pub struct SourceDays {
     /// The day of the SSD extracts alone.
     pub ssd: Option<NaiveDate>,
     pub systems: Vec<(String, Option<NaiveDate>)>,
+    /// The last day of the SSD extracts and syncs, if the council has ended them.
+    pub feed_ends_on: Option<NaiveDate>,
 }
 
 pub async fn source_days(conn: &mut Conn, council: &CouncilCode) -> Result<SourceDays, StoreError> {
@@ -29,5 +31,6 @@ pub async fn source_days(conn: &mut Conn, council: &CouncilCode) -> Result<Sourc
         files: coverage.tables.values().map(|it| it.to).chain(returned).max(),
         ssd: coverage.tables.get("ssd_cla_episodes").map(|it| it.to),
         systems: on!(conn, load(by_system))?,
+        feed_ends_on: coverage.feed_ends_on,
     })
 }

@@ -30,6 +30,9 @@ pub struct Coverage {
     /// How new each imported table is, by its name and, for the return, its year.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub tables: BTreeMap<String, Delivery>,
+    /// The last day of the SSD extracts and syncs, if the council has said that no more will follow.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub feed_ends_on: Option<NaiveDate>,
 }
 
 /// How new an imported table is.

@@ -220,8 +220,7 @@ impl Child {
         let returned = care_facts(&furthest, as_of);
         let known_on = known_to(&returned).unwrap_or(as_of);
         let mut accounts = Account::of_history(self.kept_by(&imported), &returned, known_on);
-        let mut states =
-            vec![self.state_of(Teller::Ssda903, &furthest, &imported, (as_of, known_on))];
+        let mut states = vec![self.state_of(&furthest, &imported, (as_of, known_on))];
         let last = furthest.episodes.last().filter(|_| !is_synced);
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
         for by in SEPARATE_SOURCES {
@@ -239,7 +238,7 @@ impl Child {
                 let mut history = self.history(events.clone().chain(recorded), coverage)?;
                 let facts = care_facts(&history, as_of);
                 let known_on = known_to(&facts).unwrap_or(known_on);
-                states.push(self.state_of(by, &history, &imported, (as_of, known_on)));
+                states.push(self.state_of(&history, &imported, (as_of, known_on)));
                 if further == Some(by) {
                     std::mem::swap(&mut history, &mut furthest);
                 }

@@ -11,6 +11,7 @@ use permanence_core::contract::record::day;
 use serde_json::Value;
 
 use super::child::Child;
+use super::complete::Source;
 use super::record::ListedFacts;
 use super::said::entered_on;
 use super::sheet::Sheet;
@@ -41,6 +42,10 @@ impl Sheet<'_> {
         };
         let mut evidence = Evidence::default();
         evidence.sources.clone_from(&self.states);
+        let dropped_after = case.closed_on.and(details.imported.closed_as_absent);
+        for source in evidence.sources.iter_mut().filter(|it| it.is_delivered) {
+            source.is_superseded |= Some(source.known_on) <= dropped_after;
+        }
         evidence.records = records_of_care(events, listed, self.as_of);
         evidence.refused_to = details.imported.refused_to();
         let is_from_files = evidence.by_sources().1.is_some_and(|it| !it.is_own);
@@ -72,8 +77,16 @@ impl Sheet<'_> {
             });
             doubts.extend(found);
             doubts.extend(self.lacks_decision_for_adoption().then_some(Doubt::AdoptionNotDecided));
+            doubts.extend(self.has_outdated_episode().then_some(Doubt::EpisodeOutOfDate));
         }
         doubts
+    }
+
+    /// Only a later extract can show that the tables agree, so the question ends when another source takes over.
+    fn has_outdated_episode(&self) -> bool {
+        self.complete.is_fed
+            && self.complete.episodes.source == Source::Files
+            && self.child.imported().ahead_of_episode.values().any(|since| *since <= self.as_of)
     }
 
     /// A placement with adopters ends the duty to plan, so a mistyped code must not pass in silence.

@@ -1,16 +1,20 @@
 //! The current source of each kind of a child's records, and its last day. After that day a missing record proves nothing.
 //!
 //! Other sources still add history and facts, but never make the records older or newer.
+//!
+//! SSD extracts and syncs are a feed. If it stops, it may only be broken, so staff take over when the council says that it has
+//! ended. A return or a list may be a single import, so from those staff take over by entering a later episode or review.
 
 use std::collections::BTreeMap;
 
-use chrono::{DateTime, Days, NaiveDate, Utc};
-use permanence_core::care::{Account, Settled, SourceState, Teller};
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::care::{Account, Settled, Teller};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_service::fact_sheet::local_day;
 
 use super::accounts::Sources;
+use super::states::AS_NEW;
 use crate::care_history::history::{EPISODE, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
@@ -41,6 +45,8 @@ pub struct Completeness {
     pub episodes: Current,
     pub reviews: Option<Current>,
     pub plans: Option<Current>,
+    /// Whether the episodes come from a feed that the council has not ended.
+    pub is_fed: bool,
     /// The last day of the files or the sync from which staff have taken over.
     pub(super) delivered_to: Option<NaiveDate>,
     /// Whether the reviews of that source reach that day.
@@ -67,6 +73,7 @@ impl Completeness {
             episodes: Current::STAFF,
             reviews: staff,
             plans: staff,
+            is_fed: false,
             delivered_to,
             has_delivered_reviews,
         }
@@ -74,7 +81,7 @@ impl Completeness {
 }
 
 impl Child {
-    /// A running sync comes before files. Staff take over from either by entering a later episode or review.
+    /// A running sync comes before files.
     pub(super) fn completeness(
         &self,
         sources: &Sources,
@@ -94,18 +101,32 @@ impl Child {
         };
         let to = day(&import.told.value);
         let reviews_to = settled.get(REVIEWS_KNOWN_TO).and_then(|it| day(&it.told.value));
+        let extracted = self.events_from(Teller::Ssd).filter(|it| it.kind == EPISODE);
+        let ssd_to = extracted.filter_map(CareEvent::known_on).max();
+        // A list of Annex A that is a little newer has not replaced the extracts.
+        let is_of_ssd =
+            ssd_to.is_some_and(|on| import.by == Teller::Ssd || on.checked_add_days(AS_NEW) >= to);
+        let is_fed = is_of_ssd && !self.has_feed_ended(ssd_to);
         // The time of a change does not count: a correction or a merge also changes an imported event.
         let lists = self.listed.iter().filter(|it| it.source == import.by).map(|it| it.recorded_at);
         let brought_at = self.events_from(import.by).map(|it| it.created_at).chain(lists).max();
-        if is_taken_over(self.events_from(Teller::Api), (to, brought_at), as_of) {
+        if (is_of_ssd && self.has_feed_ended(to))
+            || (!is_fed && is_taken_over(self.events_from(Teller::Api), (to, brought_at), as_of))
+        {
             return Completeness::of_staff(to, reviews_to >= to);
         }
         Completeness {
             episodes: Current { source: Source::Files, to },
             reviews: reviews_to.map(Current::files),
             plans: listed_plans,
+            is_fed,
             ..Completeness::of_staff(None, true)
         }
+    }
+
+    /// Whether the council has ended its feed, and data of this day is not from after that.
+    fn has_feed_ended(&self, known_to: Option<NaiveDate>) -> bool {
+        known_to.is_some() && known_to <= self.coverage.feed_ends_on
     }
 
     /// A sync is current only for the kinds that it declares complete.
@@ -124,9 +145,7 @@ impl Child {
         };
         let to = self.synced_on().or_else(in_doubt_since).map(|on| on.min(as_of));
         let entered = self.events_from(Teller::Api).filter(|it| it.source_key.is_none());
-        let margin = Days::new(SourceState::MARGIN.unsigned_abs());
-        let paused_to = self.synced_on().and_then(|on| on.checked_add_days(margin));
-        if paused_to.is_some() && is_taken_over(entered.clone(), (paused_to, None), as_of) {
+        if self.has_feed_ended(self.synced_on()) {
             return Completeness::of_staff(to, imported.is_complete(REVIEW));
         }
         let sync = Current { source: Source::Sync, to };
@@ -142,6 +161,7 @@ impl Child {
             episodes: sync,
             reviews: declared(REVIEW).or_else(other_reviews),
             plans: declared(CareEventKind::PermanencePlan.as_str()).or(listed_plans),
+            is_fed: true,
             ..Completeness::of_staff(None, true)
         }
     }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use chrono::{Days, NaiveDate};
 use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
-use permanence_core::contract::record::RecordKind;
 use permanence_returns::format::Table;
 use permanence_returns::{reconcile, ssd_complete_from};
 use serde_json::json;
@@ -14,7 +13,7 @@ use crate::care_history::history as kind;
 use crate::care_history::record::CareEvent;
 use crate::care_history::repeats::drop_repeats;
 use crate::facts::child::Child;
-use crate::imported::{Absence, CaseDetails, IN_CARE, Imported, LAST_SYNC, details_of};
+use crate::imported::{IN_CARE, Imported, LAST_SYNC};
 
 /// A review this soon after the start of care is the first.
 const FIRST_REVIEW: Days = Days::new(31);
@@ -73,21 +72,6 @@ impl Child {
             let tables = &mut Arc::make_mut(&mut self.coverage).tables;
             tables.insert(LAST_SYNC.to_owned(), Delivery { to, drawn_on: None, dates: 0 });
         }
-    }
-
-    /// The day since which the complete files lack a child of whom no user or system has a later record.
-    pub fn absent_since(&self) -> Option<NaiveDate> {
-        let accepted_to = self.coverage.tables.get(IN_CARE)?.to;
-        let CaseDetails { imported, reopened, .. } = details_of(&self.case).ok()?;
-        let Absence { since, last_seen } = imported.absence?;
-        let own = self.events_from(Teller::Api);
-        let records = self.stored_records().filter(|it| {
-            [RecordKind::Form, RecordKind::Booking, RecordKind::Decision].contains(&it.record.kind)
-        });
-        let days = own.filter_map(|it| it.started_on).chain(records.map(|it| it.record.date));
-        let mut days = days.chain(reopened.map(|it| it.on));
-        let is_kept = imported.has_synced_episodes() || days.any(|day| day > last_seen);
-        (since <= accepted_to && !is_kept).then_some(since)
     }
 
     /// The last day of the SSD extracts that were declared complete for this child.

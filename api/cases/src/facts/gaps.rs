@@ -1,16 +1,13 @@
-//! What a child's current sources have left out or stopped sending.
+//! What a child's current sources have left out, and how old they are.
 
 use chrono::NaiveDate;
-use permanence_core::care::{ADULT_AGE, Involvement, Teller};
+use permanence_core::care::{ADULT_AGE, Involvement};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use serde_json::Value;
 
-use super::child::Child;
-use super::complete::{Current, Source};
+use super::complete::Source;
 use super::sheet::Sheet;
-use crate::imported::details_of;
-use crate::syncs::{Unsent, is_quiet};
 
 const LEGAL_STATUS: &str = "legal_status";
 
@@ -72,29 +69,5 @@ impl Sheet<'_> {
             && self.value(fact::MATCHED_ON).is_some_and(Value::is_null);
         let matched = newest(fact::MATCHED_ON).filter(|_| awaits_match);
         care.into_iter().chain([reviews, plan, matched]).flatten().min()
-    }
-
-    /// The source of the child's episodes, if it has gone quiet by a day.
-    pub fn unsent(&self, day: NaiveDate) -> Option<Unsent> {
-        let Current { source, to } = self.complete.episodes;
-        let since = to.filter(|to| is_quiet(*to, day) && self.child.may_be_quiet(day))?;
-        let imported = details_of(&self.child.case).ok()?.imported;
-        let mut systems = imported.running_syncs().filter(|(_, it)| it.has_episodes);
-        let system =
-            systems.next().filter(|_| source == Source::Sync).map(|(name, _)| name.clone());
-        Some(Unsent { since, system })
-    }
-}
-
-impl Child {
-    /// False if the case is closed, a sync has sent the child lately, or only staff and yearly returns have them.
-    pub fn may_be_quiet(&self, day: NaiveDate) -> bool {
-        let is_extracted = || {
-            let mut sources = self.events.iter().map(|it| Teller::of(&it.source));
-            !self.listed.is_empty()
-                || sources.any(|it| !matches!(it, Teller::Api | Teller::Ssda903))
-        };
-        self.case.closed_on.is_none()
-            && self.synced_on().map_or_else(is_extracted, |on| is_quiet(on, day))
     }
 }

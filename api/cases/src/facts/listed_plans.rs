@@ -2,10 +2,11 @@
 //! extract after another, or staff have set it by name.
 
 use chrono::{Days, Months, NaiveDate};
-use permanence_core::care::{PlanEntry, PlanSource, Teller, is_same_plan};
+use permanence_core::care::{EarlierSpan, PlanEntry, PlanSource, Teller, Timeline, is_same_plan};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_returns::SsdPlan;
+use permanence_service::fact_sheet::local_day;
 use serde_json::{Map, Value};
 
 use super::child::Child;
@@ -44,19 +45,37 @@ impl Child {
     pub(super) fn plan_dated_by_name(&self) -> Option<PlanEntry> {
         let said = self.said.iter().find(|it| it.name == fact::OPTION_CHOSEN_ON)?;
         let (on, entered_on) = (day(&said.value)?, entered_on(said));
+        // The files may have shown the plan only after the day as of which it is stated. It cannot be older than the one before it.
+        let is_meant = |seen_on: NaiveDate, earlier_seen_on: Option<NaiveDate>| {
+            seen_on <= entered_on
+                || (seen_on <= local_day(said.recorded_at) && earlier_seen_on < Some(on))
+        };
+        let ends = self.earlier_spans().into_iter().filter_map(|span| match span {
+            EarlierSpan::Plan { ended_on, .. } => Some(ended_on),
+            _ => None,
+        });
+        let listed_to = ends.max();
         let of_list = |list: &ListedFacts| match SsdPlan::all_of(&list.facts) {
-            all if all.is_empty() => {
-                let is_meant =
-                    |it: &PlanEntry| it.source == PlanSource::Undated && it.on <= entered_on;
-                present_entry(list).filter(is_meant).map(|it| (it.on, it.option))
-            }
+            all if all.is_empty() => present_entry(list)
+                .filter(|it| it.source == PlanSource::Undated && is_meant(it.on, listed_to))
+                .map(|it| (it.on, it.option)),
             all => {
-                let meant = all.into_iter().rfind(|it| it.seen_on <= entered_on);
-                meant.filter(|it| !it.is_dated).map(|it| (it.seen_on, it.option))
+                let earlier = std::iter::once(None).chain(all.iter().map(|it| Some(it.seen_on)));
+                let meant = all.iter().zip(earlier).filter(|(it, on)| is_meant(it.seen_on, *on));
+                let (plan, _) = meant.last().filter(|(it, _)| !it.is_dated)?;
+                Some((plan.seen_on, plan.option.clone()))
             }
         };
         let (_, option) = self.listed.iter().filter_map(of_list).max()?;
         Some(PlanEntry::new(PlanSource::Record, Teller::Api, on, option.as_deref()))
+    }
+
+    /// Whether the files have changed the plan, without a day, since staff set the day of its option.
+    pub(super) fn has_replaced_dated_plan(&self, timeline: &Timeline) -> bool {
+        let [_, .., plan] = timeline.plans() else { return false };
+        plan.is_undated()
+            && plan.entries.iter().all(|it| it.by.is_import())
+            && self.plan_dated_by_name().is_none_or(|it| it.option.as_deref() != plan.option())
     }
 
     /// The plans with a day as care events, apart from those that are one already.

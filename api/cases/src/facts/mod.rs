@@ -1,5 +1,6 @@
 //! Facts about a case, named as in the council's dictionary.
 
+pub mod absence;
 pub(crate) mod accounts;
 mod audited;
 pub mod care;

@@ -84,6 +84,9 @@ impl Sheet<'_> {
         let is_of_plan = [fact::HAS_PERMANENCE_PLAN, fact::PERMANENCE_PLAN_ON].contains(&name);
         match timeline.times_in_care().last() {
             _ if proceedings::is_of_earlier(name, day(&said.value).unwrap_or(on), timeline) => true,
+            _ if name == fact::OPTION_CHOSEN_ON && self.child.has_replaced_dated_plan(timeline) => {
+                true
+            }
             Some(time) if (is_state || is_order) && on < time.started_on => true,
             Some(time) if is_state && time.ended_on.is_some_and(|end| end <= on) => false,
             _ if is_of_plan && timeline.is_before_latest_care(on) => true,

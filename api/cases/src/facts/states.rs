@@ -3,7 +3,6 @@
 use chrono::{Days, NaiveDate};
 use permanence_core::care::{CareHistory, CareState, Doubt, SourceState, Teller};
 use permanence_core::contract::fact;
-use permanence_returns::format::Table;
 use permanence_service::fact_sheet::local_day;
 
 use super::child::Child;
@@ -13,7 +12,7 @@ use crate::imported::{IN_CARE, Imported};
 use crate::syncs::is_quiet;
 
 /// A file that is at most this much older than the council's newest complete one is as new as that.
-const AS_NEW: Days = Days::new(28);
+pub(super) const AS_NEW: Days = Days::new(28);
 
 impl ListedFacts {
     /// What the list says about the day `as_of`, if it has a row on the child's care.
@@ -43,7 +42,6 @@ impl Child {
     /// What the history of a source says. `known_on` is the last day of its data about the child.
     pub(super) fn state_of(
         &self,
-        by: Teller,
         history: &CareHistory,
         imported: &Imported,
         (as_of, known_on): (NaiveDate, NaiveDate),
@@ -55,9 +53,7 @@ impl Child {
         if last.source.file.is_some() {
             let of_year = last.source.years.last().map(|year| self.coverage.known_to(*year));
             let data_to = of_year.or(last.source.known_on).unwrap_or(known_on);
-            let table = Table::Episodes.in_source(by).filter(|_| by != Teller::Ssda903);
-            let is_behind = |table: Table| imported.known_to.has(table.name());
-            source.is_superseded = self.is_superseded(data_to) || table.is_some_and(is_behind);
+            source.is_superseded = self.is_superseded(data_to);
             return source;
         }
         source.is_own = true;
@@ -137,6 +133,6 @@ impl Child {
     /// Whether the council has newer complete files than those of this day.
     fn is_superseded(&self, known_on: NaiveDate) -> bool {
         let newest = self.coverage.tables.get(IN_CARE).map(|it| it.to);
-        known_on.checked_add_days(AS_NEW) < newest || self.absent_since().is_some()
+        known_on.checked_add_days(AS_NEW) < newest || self.absence().is_some()
     }
 }

@@ -25,7 +25,6 @@ use super::changes::{Changes, ChildResult};
 use crate::exceptions::service::caseload;
 use crate::weekly::outlook::{ChildQuestions, questions};
 use crate::weekly::service::assess;
-use crate::weekly::sources::not_in_files;
 use crate::weekly::store::{ReportOn, reports_on};
 
 /// Location of the draft in a request.
@@ -139,9 +138,6 @@ impl Editions {
             child,
             (window, window.as_of),
         )?;
-        if not_in_files(child, &active.situation, window.as_of).is_some() {
-            return Ok(Duration::ZERO);
-        }
         let wanted = [(Capability::Exceptions, Extent::Findings)];
         let answers = council.evaluate_several_here(wanted, &[&active.now, &active.ahead])?;
         let [now, ahead] = two(answers.into_iter().map(|[answer]| answer.findings).collect())?;

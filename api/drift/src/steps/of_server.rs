@@ -7,6 +7,7 @@ use permanence_core::contract::fact;
 use permanence_core::weekly::{Reason, Stage};
 
 use super::place::Place;
+use super::remedy::ABSENT;
 use super::{Action, Given};
 
 pub(super) fn of_gap(gap: &Reason, given: &Given<'_>) -> Action {
@@ -14,9 +15,9 @@ pub(super) fn of_gap(gap: &Reason, given: &Given<'_>) -> Action {
     match gap.code.as_str() {
         code if Doubt::confirmable(code).is_some() => Action::Confirm,
         "closed_while_in_care" => Action::ReopenCase,
-        "not_in_files" => Action::CloseCase,
+        code if ABSENT.contains(&code) => Action::CloseCase,
         "date_of_birth" => Action::Record(Place::Case),
-        "not_in_sync" | "care_taken_back" => Action::Correct(Place::Feed),
+        "care_taken_back" => Action::Correct(Place::Feed),
         "value_not_used" => Action::Correct(Place::CaseSystem(None)),
         "care_denied_by_fact" => Action::Correct(Place::Facts(Vec::from_iter(in_care()))),
         "adoption_not_decided" => in_history(PermanencePlan),

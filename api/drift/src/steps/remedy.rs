@@ -16,6 +16,9 @@ use super::place::Place;
 /// The code of the gap that a plan has no day.
 pub(crate) const PLAN_DAY_UNKNOWN: &str = "plan_day_unknown";
 
+/// The codes of the question about a child whom their source has dropped: the files, and a sync.
+pub(crate) const ABSENT: [&str; 2] = ["not_in_files", "not_in_sync"];
+
 type Remedy = (&'static str, Place);
 
 const SYNC_PLANS: Remedy = (
@@ -37,6 +40,10 @@ pub(crate) struct Remedies {
     ends_in_doubt: bool,
     /// Whether an SSD extract has the child.
     is_in_ssd: bool,
+    /// Whether the child's source has dropped them, so that newer data alone would show no more.
+    pub is_absent: bool,
+    /// Whether a feed has sent nothing of the child for so long that the council may have ended it.
+    pub has_quiet_feed: bool,
 }
 
 /// What settles a finding that cannot be known.
@@ -57,7 +64,14 @@ impl Remedies {
             matches!(care.doubt(), Some(EndDoesNotFit | EndWithoutReason | NextEpisodeMissing));
         let lacks_start = sheet.timeline.in_care().is_some_and(|time| time.may_be_earlier);
         let is_in_ssd = sheet.accounts.iter().any(|it| it.by == Teller::Ssd);
-        Self { complete: sheet.complete, lacks_start, ends_in_doubt, is_in_ssd }
+        Self {
+            complete: sheet.complete,
+            lacks_start,
+            ends_in_doubt,
+            is_in_ssd,
+            is_absent: false,
+            has_quiet_feed: false,
+        }
     }
 
     /// An event belongs in the case system if files or a sync bring all events of its kind.
@@ -125,6 +139,14 @@ impl Remedies {
         let Completeness { episodes, reviews, plans, .. } = self.complete;
         let ends_with_plans = !is_synced(plans) && plans.and_then(|it| it.to) == known_to;
         match episodes.source {
+            _ if self.is_absent => (
+                "Have the case system send this child again. If they are not in care, close the case.",
+                Place::Feed,
+            ),
+            Source::Sync if self.has_quiet_feed && known_to >= episodes.to => (
+                "Have the case system send this child in its sync. If the sync has stopped for good, ask your IT service to end the data feed (endDataFeed).",
+                Place::Feed,
+            ),
             Source::Sync if known_to >= episodes.to => {
                 ("Have the case system send this child in its sync.", Place::Feed)
             }
@@ -133,6 +155,10 @@ impl Remedies {
             _ if self.ends_in_doubt => (
                 "Correct the end of the last episode in the case system, and have the files imported again.",
                 Place::CaseSystem(Some(Episode)),
+            ),
+            _ if self.has_quiet_feed => (
+                "Have newer files imported. If the extracts have stopped for good, ask your IT service to end the data feed (endDataFeed).",
+                Place::Feed,
             ),
             _ => ("Have newer files imported.", Place::Feed),
         }

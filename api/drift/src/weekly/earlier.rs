@@ -24,7 +24,7 @@ use serde::de::DeserializeOwned;
 use super::lists::Compared;
 use super::outlook::{CouncilRecords, Evaluated, Whom, evaluate};
 use super::snapshot::Listed;
-use super::sources::{not_in_files, not_used};
+use super::sources::not_used;
 use super::store::{Past, ReportOn, past_at};
 use super::tracked::Tracked;
 use crate::weekly::caseload::entry::Entry;
@@ -66,17 +66,14 @@ pub(crate) async fn compare(
             let progress = seen.and_then(|(_, it)| it.progress.as_ref());
             let reports = ReportOn::in_force(&entry.reports, progress, day);
             let then = seen.map(|(_, it)| it.assess(window, &reports)).unwrap_or_default();
-            let was_in_files = |(child, it): &&(&Child, Evaluated)| {
-                not_in_files(child, &it.outlook.situation, day).is_none()
-            };
-            let listed = seen.filter(was_in_files).map(|(child, it)| {
+            let listed = seen.map(|(child, it)| {
                 let mut then = then.clone();
                 then.unknown.extend(not_used(child, &it.outlook.situation));
                 Listed::of(&Tracked::of(it, &then, window, &reports), &then)
             });
             let compared = Compared {
                 new: entry.now.new_since(&then),
-                resolved: match entry.is_accounted_for && entry.not_in_files.is_empty() {
+                resolved: match entry.is_accounted_for {
                     true => entry.now.resolved_since(&then, day),
                     false => Vec::new(),
                 },

@@ -19,8 +19,7 @@ pub(super) const BY_DEADLINE: [ListKind; 4] =
     [ListKind::Overdue, ListKind::DueSoon, ListKind::WaitingLongest, ListKind::Questions];
 
 /// The lists that follow those.
-const LAST: [ListKind; 4] =
-    [ListKind::NotInFiles, ListKind::MissingData, ListKind::Accepted, ListKind::Tracker];
+const LAST: [ListKind; 3] = [ListKind::MissingData, ListKind::Accepted, ListKind::Tracker];
 
 /// The place of a reason by [`RULE`]; the smallest comes first.
 pub(super) type Urgency = (usize, Option<Basis>, usize, Rank);
@@ -85,7 +84,6 @@ impl Entry {
             (ListKind::WaitingLongest, &tracked.waiting),
             (ListKind::DueSoon, &now.due_soon),
             (ListKind::Questions, &tracked.questions),
-            (ListKind::NotInFiles, &self.not_in_files),
             (ListKind::MissingData, &now.unknown),
             (ListKind::Accepted, &now.accepted),
             (ListKind::Accepted, &tracked.accepted),

@@ -19,7 +19,7 @@ pub enum ListKind {
     Accepted,
     /// The records do not show whether a time limit was met.
     MissingData,
-    /// The newest complete file lacks the child. Such children are on no other list, and do not count as checked.
+    /// The children of `questions` whom the newest complete file or a running sync has dropped.
     NotInFiles,
     /// Every child in care, by stage. Within a stage, the child who has been in it longest comes first.
     Tracker,

@@ -19,6 +19,7 @@ pub use super::kinds::ListKind;
 pub use super::missing::MissingFact;
 use super::missing::{Counts, EARLIER_STEPS, missing_facts};
 use super::snapshot::{Listed, Snapshot, counts_in};
+use super::sources::is_absence;
 use crate::steps::Step;
 use crate::steps::sight::Sight;
 pub use crate::weekly::caseload::entry::Entry;
@@ -298,8 +299,7 @@ impl Lists {
     }
 
     fn count(&mut self, child: &Entry) {
-        let is_involved =
-            child.situation.is_involved != Some(false) && child.not_in_files.is_empty();
+        let is_involved = child.situation.is_involved != Some(false);
         self.checked +=
             usize::from(child.is_listed && (is_involved || child.now != Assessment::default()));
         self.overdue_in_law +=
@@ -315,7 +315,8 @@ impl Lists {
         }
         if let Some(progress) = &child.tracked.progress {
             *self.stages.entry(progress.stage).or_default() += 1;
-            if let Some(day) = child.tracked.all_known_to {
+            // A dropped child has a question, and says nothing of the age of the data.
+            if let Some(day) = child.tracked.all_known_to.filter(|_| !child.is_absent()) {
                 *self.last_days.entry(day).or_default() += 1;
             }
         }
@@ -343,15 +344,15 @@ impl ListedChild {
             ListKind::Resolved => &[&compared?.resolved],
             ListKind::Accepted => &[&now.accepted, &tracked.accepted],
             ListKind::MissingData => &[&now.unknown],
-            ListKind::NotInFiles => &[&child.not_in_files],
             ListKind::Tracker => &[tracked.stage.as_slice(), &tracked.waiting, &now.overdue],
             ListKind::WaitingLongest => &[&tracked.waiting],
-            ListKind::Questions => &[&tracked.questions],
+            ListKind::Questions | ListKind::NotInFiles => &[&tracked.questions],
             ListKind::Breaches | ListKind::InCare | ListKind::NoPermanentHome | ListKind::ToDo => {
                 &[]
             }
         };
-        let mut reasons = reasons.iter().copied().flatten().filter(|reason| keep(child, reason));
+        let mut reasons = (reasons.iter().copied().flatten())
+            .filter(|it| keep(child, it) && (list != ListKind::NotInFiles || is_absence(it)));
         let main = reasons.next()?;
         let rank = match list {
             ListKind::DueSoon => Rank::by_day(main.due_on),

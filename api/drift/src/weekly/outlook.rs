@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use permanence_cases::facts::absence::Absent;
 use permanence_cases::facts::child::Child;
-use permanence_cases::syncs::{Syncs, Unsent};
+use permanence_cases::syncs::{Syncs, is_quiet};
 use permanence_core::care::{CareState, Involvement, Timeline};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -23,7 +24,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::earlier::was_open;
 use super::families::Kin;
 use super::service::assess;
-use super::sources::{gap_in_episode, not_in_sync, question};
+use super::sources::{absence, gap_in_episode, question};
 use super::store::ReportOn;
 use super::unchecked::{Reach, Unchecked, take_earlier_steps};
 use super::undated;
@@ -149,8 +150,11 @@ pub(crate) fn evaluate(
         }
         let is_counted =
             needs_day && child.reach.has_earlier_undated_plan(&child.now.question.facts);
-        let unsent = child.unsent.iter().filter(|it| syncs.asks_about(it));
-        child.of_records.extend(unsent.filter_map(|it| not_in_sync(it, &child.situation)));
+        let absent = child.absent.as_ref().filter(|it| it.is_question(syncs));
+        child.of_records.extend(absent.and_then(|it| absence(it, &child.situation)));
+        child.remedies.is_absent = absent.is_some();
+        // A report from files has no feed to end.
+        child.remedies.has_quiet_feed &= !context.services.store.is_temporary();
         findings.extend(
             overdue.get(&case.id).filter(|_| child.is_listed).into_iter().flatten().cloned(),
         );
@@ -175,7 +179,7 @@ pub(crate) fn evaluate(
             care: child.care,
             of_records: child.of_records,
             remedies: child.remedies,
-            is_left_out: child.unsent.is_some() && syncs.is_running(),
+            is_left_out: child.absent.is_some() && syncs.is_running(),
             is_listed: child.is_listed,
         }
     });
@@ -198,7 +202,7 @@ pub(crate) struct ChildQuestions {
     care: CareState,
     of_records: Vec<Reason>,
     remedies: Remedies,
-    unsent: Option<Unsent>,
+    absent: Option<Absent>,
     is_listed: bool,
 }
 
@@ -234,7 +238,10 @@ pub(crate) fn questions(
     let involvement = Involvement::of(&facts, window.as_of);
     let gaps = sheet.gaps_in_episode(involvement).into_iter();
     of_records.extend(gaps.filter_map(|name| gap_in_episode(name, &situation)));
-    let is_involved = matches!(involvement, Involvement::InCare | Involvement::ShortBreaks);
+    let day = window.as_of.min(today);
+    let (absent, mut remedies) = (sheet.absent(&facts, day), Remedies::of(&sheet, care));
+    remedies.has_quiet_feed =
+        sheet.complete.is_fed && sheet.complete.episodes.to.is_some_and(|to| is_quiet(to, day));
     let edition = policy.rulebook.edition.id.clone();
     let now = Asked { edition, ..council.ask(window.as_of, facts) };
     let mut ahead = now.clone();
@@ -249,8 +256,8 @@ pub(crate) fn questions(
         all_known_to: sheet.all_known_to(),
         care,
         of_records,
-        remedies: Remedies::of(&sheet, care),
-        unsent: sheet.unsent(window.as_of.min(today)).filter(|_| is_involved),
+        remedies,
+        absent,
         is_listed: was_open(&child.case, window.as_of) || care.doubt().is_some(),
         timeline: sheet.timeline,
     })

@@ -126,14 +126,14 @@ pub struct ListOverdueChildren {
 /// A reason's `step` names the operation that ends it, and changes as staff report a delay, sign the report and book the child.
 /// Without `panel.read` for a case, you get the step that would apply without its bookings and decisions. Siblings are linked by the fact `siblingGroupId`, a joint booking or a care event `sibling`.
 ///
-/// A child who was in earlier imports, but is not in the newest files, moves to the list `not_in_files`, except in these
-/// situations:
+/// A child in care whom the newest return, Annex A list 8 or complete SSD extract lacks is on `questions` and `not_in_files`. So is
+/// a child whom a running sync has left out for 14 days. Closing the case ends the row. Files raise no such question if:
 ///
-/// - The child is synced, or a user created the case or added a later record.
+/// - The child is synced, or staff have taken them over from a return or a list by entering a later episode or review.
 /// - The child has short breaks, or one of their rows was refused.
-/// - The child is in Annex A list 8 or the return of the same import, and that file is at most four weeks older than the other.
+/// - The child is in another such file of the same import, which is at most four weeks older than the newest.
 /// - The newest file is not confirmed, and lacks at least two children and over a quarter of all. Over 5% is enough if those
-///   children were in a file of the last six months.
+///   children were in the last file of its kind, or in any of the last six months.
 #[op(get "/v1/councils/{council}/overdue-children", tag = "Drift", also(422, 503))]
 async fn list_overdue_children(
     who: Authz<scope::ExceptionsRead>,

@@ -1,16 +1,15 @@
 //! Reasons for listing a child that come from the state of their records, not from a rule.
 
-use chrono::NaiveDate;
+use permanence_cases::facts::absence::{Absent, AbsentFrom};
 use permanence_cases::facts::child::Child;
 use permanence_cases::imported::details_of;
-use permanence_cases::syncs::Unsent;
 use permanence_core::care::Doubt;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::weekly::{Reason, Situation, long_date};
 use permanence_service::codes::words;
 
-use crate::steps::remedy::{PLAN_DAY_UNKNOWN, remedy_of_episode};
+use crate::steps::remedy::{ABSENT, PLAN_DAY_UNKNOWN, remedy_of_episode};
 
 /// The codes of the gaps in the present episode and plan. They are missing data and no questions, because a whole file may lack the column.
 pub(super) const GAPS: [&str; 3] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN, PLAN_DAY_UNKNOWN];
@@ -22,35 +21,25 @@ pub(super) const VALID_DATA: &str = "validData";
 /// The same for reviews and plans that do not fit the other records.
 pub(super) const CONSISTENT_RECORDS: &str = "consistentRecords";
 
-/// That the newest complete file lacks the child.
-pub(crate) fn not_in_files(
-    child: &Child,
-    situation: &Situation,
-    as_of: NaiveDate,
-) -> Option<Reason> {
-    // No such file has the children with short breaks.
-    let has_breaks = situation.legal_status.as_ref().is_some_and(|it| it == "short_breaks");
-    let since = child.absent_since().filter(|since| *since <= as_of && !has_breaks)?;
+/// That the child's source has dropped them.
+pub(super) fn absence(absent: &Absent, situation: &Situation) -> Option<Reason> {
+    let [of_files, of_sync] = ABSENT;
+    let (code, lack) = match absent.from {
+        AbsentFrom::Files => (of_files, "The newest files lack the child"),
+        AbsentFrom::Sync(_) => (of_sync, "The case system still syncs other children"),
+    };
+    let last_seen = long_date(absent.last_seen);
     situation.gap(
-        "not_in_files",
+        code,
         "lookedAfter",
-        &format!(
-            "The files have not had this child since {}, and show no end of care.",
-            long_date(since)
-        ),
-        "Check that the child has left care, and close the case. Otherwise correct the export.",
+        &format!("The child's records end on {last_seen}, with no end of care. {lack}."),
+        "Look the child up in the case system. If they are not in care, close the case. Otherwise ask your IT service to send the child again.",
     )
 }
 
-/// That a running sync does not send the child.
-pub(super) fn not_in_sync(unsent: &Unsent, situation: &Situation) -> Option<Reason> {
-    let since = long_date(unsent.since);
-    situation.gap(
-        "not_in_sync",
-        "lookedAfter",
-        &format!("The child's records end on {since}, although the case system still syncs other children."),
-        "Have the sync send the child, also if they have left care. Or record the end of care here, and close the case.",
-    )
+/// Whether a reason is that question.
+pub(super) fn is_absence(reason: &Reason) -> bool {
+    ABSENT.contains(&reason.code.as_str())
 }
 
 /// That the present episode lacks one of the [`Sheet::gaps_in_episode`](permanence_cases::facts::sheet::Sheet::gaps_in_episode).

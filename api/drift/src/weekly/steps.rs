@@ -13,7 +13,6 @@ use crate::steps::{Given, Step};
 pub(super) struct Reasons<'a> {
     pub now: &'a Assessment,
     pub tracked: &'a Tracked,
-    pub not_in_files: &'a [Reason],
 }
 
 /// The steps of all reasons of a child.
@@ -62,17 +61,16 @@ impl<'a> Reasons<'a> {
         let matter = finding.matter.as_ref().unwrap_or(&finding.code);
         let own = unknown.chain(overdue).chain(accepted).find(|it| it.matter == *matter);
         let asks = finding.severity != Severity::Information && finding.effect != Effect::Reason;
-        own.or(self.not_in_files.first()).filter(|_| asks)
+        own.filter(|_| asks)
     }
 
     /// The warnings and the gaps in the records, each with its list. No finding of the law or the policy stands for them.
     pub(super) fn without_finding(self) -> impl Iterator<Item = (&'a Reason, ListKind)> {
-        let Self { now, tracked, not_in_files } = self;
+        let Self { now, tracked } = self;
         let gaps = now.unknown.iter().filter(|it| it.basis == Basis::Records);
         let asked = tracked.questions.iter().filter(|it| it.matter == Practice::SAME_CARER);
         let waiting = tracked.waiting.iter().map(|it| (it, ListKind::WaitingLongest));
         waiting
-            .chain(not_in_files.iter().map(|it| (it, ListKind::NotInFiles)))
             .chain(gaps.map(|it| (it, ListKind::MissingData)))
             .chain(asked.map(|it| (it, ListKind::Questions)))
             .chain(tracked.accepted.iter().map(|it| (it, ListKind::Accepted)))
@@ -80,10 +78,10 @@ impl<'a> Reasons<'a> {
 
     /// The other questions repeat a duty or a gap.
     fn without_stage(self) -> impl Iterator<Item = &'a Reason> {
-        let Self { now, tracked, not_in_files } = self;
+        let Self { now, tracked } = self;
         let asked = tracked.questions.iter().filter(|it| it.part == Part::Warning);
         let duties = [&now.overdue, &now.accepted, &now.due_soon, &now.unknown];
         let warnings = [&tracked.waiting, &tracked.accepted];
-        duties.into_iter().chain(warnings).flatten().chain(not_in_files).chain(asked)
+        duties.into_iter().chain(warnings).flatten().chain(asked)
     }
 }

@@ -51,7 +51,7 @@ pub struct OverdueSummary {
     /// The missing facts, the most frequent first.
     #[rule(items(0, 1000))]
     pub missing_facts: Vec<MissingFactCount>,
-    /// Children whom the newest complete file lacks.
+    /// Children whom the newest complete file or a running sync has dropped. They also count in `questions`.
     #[schema(example = 3)]
     pub not_in_files: u32,
     /// Children with a warning of drift.

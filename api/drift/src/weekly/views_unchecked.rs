@@ -62,7 +62,7 @@ impl NotChecked {
         notes: impl Iterator<Item = &'a Finding>,
         policy: &Policy,
     ) -> Vec<Self> {
-        if !child.is_listed || !child.not_in_files.is_empty() {
+        if !child.is_listed {
             return Vec::new();
         }
         let given = &Given {

@@ -147,7 +147,7 @@ impl Weekly {
     pub fn cautions(&self) -> Vec<String> {
         let absent = Some(self.count(ListKind::NotInFiles)).filter(|it| *it > 0).map(|count| {
             let children = children(count);
-            format!("No longer in the files, and in no figure: {children}. Check that they have left care.")
+            format!("No longer in the data: {children}. They are among the questions, and count as in care until their case is closed.")
         });
         let hidden =
             "This list is incomplete: it leaves out children whose cases are hidden from you.";

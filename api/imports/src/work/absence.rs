@@ -1,31 +1,61 @@
-//! Tracks children who are missing from the newest complete file of children in care. The case records when the child was
-//! first missing, and the import records whether the file is reliable.
+//! Children in care whom the files lack or contradict. The case records since when, and the import whether its files are reliable.
+
+use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_cases::imported::{Absence, IN_CARE, details_of, is_imported};
+use permanence_cases::imported::{Absence, IN_CARE, Imported};
 use permanence_cases::record::CaseStatus;
-use permanence_core::care::{Coverage, Delivery, SourceState};
-use permanence_returns::is_unusual;
-use permanence_store::StoreError;
+use permanence_core::care::{Delivery, SourceState};
+use permanence_returns::format::Table;
+use permanence_returns::report::{Action, Issue, Rule};
+use permanence_returns::{Merging, Refresh, is_unusual};
+use permanence_store::ids::CaseId;
 
 use super::changes::Update;
 use super::standing::{is_in_care, known_to};
-use super::stored::next_cases;
-use super::writer::Writer;
+use crate::report::Line;
 
 /// For about this many days, list 8 still has a child who has left.
 const LEAVERS_LISTED: i64 = 180;
 
+/// What an import shows of an open case whose child the files have in care.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Presence {
+    /// The files have the child, or an earlier import has already shown that they do not.
+    NoNews,
+    /// Files of this kind, or recent ones, had the child.
+    Dropped,
+    /// Only old files of another kind had the child, who may have left long ago.
+    Gone,
+}
+
 impl Update<'_> {
-    /// The child's absence after this import.
-    pub(super) fn absence(
-        &self,
-        before: Option<Absence>,
+    /// Notes since when the complete files lack the child. Call it once the case has its status.
+    pub(super) fn note_absence(
+        &mut self,
+        imported: &mut Imported,
         standings: &[SourceState],
-    ) -> Option<Absence> {
+        issues: &[Issue],
+    ) {
+        imported.absence = self.absence(imported.absence, standings);
+        if self.case.status != CaseStatus::Open || !is_in_care(standings) {
+            return;
+        }
+        let accepted_to = self.context.refresh.earlier.tables.get(IN_CARE).map(|it| it.to);
+        let presence = match imported.absence {
+            Some(it) if Some(it.since) <= accepted_to => Presence::NoNews,
+            _ if issues.iter().any(|it| it.rule == Rule::ChildAbsent) => Presence::Dropped,
+            Some(it) if (it.since - it.last_seen).num_days() < LEAVERS_LISTED => Presence::Dropped,
+            Some(_) => Presence::Gone,
+            None => Presence::NoNews,
+        };
+        self.changes.presence.push((self.case.id, presence));
+    }
+
+    fn absence(&self, before: Option<Absence>, standings: &[SourceState]) -> Option<Absence> {
         let refresh = &self.context.refresh;
         let last_seen = known_to(standings).filter(|_| is_in_care(standings))?;
-        if !is_imported(&self.case) || refresh.lists_in_care(self.child) {
+        if refresh.lists_in_care(self.child) {
             return None;
         }
         let is_checked = refresh.brings_in_care_to().is_some() || self.is_new;
@@ -35,30 +65,30 @@ impl Update<'_> {
     }
 }
 
-/// Notes that the files of `day` have every child in care. Returns false if they lack too many, as a filtered export does.
-pub(super) async fn accept(
-    writer: &Writer<'_>,
-    day: NaiveDate,
-    coverage: &mut Coverage,
-) -> Result<bool, StoreError> {
-    let accepted_to = coverage.tables.get(IN_CARE).map(|it| it.to);
-    let (mut after, mut open, mut lacking, mut recent) = (None, 0, 0, 0);
-    while let Some(cases) = next_cases(writer.services, &writer.council, &mut after).await? {
-        for case in cases.iter().filter(|it| it.status == CaseStatus::Open && is_imported(it)) {
-            open += 1;
-            let absence = details_of(case)?.imported.absence;
-            if let Some(absence) = absence.filter(|it| Some(it.since) > accepted_to) {
-                lacking += 1;
-                recent +=
-                    usize::from((absence.since - absence.last_seen).num_days() < LEAVERS_LISTED);
-            }
+/// Notes the tables of an SSD extract that contradict the child's open episode, until a later extract shows that they agree.
+pub(super) fn note_contradictions(merging: &Merging<'_>, imported: &mut Imported) {
+    for table in [Table::SsdLegalStatus, Table::SsdClaPlacement] {
+        match merging.compare_with_episode(table) {
+            Some((day, true)) => drop(imported.ahead_of_episode.entry(table).or_insert(day)),
+            Some((_, false)) => drop(imported.ahead_of_episode.remove(&table)),
+            None => {}
         }
     }
+}
+
+/// Accepts that the files have every child in care, unless they lack too many, as a filtered export does. Returns the line
+/// for the report in that case.
+pub(super) fn judge(children: &HashMap<CaseId, Presence>, refresh: &mut Refresh) -> Option<Line> {
+    let count = |presence| children.values().filter(|it| **it == presence).count();
+    let (dropped, all) = (count(Presence::Dropped), children.len());
+    let lacking = dropped + count(Presence::Gone);
     // Up to a quarter of the children leave between a finished return and a list.
-    let is_filtered = is_unusual(recent, open) || (lacking > 1 && lacking * 4 > open);
-    if is_filtered && !writer.progress.confirmed {
-        return Ok(false);
+    let is_filtered = is_unusual(dropped, all) || (lacking > 1 && lacking * 4 > all);
+    if is_filtered && !refresh.is_confirmed() {
+        return Some(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into());
     }
-    coverage.tables.insert(IN_CARE.to_owned(), Delivery { to: day, drawn_on: None, dates: 0 });
-    Ok(true)
+    let delivery = |to: NaiveDate| (IN_CARE.to_owned(), Delivery { to, drawn_on: None, dates: 0 });
+    let accepted = refresh.brings_in_care_to().map(delivery);
+    refresh.after.tables.extend(accepted);
+    None
 }

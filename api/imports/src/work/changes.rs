@@ -16,14 +16,14 @@ use permanence_cases::disposed::Disposed;
 use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
-use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, details_of, is_imported};
+use permanence_cases::imported::{IMPORT_UNDONE, details_of, is_imported};
 use permanence_cases::owners::sent_for;
 use permanence_cases::protections::returned::protect_in_txn;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::seal_in_txn;
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
-use permanence_core::care::{Coverage, SourceState, Teller};
+use permanence_core::care::{CareState, Coverage, SourceState, Teller};
 use permanence_core::case::Reopening;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
@@ -36,6 +36,7 @@ use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::{StoreError, Tx};
 use serde::Serialize;
 
+use super::absence::{Presence, note_contradictions};
 use super::counts::Counts;
 use super::disposed;
 use super::extract::Unmatched;
@@ -79,8 +80,8 @@ pub(crate) struct Changes {
     pub(crate) lines: Vec<Line>,
     /// The case of each child by reference. A dry run leaves out new cases, because they are not created.
     pub(crate) case_of: HashMap<String, CaseId>,
-    /// Open cases whose child an earlier extract had, and this one lacks.
-    pub(crate) absent: Vec<CaseId>,
+    /// The open cases whose child the files have in care.
+    pub(crate) presence: Vec<(CaseId, Presence)>,
     /// The ids in `ssd_involvements` that no current member of staff has, for open cases.
     pub(crate) unmatched: Vec<Unmatched>,
     /// The restrictions to change once the other changes are stored.
@@ -268,11 +269,20 @@ impl Update<'_> {
             self.names(&mut details.imported);
         }
         let corrects_birth = merging.corrects_birth();
-        let (behind, mut issues) = merging.finish();
-        let by_episodes =
-            episodes.iter().filter_map(|(source, all)| self.by_episodes(*source, all, &behind));
-        let by_lists = lists.iter().filter_map(|list| self.by_list(list, &behind));
-        let standings: Vec<_> = by_episodes.chain(by_lists).collect();
+        note_contradictions(&merging, &mut details.imported);
+        let behind = merging.behind();
+        let by_episodes = episodes
+            .iter()
+            .filter_map(|(by, all)| Some((*by, self.by_episodes(*by, all, &behind)?)));
+        let by_lists = lists.iter().filter_map(|it| Some((it.source, self.by_list(it, &behind)?)));
+        let mut standings = Vec::new();
+        for (source, standing) in by_episodes.chain(by_lists) {
+            if standing.state == CareState::InCare && !self.is_new {
+                merging.report_absence(source);
+            }
+            standings.push(standing);
+        }
+        let mut issues = merging.finish();
         details.imported.known_to = behind;
         let latest =
             episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
@@ -313,10 +323,7 @@ impl Update<'_> {
         if is_named && !imported.has_synced_episodes() {
             self.report_doubt(&evidence);
         }
-        imported.absence = self.absence(imported.absence, &standings);
-        let accepted = self.context.refresh.earlier.tables.get(IN_CARE);
-        let has_left_files =
-            imported.absence.zip(accepted).is_some_and(|(it, files)| it.since <= files.to);
+        self.note_absence(imported, &standings, &issues);
         details.write(&mut self.case.details);
         if let Some(officer) = officer {
             officer.store(&mut self.case);
@@ -331,10 +338,6 @@ impl Update<'_> {
             let is_absence = matches!(issue.rule, Rule::ChildAbsent | Rule::EpisodeNotContinued);
             !is_absence || is_open || (is_of_return && !by_user)
         });
-        if is_open && !has_left_files && issues.iter().any(|issue| issue.rule == Rule::ChildAbsent)
-        {
-            self.changes.absent.push(self.case.id);
-        }
         self.changes.lines.extend(issues.into_iter().map(Line::from));
         Ok(())
     }

@@ -2,7 +2,7 @@
 //!
 //! This runs while the changes of the previous children are being written.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use permanence_cases::record::Case;
@@ -12,6 +12,7 @@ use permanence_service::ServiceError;
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
+use super::absence::Presence;
 use super::changes::{Changes, Context};
 use super::ended::Ended;
 use super::extract::Unmatched;
@@ -54,8 +55,8 @@ pub(crate) struct Children<'a> {
     place: Place,
     /// The progress of an earlier worker.
     done: Checkpoint,
-    /// Open cases whose child an earlier extract had, and this one lacks.
-    pub(super) absent: HashSet<CaseId>,
+    /// The open cases whose child the files have in care.
+    pub(super) presence: HashMap<CaseId, Presence>,
     pub(super) unmatched: HashSet<Unmatched>,
 }
 
@@ -75,7 +76,7 @@ impl<'a> Children<'a> {
             loose: Vec::new(),
             place: Place::default(),
             done,
-            absent: HashSet::new(),
+            presence: HashMap::new(),
             unmatched: HashSet::new(),
         }
     }
@@ -151,7 +152,10 @@ impl<'a> Children<'a> {
         // An earlier worker has processed these children.
         let reader = self.reader.as_mut().ok_or(READING)?;
         for some in now.chunks(500) {
-            self.matcher.matches(some.to_vec(), reader, &mut Vec::new()).await?;
+            let matched = self.matcher.matches(some.to_vec(), reader, &mut Vec::new()).await?;
+            let open = matched.iter().filter_map(|it| it.case.as_ref());
+            let open = open.filter(|it| it.closed_on.is_none());
+            self.presence.extend(open.map(|it| (it.id, Presence::NoNews)));
         }
         if self.place.before(&self.done) == 0 && !self.place.is_at(&self.done) {
             return Err(Ended::Reordered);
@@ -176,7 +180,7 @@ impl<'a> Children<'a> {
             Ok::<_, ServiceError>((children, changes))
         });
         let (children, changes) = compared.await.map_err(|_| READING)??;
-        self.absent.extend(&changes.absent);
+        self.presence.extend(changes.presence.iter().copied());
         self.unmatched.extend(changes.unmatched.iter().cloned());
         let cases: Vec<CaseId> = changes.case_of.values().copied().collect();
         self.matcher.seen.extend(&cases);

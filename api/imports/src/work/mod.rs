@@ -37,11 +37,9 @@ use std::time::{Duration, Instant};
 use futures_util::future::join;
 use permanence_cases::disposed::Disposed;
 use permanence_cases::disposed::redacted::Redacted;
-use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
-use permanence_returns::report::{Action, Issue, Rule};
-use permanence_returns::{Child, Holds, PlanText, Reader, is_unusual};
+use permanence_returns::{Child, Holds, PlanText, Reader};
 use permanence_service::{ServiceError, Services};
 use permanence_store::coverage::import_coverage;
 use permanence_store::{Conn, StoreError};
@@ -255,16 +253,13 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
             break;
         }
     }
-    let mut lacks_many = has_cases && compare_the_rest(writer, &mut children).await?;
+    if has_cases {
+        compare_the_rest(writer, &mut children).await?;
+    }
     let reader = children.reader()?;
     let mut refresh = reader.refresh(&earlier, confirmed);
-    if let Some(day) = refresh.brings_in_care_to().filter(|_| !context.dry_run) {
-        lacks_many |= !absence::accept(writer, day, &mut refresh.after).await?;
-    }
-    if lacks_many && !confirmed {
-        writer.lines(vec![Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()]).await?;
-    }
-    let mut lines = Vec::from_iter(unlistable);
+    let mut lines = Vec::from_iter(absence::judge(&children.presence, &mut refresh));
+    lines.extend(unlistable);
     lines.extend((lists != Lists::NotSent && of_list.is_none()).then(verdict::stopped));
     if let Some(Judged { list, verdict }) = context.restricted.as_deref() {
         let mut counts = writer.progress.checkpoint.counts;
@@ -357,16 +352,15 @@ async fn write_again(
     Err(last)
 }
 
-/// Compares the cases of the children who are not in the files, and returns whether they are many.
+/// Compares the cases of the children who are not in the files.
 async fn compare_the_rest(
     writer: &mut Writer<'_>,
     children: &mut Children<'_>,
-) -> Result<bool, Ended> {
-    let (mut after, mut open) = (None, 0);
+) -> Result<(), Ended> {
+    let mut after = None;
     while let Some(cases) = stored::next_cases(writer.services, &writer.council, &mut after).await?
     {
         writer.touch().await?;
-        open += cases.iter().filter(|case| case.status == CaseStatus::Open).count();
         let unseen = cases.iter().filter(|case| !children.has_seen(case));
         let mut gone: Vec<Child> = unseen.map(|case| child_with(&case.reference)).collect();
         while !gone.is_empty() {
@@ -382,7 +376,7 @@ async fn compare_the_rest(
             }
         }
     }
-    Ok(is_unusual(children.absent.len(), open))
+    Ok(())
 }
 
 /// Returns an interrupted import to the queue as soon as the database accepts it.

@@ -40,13 +40,13 @@ fn wanted(system: &str, state: &SyncState, today: NaiveDate) -> Option<Wanted> {
         ),
     };
     let description = format!(
-        "On {}, the sync from {} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If you no longer use this sync, complete this task.",
+        "On {}, the sync from {} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If staff are to keep the records here instead, ask them to end the data feed (endDataFeed).",
         long_date(today),
         system.replace('_', " ")
     );
     let mut draft = Draft::own(RESTORE_SYNC, PANEL_ADMINISTRATOR, today)?.saying(description);
     draft.details.insert(SYSTEM.to_owned(), json!(system));
-    // A council may have stopped a sync on purpose.
+    // The weekly list goes on warning of old data, so one task for a stop is enough.
     let returns = if state.has_stopped { Returns::Never } else { Returns::AfterAWeek };
     let mut task = draft.wanted(Origin::default()).returning(returns);
     (task.ended_by, task.since) =

@@ -82,7 +82,7 @@ const LISTS: &[List] = &[
         title: "Findings",
         codes: "adoption_not_decided adoption_plan_without_order assignee_cannot_see_case awaits_panel care_denied_by_fact care_starts_in_future
             care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
-            decided_outside_panel end_before_change end_does_not_fit episode_never_ended episodes_overlap
+            decided_outside_panel end_before_change end_does_not_fit episode_never_ended episode_out_of_date episodes_overlap
             booked_carers_left fact_not_accepted value_does_not_count
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family

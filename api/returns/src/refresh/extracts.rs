@@ -70,10 +70,8 @@ impl Merging<'_> {
         let delivered = self.refresh.deliveries.get(&piece).filter(|_| is_shown).map(|it| it.to);
         let Some(drawn_on) = has.iter().filter_map(|it| it.source.known_on).max().or(delivered)
         else {
-            let is_in_care = stored.episodes.last().is_some_and(|it| it.ended_on.is_none());
-            let is_missed = table == Table::SsdClaEpisodes && is_in_care;
             let is_listed = self.refresh.declared.complete && child.is_in(Teller::Ssd);
-            self.keep(piece, before, is_missed && !is_listed);
+            self.keep(piece, before);
             if is_episodes && is_listed && has_recent {
                 self.line(table, Rule::RecordAbsent, Action::StoredDataKept);
             }
@@ -93,7 +91,7 @@ impl Merging<'_> {
         let may_break_off = is_episodes && !(is_complete && has_left && !is_in_doubt);
         if is_older || (may_break_off && self.breaks_off(table, &stored.episodes, &new.episodes)) {
             dated::retain(new, |it| !table.is_like(it.kind));
-            self.keep(piece, before, false);
+            self.keep(piece, before);
         } else if is_in_doubt || (lacks_decision && !self.refresh.confirmed) {
             dated::retain(stored, |it| !(table.is_like(it.kind) && has_row(&it)));
             let day = if is_episodes { None } else { before.or(last) };
@@ -139,7 +137,7 @@ impl Merging<'_> {
         let before = self.known_before(piece.table, written);
         if piece.table == PLANS && self.awaits_option(facts, before, delivered) {
             self.line(PLANS, Rule::RecordAbsent, Action::StoredDataKept);
-            self.keep(piece, Some(before), false);
+            self.keep(piece, Some(before));
             return None;
         }
         let changed_on = self.are_plans_rewritten.then_some(written);
@@ -162,8 +160,7 @@ impl Merging<'_> {
                 }
                 return (empty.facts != facts).then_some(empty);
             }
-            let is_missed = piece.table == Table::AnnexAList8 && in_care_since.is_some();
-            self.keep(piece, Some(before), is_missed);
+            self.keep(piece, Some(before));
             return None;
         };
         if no_plan.is_some() && told::has_facts(facts) && !says_none(facts) {
@@ -189,7 +186,7 @@ impl Merging<'_> {
                 let rule = if breaks_off { Rule::CareBreaksOff } else { Rule::RowsOlder };
                 self.line(piece.table, rule, Action::HeldBack);
             }
-            self.keep(piece, Some(before), false);
+            self.keep(piece, Some(before));
             return None;
         }
         if in_care_since.is_some() && told::looked_after(&new.facts, true) > in_care_since {
@@ -208,17 +205,29 @@ impl Merging<'_> {
         (!is_same || new.known_on < written).then_some(new)
     }
 
+    /// The day of an SSD table, and whether it has a change that the child's open episode lacks. `None` if this import cannot
+    /// show that. Call it after the histories.
+    #[must_use]
+    pub fn compare_with_episode(&self, table: Table) -> Option<(NaiveDate, bool)> {
+        let (episodes, child) = (Table::SsdClaEpisodes, self.child);
+        let day = self.refresh.deliveries.get(&Piece::of(table))?.to;
+        let is_ahead = child.outdated.contains(&table);
+        let is_doubtful = |it: Table| child.doubts.contains(&Piece::of(it));
+        let is_shown = child.pieces.contains_key(&Piece::of(episodes))
+            && self.is_current(episodes)
+            && !self.unused.contains(&episodes)
+            && (is_ahead || !(is_doubtful(episodes) || is_doubtful(table)));
+        is_shown.then_some((day, is_ahead))
+    }
+
     fn known_before(&self, table: Table, written: NaiveDate) -> NaiveDate {
         self.before.known_on(table.name(), written, &self.refresh.earlier)
     }
 
     /// Leaves what is stored from a table as it is, with its day.
-    fn keep(&mut self, piece: Piece, before: Option<NaiveDate>, is_missed: bool) {
+    fn keep(&mut self, piece: Piece, before: Option<NaiveDate>) {
         let Some(day) = before else { return };
         self.known_to(piece, day);
         self.unused.insert(piece.table);
-        if is_missed && !self.child.doubts.contains(&piece) {
-            self.line(piece.table, Rule::ChildAbsent, Action::StoredDataKept);
-        }
     }
 }

@@ -24,6 +24,7 @@ use permanence_core::care::{CareHistory, Coverage, Episode, Teller};
 pub use complete::Declared;
 pub use earlier::{LastRow, remember};
 pub use families::Openness;
+pub use in_care::IN_CARE;
 pub(crate) use losses::Losses;
 pub use losses::{is_majority, is_many};
 pub use missing_plans::PlanDoubt;
@@ -138,18 +139,24 @@ impl Merging<'_> {
         !(self.unused.contains(&it.table) || it.has_ended && self.child.doubts.contains(&piece))
     }
 
-    /// The tables in which the child is behind after the import, and the issues about it.
+    /// The tables in which the child is behind after the import. Call it after the histories and the lists.
     #[must_use]
-    pub fn finish(self) -> (Behind, Vec<Issue>) {
+    pub fn behind(&self) -> Behind {
         let mut behind = self.before.clone();
-        for (piece, day) in self.days {
-            if piece.last_day(&self.refresh.after).is_some_and(|council| day < council) {
-                behind.0.insert(piece.name(), day);
+        for (piece, day) in &self.days {
+            if piece.last_day(&self.refresh.after).is_some_and(|council| *day < council) {
+                behind.0.insert(piece.name(), *day);
             } else {
                 behind.0.remove(&piece.name());
             }
         }
-        (behind, self.issues)
+        behind
+    }
+
+    /// The issues about the child.
+    #[must_use]
+    pub fn finish(self) -> Vec<Issue> {
+        self.issues
     }
 
     fn known_to(&mut self, piece: Piece, day: NaiveDate) {

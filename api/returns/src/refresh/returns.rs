@@ -1,7 +1,7 @@
 //! Decides which years and tables of the return an import replaces for one child.
 
 use chrono::NaiveDate;
-use permanence_core::care::{CareHistory, Teller};
+use permanence_core::care::CareHistory;
 
 use super::Merging;
 use crate::delivered::{COMPLETE, Piece};
@@ -33,13 +33,6 @@ impl Merging<'_> {
         }
         self.close_holes(Table::Episodes, before, &mut after.episodes);
         after.coverage.episodes.clone_from(&self.refresh.after.episodes);
-        let open = after.episodes.last().filter(|last| last.ended_on.is_none());
-        let last_year = after.coverage.episodes.last().map(|year| year.previous());
-        if !self.child.is_in(Teller::Ssda903)
-            && open.is_some_and(|it| it.source.years.last().copied() == last_year)
-        {
-            self.line(Table::Episodes, Rule::ChildAbsent, Action::StoredDataKept);
-        }
         let (reference, alone) = (&self.child.reference, &self.child.history);
         self.issues.extend(checks::across(reference, &after, alone));
         after

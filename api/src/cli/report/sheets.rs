@@ -132,10 +132,6 @@ pub(super) fn all(report: &Report, page: &PageOne<'_>) -> serde_json::Result<Vec
         clauses(page),
         about(report, page),
     ];
-    let absent = report.lists.rows(ListKind::NotInFiles);
-    if !absent.is_empty() {
-        sheets.push(children(report, "No longer in the files", &absent, &[REASON, KNOWN_TO]));
-    }
     sheets.extend(page.changes.map(|it| changes(report, it)));
     sheets.extend([
         typed::accepted(report),

@@ -45,6 +45,8 @@ pub enum Doubt {
     RowRefused,
     /// The child lives with adopters, but no record shows that adoption is the plan.
     AdoptionNotDecided,
+    /// The case system has a later placement or legal status than the child's open episode.
+    EpisodeOutOfDate,
 }
 
 impl Doubt {
@@ -93,6 +95,7 @@ impl Doubt {
                 | Self::ReviewOutsideCare
                 | Self::PlanOutsideCare
                 | Self::AdoptionNotDecided
+                | Self::EpisodeOutOfDate
         )
     }
 
@@ -202,6 +205,11 @@ impl Doubt {
                 "adoption_not_decided",
                 "The child is recorded as living with adopters, but has no placement order, and no decision or plan for adoption.",
                 "Correct the placement, or record the order or the decision for adoption.",
+            ),
+            Self::EpisodeOutOfDate => (
+                "episode_out_of_date",
+                "The case system has a new placement or legal status for the child, but no episode begins with it. It has not been checked.",
+                "Begin an episode with the change, or correct the placement or the legal status.",
             ),
         }
     }

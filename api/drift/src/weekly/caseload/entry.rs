@@ -64,8 +64,6 @@ pub struct Entry {
     pub(crate) now: Assessment,
     pub tracked: Tracked,
     pub(crate) unchecked: Unchecked,
-    /// With a reason here, the child is on no other list and in no figure.
-    pub(crate) not_in_files: Vec<Reason>,
     /// The child's row of Annex A list 8, for the next report. A server stores it.
     pub(crate) last_row: Option<Box<LastRow>>,
     steps: Steps,
@@ -95,7 +93,7 @@ impl Entry {
     }
 
     pub(in crate::weekly) fn reasons(&self) -> Reasons<'_> {
-        Reasons { now: &self.now, tracked: &self.tracked, not_in_files: &self.not_in_files }
+        Reasons { now: &self.now, tracked: &self.tracked }
     }
 
     /// Whether the child has a duty, a warning, a question or missing data.
@@ -105,16 +103,21 @@ impl Entry {
             || self.now.unknown.iter().any(|it| !self.unchecked.has_reason(it))
     }
 
+    /// Whether the child's source has dropped them.
+    pub(crate) fn is_absent(&self) -> bool {
+        self.tracked.questions.iter().any(sources::is_absence)
+    }
+
     /// Whether the child has gone from the files or was closed, without an end of care.
     #[must_use]
-    pub const fn is_out_of_sight(&self) -> bool {
-        !self.is_accounted_for
+    pub fn is_out_of_sight(&self) -> bool {
+        !self.is_accounted_for || self.is_absent()
     }
 
     /// Whether the records leave open if a matter still applies.
     #[must_use]
     pub fn may_have(&self, matter: &Code) -> bool {
-        !self.is_accounted_for || self.now.unknown.iter().any(|it| it.matter == *matter)
+        self.is_out_of_sight() || self.now.unknown.iter().any(|it| it.matter == *matter)
     }
 }
 
@@ -169,14 +172,12 @@ pub(super) async fn entries(
                 || whom == Whom::All;
             let has_left = matches!(seen.care, CareState::Left(_) | CareState::ShortBreaks)
                 || situation.age(window.as_of).is_some_and(|age| age >= ADULT_AGE);
-            let absent = sources::not_in_files(&child, situation, window.as_of);
             let (mut now, mut tracked) = (Assessment::default(), Tracked::default());
-            if is_listed && absent.is_none() {
+            if is_listed {
                 now = seen.assess(window, &reports);
                 now.unknown.extend(sources::not_used(&child, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }
-            let not_in_files: Vec<Reason> = absent.iter().filter(|_| is_listed).cloned().collect();
             let dropped = dropped.remove(&child.case.id).unwrap_or_default();
             let given = Given {
                 child: &child,
@@ -188,14 +189,13 @@ pub(super) async fn entries(
                 remedies: seen.remedies,
                 dropped: &dropped,
             };
-            let reasons = Reasons { now: &now, tracked: &tracked, not_in_files: &not_in_files };
+            let reasons = Reasons { now: &now, tracked: &tracked };
             let steps = Steps::of(reasons, &given);
             let is_reportable =
                 seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
-            let is_checked = is_listed && absent.is_none();
-            let unchecked = if is_checked { seen.unchecked } else { Unchecked::default() };
+            let unchecked = if is_listed { seen.unchecked } else { Unchecked::default() };
             let mut outlook = seen.outlook;
-            let is_accounted_for = has_left || is_checked;
+            let is_accounted_for = has_left || is_listed;
             let confirmed = seen.care.left_on().and_then(|_| confirmed_end(&child.case));
             let people =
                 case_people::on_day(case_people::stored(&child.case.details), window.as_of);
@@ -225,7 +225,6 @@ pub(super) async fn entries(
                 now,
                 tracked,
                 unchecked,
-                not_in_files,
                 steps,
             }
         });

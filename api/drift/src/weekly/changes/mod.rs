@@ -230,7 +230,6 @@ impl<'a> Comparison<'a, '_> {
             return is_news.then(|| self.change(ChangeKind::LeftCare, words));
         }
         let (cause, words) = match () {
-            () if !child.not_in_files.is_empty() => (ChangeKind::NotKnown, NOT_IN_FILES),
             () if self.has_turned(ADULT_AGE) && child.matters().next().is_some() => {
                 return Some(self.change(ChangeKind::TurnedAdult, "Record the end of care."));
             }

@@ -79,9 +79,8 @@ impl PageOne<'_> {
 
     pub(super) fn add_rest(&self, page: &mut Document) {
         let lists = self.lists;
-        let [waiting, soon, absent] =
-            [ListKind::WaitingLongest, ListKind::DueSoon, ListKind::NotInFiles]
-                .map(|it| lists.rows(it));
+        let [waiting, soon] =
+            [ListKind::WaitingLongest, ListKind::DueSoon].map(|it| lists.rows(it));
         page.heading(2, target("stages", "Stages")).blocks.push(charts::stages(lists));
         page.blocks.extend(
             (!waiting.is_empty()).then(|| charts::by_stage("Waiting too long, by stage", &waiting)),
@@ -95,10 +94,6 @@ impl PageOne<'_> {
                 .extend([charts::by_reason("By reason", &soon), charts::by_team("By team", &soon)]);
         }
         self.add_unknown(page);
-        if !absent.is_empty() {
-            page.heading(2, "No longer in the files")
-                .paragraph(absent.iter().map(|it| &it.child.case.reference).join(", "));
-        }
         let clauses =
             self.clauses(&[ListKind::WaitingLongest, ListKind::Overdue, ListKind::Questions]);
         if !clauses.is_empty() {

@@ -57,10 +57,7 @@ impl PageOne<'_> {
 
     /// Every case whose reference is on the page.
     pub(super) fn cases(&self) -> BTreeSet<CaseId> {
-        let named = self
-            .lists
-            .children()
-            .filter(|it| it.matters().next().is_some() || !it.not_in_files.is_empty());
+        let named = self.lists.children().filter(|it| it.matters().next().is_some());
         let changed = self.changes.iter().flat_map(|it| &it.all).filter_map(|it| it.child);
         named.chain(changed).chain(self.confirmed_ends()).map(|it| it.case.id).collect()
     }

@@ -61,7 +61,6 @@ const KINDS: Partial<Record<Api["ListKind"], [name: string, colour: string]>> = 
   due_soon: ["Due soon", "blue"],
   questions: ["Question", "purple"],
   missing_data: ["Missing data", "grey"],
-  not_in_files: ["Not in the files", "grey"],
   accepted: ["Delay accepted", "grey"],
   resolved: ["Resolved", "green"],
 };

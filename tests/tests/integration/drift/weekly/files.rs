@@ -123,7 +123,7 @@ fn each_list_is_dated_by_its_own_rows_whatever_its_name() {
         report(&[old_list, new_list])
             .has(&[])
             .says(&format!("{old}: The import has a newer list"))
-            .says("No longer in the files, and in no figure: 1 child");
+            .says("No longer in the data: 1 child");
     }
 }
 

@@ -24,13 +24,14 @@ impl Council {
 }
 
 on_both_databases!(
-    async fn a_child_whom_the_newest_list_lacks_is_named_apart(database: &TestDatabase) {
+    async fn a_child_whom_the_newest_list_lacks_is_a_question(database: &TestDatabase) {
         let council = Council::on(database).await;
         let head = council.0.by(Role::HeadOfService);
         head.case("BY-HAND").id().await;
         council.import(&good().and(list("2026-06-01", &["K2", "K4"]))).await;
-        assert_eq!(council.absent().await, json!([["K1"], 3]));
-        assert!(head.all("/overdue-children").await.iter().all(|it| it["reference"] != "K1"));
+        assert_eq!(council.absent().await, json!([["K1"], 4]));
+        let questions = head.all("/overdue-children?list=questions").await;
+        assert!(questions.iter().any(|it| it["reference"] == "K1"));
         // A refused row shows that the child is there.
         council
             .import(&list("2026-06-08", &["K1", "K2", "K4"]).replace("K4,2024-11-18", "K4,soon"))
@@ -41,10 +42,10 @@ on_both_databases!(
         council.import(&filtered).await.line("many_children_missing");
         assert_eq!(council.absent().await, json!([[], 4]));
         council.send(&filtered, true).await;
-        assert_eq!(council.absent().await, json!([["K1", "K4"], 2]));
+        assert_eq!(council.absent().await, json!([["K1", "K4"], 4]));
         let path = format!("/cases/{}/care-events", id(&head.find_case("K1").await));
         head.post(&path, json!({ "kind": "review", "startedOn": "2026-06-22" })).created().await;
-        assert_eq!(council.absent().await, json!([["K4"], 3]));
+        assert_eq!(council.absent().await, json!([["K4"], 4]));
     }
 
     async fn a_list_with_a_later_start_opens_a_case_that_was_closed_since(database: &TestDatabase) {

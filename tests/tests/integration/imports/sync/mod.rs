@@ -1,5 +1,6 @@
 //! A case system keeps the children's histories right with one repeatable call.
 
+mod absent;
 mod after_files;
 mod changes_only;
 mod closures;
@@ -11,6 +12,7 @@ mod disagreements;
 mod doubts;
 mod ends;
 mod extracts;
+mod feed_end;
 mod first_days;
 mod first_import;
 mod gaps;
@@ -22,6 +24,7 @@ mod nights;
 mod padding;
 mod pilot;
 mod quiet;
+mod sources;
 mod values;
 mod words;
 mod workers;

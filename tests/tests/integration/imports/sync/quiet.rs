@@ -76,17 +76,13 @@ async fn staff_can_record_the_end_of_care_of_a_child_who_is_no_longer_sent() {
     pilot.sync(&all).await;
     pilot.move_to("2026-11-16");
     pilot.sync(&all[1..]).await;
-    let closure = json!({ "reason": "Went home." });
-    pilot
-        .by(Role::PanelAdministrator)
-        .put(&(pilot.path("CH-0").await + "/closure"), closure)
-        .ok()
-        .await;
-    assert_eq!(pilot.codes("questions", "CH-0").await, ["closed_while_in_care"]);
     // The child had left some days before the case system knew.
     pilot
         .correct("CH-0", "episode", json!({ "endedOn": "2026-10-28", "details": { "end": "E4A" } }))
         .await;
+    let (path, closure) =
+        (pilot.path("CH-0").await + "/closure", json!({ "reason": "Went home." }));
+    pilot.by(Role::PanelAdministrator).put(&path, closure).ok().await;
     assert_eq!(pilot.summary().await["questions"], 0);
     assert!(pilot.codes("tracker", "CH-0").await.is_empty());
 }
@@ -125,22 +121,11 @@ async fn a_stopped_sync_gives_one_task_although_its_job_still_calls() {
     pilot.sync(&all).await;
     assert!(tasks(&pilot).await.is_empty());
 
-    // A council that ends its sync on purpose is asked once.
+    // Each stop gives one task.
     pilot.move_to("2026-12-01");
     complete(&pilot, &tasks(&pilot).await[0]).await;
     pilot.move_to("2026-12-29");
     assert!(tasks(&pilot).await.is_empty());
-}
-
-#[tokio::test]
-async fn staff_take_over_from_a_stopped_sync_with_a_later_review() {
-    let pilot = Pilot::derby("2026-08-03").await;
-    pilot.sync(&children()[..1]).await;
-    pilot.move_to("2026-10-12");
-    pilot.enter("CH-0", held("2026-10-12")).await;
-    pilot.move_to("2027-05-03");
-    let reason = pilot.reason("overdue", "CH-0", "statutory_review_overdue").await.unwrap();
-    assert_eq!([&reason["dueOn"], &reason["certainty"]], ["2027-04-12", "certain"]);
 }
 
 #[tokio::test]

@@ -23,7 +23,7 @@ const LISTS = [
   ["accepted", "Delay accepted", "accepted", false],
   ["questions", "Questions", "questions", false],
   ["missing_data", "Missing data", "missingData", false],
-  ["not_in_files", "Not in the latest files", "notInFiles", false],
+  ["not_in_files", "No longer in the data", "notInFiles", false],
   ["no_permanent_home", "No permanent home", "noPermanentHome", false],
   ["in_care", "All children", "inCare", true],
 ] as const;

@@ -21,7 +21,6 @@ const SECTIONS: [list: Api["ListKind"], title: string][] = [
   ["due_soon", "Due soon"],
   ["waiting_longest", "Waiting too long"],
   ["questions", "Questions about the records"],
-  ["not_in_files", "Not in the latest files"],
   ["missing_data", "Missing data"],
 ];
 

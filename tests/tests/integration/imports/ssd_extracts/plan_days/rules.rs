@@ -131,6 +131,23 @@ async fn a_change_between_two_lists_is_named_even_if_no_rule_says_so() {
 }
 
 #[tokio::test]
+async fn the_day_that_staff_filled_in_ends_with_its_plan() {
+    for dated_on in [None, Some("2026-01-12")] {
+        let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "derby").await;
+        pilot.list_8("2026-01-07", "Return to family").await;
+        pilot.list_8("2026-01-14", "Long term fostering").await;
+        let path = format!("/cases/{}/facts/optionChosenOn", pilot.case_id().await);
+        let day = json!({ "value": "2026-01-12", "datedOn": dated_on });
+        pilot.by(Role::PanelAdministrator).put(&path, day).success().await;
+        assert!(pilot.reason("overdue", "DER-BOOKING-01").await.is_some(), "{dated_on:?}");
+        pilot.list_8("2026-01-21", "Long term fostering").await;
+        assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None);
+        pilot.list_8("2026-03-04", "Adoption").await;
+        assert!(pilot.reason("missing_data", "plan_day_unknown").await.is_some(), "{dated_on:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_repeating_clause_counts_a_plan_of_the_first_day_from_that_day() {
     let (pilot, row) = (Pilot::in_anytown().await, Some(("2025-12-22", FOSTERING)));
     for night in [FIRST_DAY, "2026-04-05"] {

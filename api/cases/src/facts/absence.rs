@@ -1,0 +1,102 @@
+//! A child in care whom their source has dropped. Whatever the source, that is one question, which ends when the source has the
+//! child again or a person closes the case.
+//!
+//! A complete file shows it at once. One request of a sync has only some children, so there it takes a quiet fortnight.
+
+use chrono::NaiveDate;
+use permanence_core::Facts;
+use permanence_core::care::{Involvement, Teller};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
+
+use super::child::{Child, child_of};
+use super::complete::{Current, Source};
+use super::sheet::Sheet;
+use crate::imported::{Absence, IN_CARE};
+use crate::syncs::{Syncs, is_quiet};
+
+/// A child whom their source no longer has.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Absent {
+    /// The last day on which it had them.
+    pub last_seen: NaiveDate,
+    pub from: AbsentFrom,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AbsentFrom {
+    /// The newest complete return, list 8 or SSD extract.
+    Files,
+    /// The sync of this system, or any sync if only old files have the child.
+    Sync(Option<String>),
+}
+
+impl Absent {
+    /// Whether the child gets a question. Otherwise the source has stopped or lacks many, and one warning covers them all.
+    pub fn is_question(&self, syncs: &Syncs) -> bool {
+        match &self.from {
+            // The import has judged that already.
+            AbsentFrom::Files => true,
+            AbsentFrom::Sync(system) => syncs.is_reliable(system.as_deref()),
+        }
+    }
+}
+
+impl Sheet<'_> {
+    /// Whether the source of the child's episodes has dropped them by a day. `facts` are those of this sheet.
+    pub fn absent(&self, facts: &Facts, day: NaiveDate) -> Option<Absent> {
+        let (Current { source, to }, child) = (self.complete.episodes, self.child);
+        let involvement = Involvement::of(facts, self.as_of);
+        // Not every file has the children with short breaks.
+        let has_breaks = facts.code("legal_status").is_some_and(|it| it == "short_breaks");
+        let is_open = child.case.closed_on.is_none_or(|on| on > day);
+        if source == Source::Files
+            && is_open
+            && !has_breaks
+            && let Some(Absence { last_seen, .. }) = child.absence().filter(|it| it.since <= day)
+        {
+            return Some(Absent { last_seen, from: AbsentFrom::Files });
+        }
+        let is_involved = matches!(involvement, Involvement::InCare | Involvement::ShortBreaks);
+        let last_seen =
+            to.filter(|to| is_involved && is_quiet(*to, day) && child.may_be_quiet(day))?;
+        let imported = child.imported();
+        let system = imported.running_syncs().find(|(_, it)| it.has_episodes);
+        let system = system.filter(|_| source == Source::Sync).map(|(name, _)| name.clone());
+        Some(Absent { last_seen, from: AbsentFrom::Sync(system) })
+    }
+}
+
+impl Child {
+    /// What imports have noted about the child's absence, unless those files were held back.
+    pub(super) fn absence(&self) -> Option<Absence> {
+        let accepted_to = self.coverage.tables.get(IN_CARE)?.to;
+        self.imported().absence.filter(|it| it.since <= accepted_to)
+    }
+
+    /// False if the case is closed, a sync has sent the child lately, or only staff and yearly returns have them.
+    pub fn may_be_quiet(&self, day: NaiveDate) -> bool {
+        let is_extracted = || {
+            let mut sources = self.events.iter().map(|it| Teller::of(&it.source));
+            !self.listed.is_empty()
+                || sources.any(|it| !matches!(it, Teller::Api | Teller::Ssda903))
+        };
+        self.case.closed_on.is_none()
+            && self.synced_on().map_or_else(is_extracted, |on| is_quiet(on, day))
+    }
+}
+
+/// The child's last day in their source, if they have this question today.
+pub(crate) async fn dropped_after(
+    context: &CouncilContext,
+    id: CaseId,
+) -> Result<Option<NaiveDate>, ServiceError> {
+    let (child, today) = (child_of(context, id).await?, context.services.today());
+    let absent = {
+        let sheet = child.open_work(context.policy(today)?.dictionary(), today)?;
+        sheet.absent(&sheet.facts(), today)
+    };
+    let Some(absent) = absent else { return Ok(None) };
+    let syncs = context.read(async |conn, council| Syncs::load(conn, council, today).await).await?;
+    Ok(absent.is_question(&syncs).then_some(absent.last_seen))
+}
