@@ -1,41 +1,5 @@
 # Options and orders.
 
-# ERY-OPTION-07: six options
-- clause: ERY-OPTION-07
-  as_of: 2025-05-20
-  about: Special Guardianship is an order
-  facts: { option: special_guardianship }
-  results: { accepted: false, error: option_not_in_policy }
-  findings: [option_not_in_policy]
-- clause: ERY-OPTION-07
-  as_of: 2025-05-20
-  about: it goes with a plan for family and friends
-  facts: { option: family_and_friends, legal_orders: [special_guardianship_order] }
-  results: { accepted: true, error: null }
-  findings: []
-- clause: ERY-OPTION-07
-  as_of: 2025-05-20
-  about: Staying Put is not an option here
-  facts: { option: staying_put }
-  results: { accepted: false, error: option_not_in_policy }
-- clause: ERY-OPTION-07
-  as_of: 2025-05-20
-  about: nor is Child Arrangements
-  facts: { option: child_arrangements }
-  findings: [option_not_in_policy]
-- clause: ERY-OPTION-07
-  as_of: 2025-05-20
-  about: early permanence is
-  facts: { option: early_permanence }
-  results: { accepted: true }
-  findings: []
-- clause: ERY-OPTION-07
-  as_of: 2025-05-20
-  about: an order outside the examples is taken
-  facts: { option: return_home, legal_orders: [supervision_order] }
-  results: { accepted: true }
-  findings: []
-
 # ERY-ORDER-01: whether to back a carer's order
 - clause: ERY-ORDER-01
   as_of: 2025-05-20

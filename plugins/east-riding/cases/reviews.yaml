@@ -535,8 +535,13 @@
   certainty: certain
 - clause: ERY-MEETING-02
   as_of: 2025-09-10
-  about: a review of the same day is not after it
+  about: the review itself finds that the plan has failed
   facts: { plan_not_achievable_on: 2025-09-01, previous_review_on: 2025-09-01 }
+  findings: []
+- clause: ERY-MEETING-02
+  as_of: 2025-09-10
+  about: a review of the day before
+  facts: { plan_not_achievable_on: 2025-09-01, previous_review_on: 2025-08-31 }
   findings: [early_review_required, hold_early_review]
 - clause: ERY-MEETING-02
   as_of: 2025-09-10

@@ -13,6 +13,18 @@ facts:
     means: The day of the review that endorsed adoption. A review that endorses it again does not change it.
     first_of: [adoption_endorsed_on, endorsing_review_on]
     if_unknown: ignore
+  adoption_planned_on:
+    means: The day of the plan for adoption, while no record here shows a review that endorsed it, and no decision shows that it was heard.
+    first_of:
+      - when:
+          all:
+            - { fact: option, is: adoption }
+            - { fact: adoption_endorsed_on, recorded: false }
+            - not: { fact: endorsing_review_on, on_or_after: adoption_chosen_on }
+            - not: { fact: legal_status, is: placement_order }
+            - not: { fact: placement_type, is: adoptive_placement }
+        fact: adoption_chosen_on
+    if_unknown: ignore
   adoption_plan_recipient_names:
     means: Who was sent the adoption plan, by name or else by role.
     all: [name, role, entry]
@@ -81,10 +93,16 @@ clauses:
   reading: >-
     The procedure sets no date for the early stages. Consultation by the date of the plan is in time, and so is an
     invitation by the day of the first review that endorses adoption. An invitation from before a review that endorsed another
-    plan does not count.
+    plan does not count. Until the referral is filled in here, the consultation is only shown as information.
   capability: checkpoints
-  when: { all: [ { fact: option, is: adoption }, { any: [ { fact: permanence_plan_on, none: false }, { fact: adoption_chosen_on, known: true } ] } ] }
-  requires:
+  when:
+    all:
+      - &planned { all: [ { fact: option, is: adoption }, { any: [ { fact: permanence_plan_on, none: false }, { fact: adoption_chosen_on, known: true } ] } ] }
+      - not: &no_consultation_here
+          all:
+            - &no_referral_here { all: [ { fact: has_social_worker, absent: false }, { fact: has_adoption_referral, recorded: false } ] }
+            - { fact: adoption_team_consulted_on, absent: true }
+  requires: &team_consulted
     any:
       - { fact: adoption_team_consulted_on, on_or_before: permanence_plan_on }
       - { fact: adoption_team_consulted_on, on_or_before: adoption_chosen_on }
@@ -102,6 +120,16 @@ clauses:
     drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: adoption_team_consulted_on, none: false } ] }
     settled_by: [adoption_team_consulted_on]
   rules:
+    - also: [exceptions]
+      when: { all: [ *planned, *no_consultation_here, *plan_on_record ] }
+      severity: information
+      step: once
+      responsible: social_worker
+      message: No referral here says whether the adoption team was consulted about the plan.
+      matter: adoption_team
+      next_step: Check the case system, and note the day on the referral.
+      rule:
+        must_be_recorded: { requires: *team_consulted, flag: adoption_team_not_consulted, since: plan_chosen_on }
     - when:
         all:
           - { fact: option, is: adoption }
@@ -135,7 +163,7 @@ clauses:
     invited to send a representative to the review that will endorse the plan.
   reading: >-
     This applies as soon as adoption is considered, whether or not it becomes the plan. The procedure sets no time limit, so
-    the flags are raised immediately.
+    the referral is due at once. Until it is filled in here, the invitation is only shown as information.
   values:
     form_from: adoption_panel_clerk
     sent_to: [adoption_team_manager]
@@ -147,7 +175,7 @@ clauses:
   after_care: true
   flag: adoption_referral_form_missing
   responsible: social_worker
-  message: Adoption is being considered, and the adoption team has not been sent the referral form.
+  message: Adoption is being considered, and no referral to the adoption team is recorded.
   matter: adoption_team
   next_step: Send the adoption referral form to the adoption team.
   since: adoption_considered_from
@@ -159,8 +187,9 @@ clauses:
     certain_when: &considered_on_record { all: [ { fact: has_social_worker, absent: false }, { fact: adoption_being_considered, is: true } ] }
     drift_ends_when: &not_on_record { any: [ { not: *considered_on_record }, { fact: has_recorded_plan, is: false } ] }
   rules:
-    - also: [checkpoints, exceptions]
-      when: *adoption_thought_of
+    - &invitation
+      also: [checkpoints, exceptions]
+      when: { all: [ *adoption_thought_of, { not: &no_invitation_here { all: [ *no_referral_here, { fact: adoption_team_manager_invited_on, absent: true } ] } } ] }
       settled_by: [adoption_team_manager_invited_on]
       certain_when: *considered_on_record
       drift_ends_when: *not_on_record
@@ -174,6 +203,10 @@ clauses:
           requires: { fact: adoption_team_manager_invited_on, none: false }
           flag: adoption_team_manager_not_invited
           since: adoption_considered_from
+    - <<: *invitation
+      when: { all: [ *adoption_thought_of, *no_invitation_here ] }
+      severity: information
+      message: No referral here says whether the Adoption Team Manager was asked to send a representative to the review.
 
 - id: ERY-PAPERWORK-01
   at: "List B, item 3"
@@ -181,10 +214,11 @@ clauses:
   says: If the plan is adoption, a separate adoption plan is attached to the Care Plan.
   reading: >-
     The deadline is in ERY-DEADLINE-03. If no core group meeting is recorded, the flag is raised from the day after the
-    review that endorsed adoption.
+    review that endorsed adoption. Without a record of that review either, the adoption plan is due when the case is to be
+    presented: {presentation_limit} after the day of the plan.
   rules:
     - also: [checkpoints, exceptions]
-      when: { all: [ { fact: option, is: adoption }, *no_other_option_endorsed ] }
+      when: { all: [ { fact: option, is: adoption }, &this_plan { any: [ *no_other_option_endorsed, &from_the_plan { fact: adoption_planned_on, recorded: true } ] } ] }
       drift_ends_when: *no_plan_on_record
       matter: adoption_plan
       next_step: Write the adoption plan with the adoption link worker.
@@ -195,11 +229,12 @@ clauses:
           - *plan_on_record
           - { fact: [adoption_plan, adoption_plan_attached, care_plan_addenda], absent: false }
       responsible: social_worker
-      message: No adoption plan is attached to the Care Plan.
+      message: No adoption plan is recorded as an addition to the Care Plan.
       rule:
         due_date:
           from:
             - { fact: first_core_group_meeting_on, offset: adoption_plan_limit }
+            - { fact: adoption_planned_on, offset: presentation_limit }
             - { fact: adoption_endorsed_on, offset: 0 calendar_days }
             - { fact: endorsing_review_on, offset: 0 calendar_days }
           met_when:
@@ -280,26 +315,28 @@ clauses:
   at: "List D (procedure), step 9, second para"
   topic: deadline
   says: An adoption case is presented to the Adoption Panel or the Agency Decision Maker within {presentation_limit} of the review.
-  reading: This is the review that endorsed adoption, normally the second.
+  reading: >-
+    This is the review that endorsed adoption, normally the second. The case system has its minutes, so without a record of that
+    review here the time runs from the day of the plan.
   values:
     deadline: { anchor: endorsing_review_on, offset: presentation_limit.amount, unit: presentation_limit.unit }
   rules:
     - also: [exceptions]
       concerns: { fact: option, is: adoption }
-      when: { all: [ { not: { fact: option, is_not: adoption } }, *no_other_option_endorsed ] }
+      when: { all: [ { not: { fact: option, is_not: adoption } }, *this_plan ] }
       settled_by: [option, presented_to_adoption_panel_or_adm_on]
-      certain_when: { fact: adoption_endorsed_on, none: false }
+      certain_when: { any: [ { fact: adoption_endorsed_on, none: false }, *from_the_plan ] }
       drift_ends_when: { fact: shobpa_decision, is: true }
       step: once
       responsible: social_worker
-      message: The case has not been presented to the Adoption Panel or the Agency Decision Maker, over {presentation_limit}
-        after the review.
+      message: The case has not been presented to the Adoption Panel or the Agency Decision Maker within {presentation_limit}.
       matter: adoption_decision
       next_step: Present the case to the Adoption Panel or the Agency Decision Maker.
       rule:
         due_date:
           # A later review that endorses adoption again does not restart the period.
           from:
+            - { fact: adoption_planned_on, offset: presentation_limit }
             - { fact: adoption_endorsed_on, offset: presentation_limit }
             - { fact: endorsing_review_on, offset: presentation_limit }
           met_by: [presented_to_adoption_panel_or_adm_on]

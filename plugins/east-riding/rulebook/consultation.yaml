@@ -16,24 +16,20 @@ clauses:
   reading: >-
     If the child has no one in a category, record it as not_applicable, which meets the requirement. A previous carer or a
     family friend counts as another important person. A consultation counts for the whole time in care, even if the plan
-    changes.
+    changes. The case system has the consultations, so a person without a record here is only shown as information. A record
+    that says that a person was not consulted is flagged.
   values:
     always: [child, parent_or_guardian]
     unless_reunification_clearly_achievable: [extended_family_member, current_carer, other_significant_person]
   rules:
-    - also: [plan_check, exceptions]
-      concerns:
-        any:
-          - &plan_on_record { fact: has_recorded_plan, is: true }
-          # Every stored child has a list of consultations, which is empty until they begin.
-          - &consultation_begun
-            any:
-              - { fact: consulted, yes: true }
-              - all: [ { fact: consulted, absent: false }, &not_stored { fact: has_social_worker, absent: true } ]
-          - { fact: reunification_clearly_achievable, absent: false }
-      drift_ends_when: &no_plan_on_record { not: *plan_on_record }
+    - &consultation
+      also: [plan_check, exceptions]
+      concerns: { fact: [consulted, reunification_clearly_achievable], absent: false }
+      when: &not_stored { fact: has_social_worker, absent: true }
+      drift_ends_when: &no_plan_on_record { not: &plan_on_record { fact: has_recorded_plan, is: true } }
       matter: consultation
       next_step: Consult everyone who is missing.
+      states: { recorded_in: { form: plan_consultation } }
       step: once
       repeats: &since_plan { since: plan_chosen_on }
       settled_by: [consulted, reunification_clearly_achievable]
@@ -41,17 +37,16 @@ clauses:
       certain_when:
         any:
           - *plan_on_record
-          - any:
-              - not: { fact: consulted, has: child }
-              - not: { fact: consulted, has: [parent_or_guardian, parent, guardian, mother, father] }
+          - not: { fact: consulted, has: child }
+          - not: { fact: consulted, has: [parent_or_guardian, parent, guardian, mother, father] }
       responsible: social_worker
-      rule:
+      rule: &everyone
         checklist:
           given: [consulted, not_applicable_consultees]
           required:
             - child
             - item: parent_or_guardian
-              any_of: [parent_or_guardian, parent, guardian, mother, father, person_with_parental_responsibility]
+              any_of: &parents [parent_or_guardian, parent, guardian, mother, father, person_with_parental_responsibility]
             - item: extended_family_member
               when: &not_plainly_going_home { not: { fact: reunification_clearly_achievable, is: true } }
               any_of: [extended_family_member, extended_family, grandparent, grandmother, grandfather, aunt, uncle]
@@ -60,9 +55,31 @@ clauses:
               any_of: [current_carer, current_carers, carer, carers, foster_carer, foster_carers]
             - item: other_significant_person
               when: *not_plainly_going_home
-              any_of: [other_significant_person, other_significant_people, previous_carer, previous_carers, family_friend]
+              any_of: &others [other_significant_person, other_significant_people, previous_carer, previous_carers, family_friend]
           flag: consultation_incomplete
           returns: { missing: missing_consultees }
+    # A record says that a person was not consulted. It comes first, because it is the one that asks for action.
+    - <<: *consultation
+      concerns: &left_out { fact: consultees_left_out, yes: true }
+      when: *left_out
+      rule:
+        checklist:
+          given: [consulted, not_applicable_consultees]
+          required:
+            - { item: child, when: { fact: consultees_left_out, has: child } }
+            - { item: parent_or_guardian, any_of: *parents, when: { fact: consultees_left_out, has: *parents } }
+            - { item: extended_family_member, when: { fact: consultees_left_out, has: extended_family_member } }
+            - { item: current_carer, when: { fact: consultees_left_out, has: current_carer } }
+            - { item: other_significant_person, any_of: *others, when: { fact: consultees_left_out, has: *others } }
+          flag: consultation_incomplete
+    - <<: *consultation
+      # Every stored child has a list of consultations, which is empty until they begin.
+      concerns: &begun { all: [ &stored { not: *not_stored }, { any: [ *plan_on_record, { fact: consulted, yes: true } ] } ] }
+      when: *begun
+      severity: information
+      message: No record here shows that everyone was consulted about the plan.
+      next_step: Check the consultations in the case system. If a person was left out, record that here.
+      rule: *everyone
 
 - id: ERY-ACTION-01
   at: "List D (procedure), step 2"
@@ -72,7 +89,9 @@ clauses:
     options, and asks for and records their views.
   reading: >-
     If a view could not be obtained, a recorded reason is enough. A person recorded as having no parental responsibility is
-    included only if they are a parent. Only parents who are on record are checked; if none is, ERY-MEETING-01 lists the child.
+    included only if they are a parent. A record without a view or a reason is flagged. The case system has these talks, so
+    a parent without a record here is only named as information: each who is a connected person, and the other of a mother and a
+    father.
   values:
     for_each: [parent, person_with_parental_responsibility]
     requires: [discussed_on, options_explained, view_recorded]
@@ -88,7 +107,7 @@ clauses:
       repeats: *since_plan
       concerns:
         any:
-          - all: [ { fact: persons, absent: false }, { any: [ *not_stored, *plan_on_record, { fact: persons, yes: true } ] } ]
+          - all: [ { fact: persons, absent: false }, { any: [ *not_stored, { fact: persons, yes: true } ] } ]
           - { fact: [options_explained, view_recorded], absent: false }
       responsible: social_worker
       message: A parent, or another person with parental responsibility, has no recorded view on the plan.
@@ -97,6 +116,29 @@ clauses:
           name: parents_views
           reads: [persons, person, discussed_on, options_explained, view_recorded, view_not_obtained_reason, has_social_worker]
           returns: [missing_persons]
+    - &without_record
+      also: [plan_check, exceptions]
+      concerns: *begun
+      when: *begun
+      severity: information
+      drift_ends_when: *no_plan_on_record
+      matter: consultation
+      next_step: Check the case system. If a parent's view was not sought, record that here.
+      states: { recorded_in: { form: plan_consultation } }
+      step: once
+      repeats: *since_plan
+      responsible: social_worker
+      rule:
+        checklist:
+          given: [consultation_roles]
+          required:
+            - item: mother
+              when: { any: [ { fact: parents_on_record, has: mother }, { fact: consultation_roles, has: father } ] }
+            - item: father
+              when: { any: [ { fact: parents_on_record, has: father }, { fact: consultation_roles, has: mother } ] }
+            - { item: parent, any_of: [parent, mother, father], when: { fact: parents_on_record, has: parent } }
+            - { item: guardian, when: { fact: parents_on_record, has: guardian } }
+          flag: parent_view_missing
 
 - id: ERY-ACTION-02
   at: "List D (procedure), step 3"
@@ -104,7 +146,9 @@ clauses:
   says: >-
     The social worker consults the child in a way and at a time that suit the child's age and development, and clearly
     records the child's wishes and feelings on the case file.
-  reading: If the child's views cannot be obtained, as with a baby, a recorded reason is enough.
+  reading: >-
+    If the child's views cannot be obtained, as with a baby, a recorded reason is enough. The case system has the child's file,
+    so a child without a record here is only shown as information. A record without the views or a reason is flagged.
   values:
     requires: [consulted_on, method, views_recorded]
     responsible: social_worker
@@ -116,10 +160,9 @@ clauses:
       states: { recorded_in: { form: plan_consultation } }
       step: once
       repeats: *since_plan
-      concerns:
+      concerns: &child_on_record
         any:
-          - *plan_on_record
-          - all: [ { not: *not_stored }, { fact: consulted, has: child } ]
+          - { fact: consultation_roles, has: child }
           - { fact: [consulted_on, method], absent: false }
           - { fact: views_recorded, is: false }
       responsible: social_worker
@@ -131,6 +174,13 @@ clauses:
             - { item: views_recorded, when: *can_be_asked }
           flag: child_views_missing
           returns: { missing: missing_fields }
+    - <<: *without_record
+      concerns: &child_not_on_record { all: [ *stored, *plan_on_record, { not: *child_on_record } ] }
+      when: *child_not_on_record
+      message: No record here has the child's wishes and feelings.
+      next_step: Check the child's file in the case system. If the child was not consulted, record that here.
+      rule:
+        must_be_recorded: { requires: { fact: views_recorded, yes: true }, flag: child_views_missing }
 
 - id: ERY-ACTION-03
   at: "List D (procedure), step 4"
@@ -156,7 +206,7 @@ clauses:
   rules:
     # Person by person: src/rules/consultees_told.rs.
     - also: [exceptions]
-      concerns: *consultation_begun
+      concerns: { any: [ { fact: consulted, yes: true }, { all: [ { fact: consulted, absent: false }, *not_stored ] } ] }
       drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, recorded: false } ] }
       matter: proposed_plan
       next_step: Inform everyone who was consulted of the plan, and ask for comments.

@@ -8,6 +8,10 @@ codes:
       endorse_permanence_plan: { label: Discuss and endorse the permanence plan }
       proposed_plan: { label: Inform everyone who was consulted of the proposed plan }
       hold_early_review: { label: Hold an early review }
+  flags:
+    title: Flags
+    codes:
+      parent_view_missing: { label: A parent's view on the plan is not recorded here }
   roles:
     title: Roles
     codes:

@@ -50,7 +50,9 @@ forms:
       discussedPlan: { type: boolean, description: Whether it looked at the permanence plan }
       endorsedOption:
         type: string
-        enum: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
+        enum: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence, fostering_for_adoption,
+          special_guardianship, child_arrangements, staying_put, supported_independent_living, supported_lodgings, supported_tenancy,
+          leaving_care_group_living, post_fostering_lodgings, care_order_with_move_to_sgo_or_cao]
         description: The option of the plan that it discussed and endorsed, if it endorsed one
       discussedAdoptionPlan: { type: boolean, description: Whether it looked at the adoption plan }
       attendees: &people

@@ -22,6 +22,7 @@ forms:
         maxLength: 100
         description: The council's id for the person, as among the connected persons; needed if there are two of a kind
       nobody: { type: boolean, description: The child has no one in this category }
+      notConsulted: { type: boolean, description: "The person should have been consulted, and was not" }
       holdsParentalResponsibility: { type: boolean, description: Whether the person holds parental responsibility }
       talkedOn: { type: string, format: date, description: Day of the consultation }
       how: &text { type: string, minLength: 1, maxLength: 4000, description: How the person was consulted }

@@ -72,38 +72,17 @@ clauses:
   at: "List A, item 1 with List B, item 4"
   topic: option
   says: >-
-    A plan chooses one of the six options. Special Guardianship and Child Arrangements are not options but legal orders that
-    secure a plan.
+    The options include these six. Special Guardianship and Child Arrangements are legal orders that secure a plan.
   reading: >-
-    The wording could allow other options, but only these six are accepted. Either order can go with a plan for family and
-    friends or for long-term fostering. Staying Put is not an option here. Other orders are accepted.
+    The list is not closed, so a plan may have another option, such as supported living. Either order can go with a plan for
+    family and friends or for long-term fostering. A plan that has one of them as its option names that order.
   values:
     options: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
     orders: [care_order, adoption_order, child_arrangements_order, special_guardianship_order]
     orders_closed: false
-    error: option_not_in_policy
-  rules:
-    - rule:
-        closed_list:
-          fact: option
-          allowed: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
-          error: option_not_in_policy
-          returns: { accepted: accepted, error: error }
-    # A care event is stored whatever the policy says, so the child stays listed until the plan is corrected.
-    - also: [exceptions]
-      concerns: { all: [{ fact: has_recorded_plan, is: true }, { fact: looked_after, is: true }, { fact: option, known: true }] }
-      when: { fact: has_recorded_plan, is: true }
-      responsible: social_worker
-      message: The permanence plan names none of the policy's six options.
-      matter: permanence_plan
-      next_step: Agree a plan with one of the six options, and name a carer's order among its orders.
-      states: { recorded_in: { care_event: permanence_plan } }
-      step: once
-      rule:
-        must_be_recorded:
-          requires: { fact: option, is: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence] }
-          flag: plan_option_not_in_policy
-          since: latest_plan_on
+  held_in:
+    - fact: { fact: option }
+    - values: { names: [options, orders] }
 
 - id: ERY-ORDER-01
   at: "List B, item 4"
@@ -113,16 +92,26 @@ clauses:
     carer's application for Special Guardianship or Child Arrangements. It records the outcome and the reasons.
   reading: >-
     Another family means anyone other than the birth parents. A plan that names either order shows that support was
-    considered. Otherwise it is considered again for a plan with another option, and for new carers.
+    considered. Otherwise it is considered again for a plan with another option, and for new carers. The case system has
+    this record, so a child without one here is only shown as information. A recorded no is flagged.
   values:
     options: [family_and_friends, permanent_fostering]
     orders: [child_arrangements_order, special_guardianship_order]
   # A yes is enough, unless the outcome or the reasons are known to be missing.
   when:
     all:
-      - { fact: option, is: [family_and_friends, permanent_fostering] }
-      - { fact: adoption_considered_appropriate, is: false }
-  requires:
+      - &another_family
+        all:
+          - { fact: option, is: [family_and_friends, permanent_fostering] }
+          - { fact: adoption_considered_appropriate, is: false }
+      - not: &no_record_here
+          all:
+            - { fact: has_social_worker, absent: false }
+            - not: { fact: [cao_sgo_support_outcome, cao_sgo_support_reasons], absent: false, recorded: false }
+            - any:
+                - { fact: cao_sgo_support_considered, absent: true }
+                - all: [ { fact: cao_sgo_support_considered, yes: true }, { fact: order_considered_for_former_carers, is: true } ]
+  requires: &considered
     all:
       - any:
           - { fact: cao_sgo_support_considered, yes: true }
@@ -147,8 +136,21 @@ clauses:
     also: [checkpoints, exceptions]
     states: { recorded_in: { form: carers_order_consideration } }
     settled_by: [cao_sgo_support_considered]
-    certain_when: { fact: has_recorded_plan, is: true }
-    drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
+    certain_when: &plan_on_record { fact: has_recorded_plan, is: true }
+    drift_ends_when: { not: *plan_on_record }
+  rules:
+    - also: [checkpoints, exceptions]
+      when: { all: [ *another_family, *no_record_here ] }
+      severity: information
+      step: once
+      drift_ends_when: { not: *plan_on_record }
+      responsible: social_worker
+      message: No record here says whether the council would support the carer's application for Special Guardianship or Child Arrangements.
+      matter: carers_order
+      next_step: Check the case system. If the carer is to apply, name the order in the plan, so that it goes to the Permanency Panel.
+      states: { recorded_in: { form: carers_order_consideration } }
+      rule:
+        must_be_recorded: { requires: *considered, flag: cao_sgo_consideration_missing, since: order_to_consider_from }
 
 - id: ERY-ORDER-02
   at: "List B, item 4"

@@ -311,11 +311,19 @@ clauses:
     A Child Arrangements application comes to panel only after a statutory review has endorsed a Care Plan that supports it.
   reading: >-
     A review on the day of the panel is in time. The order may be written into the plan up to four weeks after the review
-    that endorsed it; if it is added later, another review has to endorse it.
+    that endorsed it; if it is added later, another review has to endorse it. The case system has the minutes, so if a review was
+    held since then and has no record here, the endorsement is only shown as information.
   values: { request_type: child_arrangements_application }
   about: booking
-  when: { fact: request_type, is: child_arrangements_application }
-  requires:
+  when:
+    all:
+      - &application { fact: request_type, is: child_arrangements_application }
+      - not: &review_without_record
+          all:
+            - { fact: latest_review_on, recorded: true }
+            - not: { fact: latest_review_on, before: { fact: child_arrangements_named_on, offset: -4 weeks } }
+            - not: { fact: latest_record_on, on_or_after: latest_review_on }
+  requires: &endorsed_for_application
     all:
       - any:
           - { fact: [child_arrangements_endorsed_on, endorsing_review_on], on_or_before: panel_date }
@@ -325,7 +333,7 @@ clauses:
       - any:
           - { fact: option_endorsed, absent: true }
           - all:
-              - { fact: option_endorsed, is: [family_and_friends, permanent_fostering] }
+              - { fact: option_endorsed, is: [family_and_friends, permanent_fostering, child_arrangements] }
               - any: [ { fact: legal_orders, absent: true }, { fact: legal_orders, has: child_arrangements_order } ]
   flag: review_endorsement_missing
   responsible: social_worker
@@ -335,6 +343,14 @@ clauses:
     also: [booking]
     settled_by: [endorsing_review_on]
     certain_when: { fact: has_recorded_plan, is: true }
+  rules:
+    - also: [booking]
+      when: { all: [ *application, *review_without_record ] }
+      severity: information
+      responsible: social_worker
+      message: No record here says whether the latest review endorsed a Care Plan that supports the application.
+      rule:
+        must_be_recorded: { requires: *endorsed_for_application, flag: review_endorsement_missing }
 
 - id: ERY-FREQUENCY-02
   at: 'Public page "Permanency Panel", last sentence visible'

@@ -14,9 +14,18 @@ clauses:
   at: "List D (procedure), step 1"
   topic: deadline
   says: The social worker completes or updates the Single Assessment within {assessment_limit} of the child coming into care.
+  reading: >-
+    The case system has the assessments. If the child's records come from it without them, a missing one is only shown as
+    information.
   values:
     deadline: { anchor: became_looked_after_on, offset: assessment_limit.amount, unit: assessment_limit.unit }
     responsible: social_worker
+  when:
+    not: &assessments_not_sent
+      all:
+        # Only files and a sync have a last day.
+        - { fact: facts_known_to, at_least: 1 }
+        - { fact: single_assessment_completed_on, absent: true }
   due:
     within: assessment_limit
     of: became_looked_after_on
@@ -31,6 +40,7 @@ clauses:
     next_step: Complete or update the Single Assessment.
   long:
     if_unknown: ignore
+    concerns: { not: *assessments_not_sent }
     settled_by: [single_assessment_completed_on]
     rule:
       returns: { due: due_date, status: status, non_working_day: non_working_day }
@@ -46,6 +56,20 @@ clauses:
         due_date:
           from: [{ fact: became_looked_after_on, offset: assessment_limit }]
           flag: single_assessment_overdue
+    - <<: *single_assessment
+      also: [exceptions]
+      concerns: *assessments_not_sent
+      when: { all: [ *assessments_not_sent, { fact: looked_after, is: true } ] }
+      severity: information
+      step: once
+      message: No source has sent the child's assessments, so the Single Assessment is not checked.
+      next_step: Check the Single Assessment in the case system.
+      states: { recorded_in: { care_event: assessment } }
+      rule:
+        due_date:
+          from: [{ fact: became_looked_after_on, offset: assessment_limit }]
+          flag: single_assessment_overdue
+          returns: { due: due_date, non_working_day: non_working_day }
 
 - id: ERY-CHECKPOINT-01
   at: "List B, item 1"
@@ -173,13 +197,21 @@ clauses:
     legal orders, the timescale and the people responsible.
   reading: >-
     If no order is needed, record no_order. An empty list counts as missing. A plan with another option needs its own
-    account of how permanence will be achieved, its own orders and its own timescale.
+    account of how permanence will be achieved, its own orders and its own timescale. The case system has the Care Plan, so
+    only a form for the present plan is flagged.
   capability: plan_check
   values:
     record: care_plan
     required_fields: [how_achieved, legal_orders, timescale, responsible_people_and_roles]
   rules:
-    - also: [follow_up, exceptions]
+    - &care_plan
+      also: [follow_up, exceptions]
+      when:
+        not: &form_of_former_plan
+          all:
+            - { fact: care_plan_is_current, is: true }
+            - { fact: care_plan_is_for_plan, recorded: false }
+            - { fact: [how_achieved, timescale], absent: true }
       responsible: social_worker
       drift_ends_when: &no_plan_on_record { not: &plan_on_record { fact: has_recorded_plan, is: true } }
       matter: care_plan
@@ -199,6 +231,9 @@ clauses:
             - responsible_people_and_roles
           flag: plan_incomplete
           returns: { missing: missing_fields }
+    - <<: [&former_plan { when: *form_of_former_plan, concerns: *form_of_former_plan, severity: information,
+          message: The Care Plan that was filled in here is for an earlier plan.,
+          next_step: Check the Care Plan in the case system. }, *care_plan]
 
 - id: ERY-CHECKPOINT-06
   at: "List D (procedure), step 6"
@@ -215,7 +250,9 @@ clauses:
     required_if_alternative_placement: [contact_arrangements, legal_orders]
     responsible: social_worker
   rules:
-    - also: [checkpoints, exceptions]
+    - &detailed_plan
+      also: [checkpoints, exceptions]
+      when: { not: *form_of_former_plan }
       drift_ends_when: *no_plan_on_record
       matter: care_plan
       next_step: Complete the plan for permanence in the Care Plan.
@@ -241,6 +278,7 @@ clauses:
               when: *lives_elsewhere
           flag: detailed_plan_incomplete
           returns: { missing: missing_fields }
+    - <<: [*former_plan, *detailed_plan]
 
 - id: ERY-CHECKPOINT-07
   at: "List D (procedure), step 6"

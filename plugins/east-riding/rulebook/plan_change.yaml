@@ -74,6 +74,8 @@ clauses:
   reading: >-
     Until then the change is recorded as proposed and the earlier plan remains current. A review held before the change was
     proposed cannot endorse it. If a later review endorses another option than the plan on record, that plan has to follow.
+    The case system has the minutes of each review, so once a review without a record here has followed the change, the change is
+    only shown as information.
   rules:
     - also: [plan_check, exceptions]
       responsible: independent_reviewing_officer
@@ -91,10 +93,28 @@ clauses:
           rows:
             - when: { fact: plan_change_endorsed, is: true }
               gives: { status: ratified }
+            - when: &review_without_record
+                all:
+                  - { fact: plan_change_proposed, is: true }
+                  - { fact: latest_review_on, on_or_after: plan_change_on }
+                  - not: { fact: latest_record_on, on_or_after: latest_review_on }
+                  - not: { fact: plan_endorsed, is: false }
+              gives: { status: proposed }
             - when: { fact: plan_change_proposed, is: true }
               gives: { status: proposed }
               flag: plan_change_not_endorsed
           since: plan_change_on
+    - also: [plan_check, exceptions]
+      concerns: *a_change
+      when: *review_without_record
+      severity: information
+      responsible: independent_reviewing_officer
+      message: No record here says whether the latest review endorsed the change of plan.
+      matter: plan_change
+      next_step: Check the minutes of the review in the case system. If it did not endorse the change, record that here.
+      states: { recorded_in: { form: review_record } }
+      rule:
+        must_be_recorded: { requires: { fact: plan_change_endorsed, is: true }, flag: plan_change_not_endorsed, since: plan_change_on }
     - also: [plan_check, exceptions]
       concerns: *a_change
       when: { fact: option_after_change, none: false }
@@ -118,6 +138,6 @@ clauses:
           requires:
             any:
               - { fact: option_endorsed, among: option_written }
-              - all: [ { fact: option_endorsed, is: &adopters [adoption, early_permanence] }, { fact: option_written, is: *adopters } ]
+              - all: [ { fact: option_endorsed, is: &adopters [adoption, early_permanence, fostering_for_adoption] }, { fact: option_written, is: *adopters } ]
           flag: plan_change_not_endorsed
           since: endorsing_review_on

@@ -9,11 +9,13 @@ facts:
   plan_orders: { type: { list: { code: null } }, scope: plan, means: "The orders that the recorded permanence plan names." }
   plan_timescale: { type: text, scope: plan, means: "By when the recorded permanence plan is to be reached." }
   care_plan_is_current: { type: boolean, means: "Whether the latest Care Plan belongs to the present time in care." }
+  care_plan_is_for_plan: { type: boolean, scope: prepared_plan, means: "Whether a Care Plan was filled in here for the present plan." }
   first_amended_on: { type: date, means: "The day on which the Care Plan first included the permanence plan." }
   latest_review_on: { type: date, means: "The day of the latest statutory review among the care events." }
   plan_reviewed_on: { type: date, means: "The day of the latest review whose record says that it looked at the plan." }
   adoption_plan_reviewed_on: { type: date, scope: plan, means: "The day of the latest review that looked at the adoption plan." }
   first_endorsed_on: { type: date, means: "The day of the first review, from the second on, that endorsed the plan." }
+  first_record_on: { type: date, means: "The day of the first review, from the second on, that has a record." }
   latest_record_on: { type: date, means: "The day of the latest review that has a record." }
   option_endorsed: { type: { code: options }, means: "The option that a statutory review endorsed last." }
   adoption_counts_from:
@@ -24,8 +26,12 @@ facts:
   adoption_chosen_on: { type: date, scope: plan, means: "The day of the first record of the present plan for adoption." }
   adoption_contingency_on: { type: date, scope: plan, means: "The day on which the present plan first named adoption as its contingency." }
   adoption_endorsed_on: { type: date, scope: plan, means: "The day of the first review that endorsed it." }
+  has_adoption_referral: { type: boolean, means: "Whether an adoption referral was filled in here in this time in care." }
   adoption_plan_sent_to: { type: { list: { code: null } }, scope: plan, means: "Who was sent the latest adoption plan, by role." }
   plan_to_send_on: { type: date, means: "The day of the latest plan, endorsement or consultation." }
+  consultation_roles: { type: { list: { code: null } }, means: "The kinds of people who have a consultation record here." }
+  consultees_left_out: { type: { list: { code: null } }, means: "The kinds of people whose record says that they were not consulted." }
+  parents_on_record: { type: { list: { code: null } }, means: "The parents and guardians among the child's connected persons." }
   child_views_not_obtained: { type: boolean, means: "Whether a reason is recorded why the child's views could not be obtained." }
   planning_forms: { type: { list: { code: null } }, means: "The Care Plans and review records on this server, by the code of their form." }
   contingency_named: { type: boolean, means: "Whether a plan of this time in care named a contingency, or a parallel plan an alternative." }
@@ -72,7 +78,8 @@ recorded:
 - { <<: &plan { from: care_event, where: { kind: permanence_plan } },
     facts: { latest_plan_on: date, has_recorded_plan: { value: true }, option_written: option, plan_orders: orders,
       plan_timescale: timescale } }
-- { from: form, where: { form: care_plan }, facts: { has_recorded_plan: { value: true }, care_plan_is_current: { value: true } } }
+- { from: form, where: { form: care_plan }, facts: { has_recorded_plan: { value: true }, care_plan_is_current: { value: true },
+    care_plan_is_for_plan: { value: true } } }
 - { from: form, where: { form: care_plan }, take: first, member: amended_on, dated_by: amended_on,
     facts: { first_amended_on: {}, permanence_plan_on: { unless: { how_achieved: null } } } }
 - { from: form, where: { form: care_plan, amended_on: null }, take: first, member: date,
@@ -127,7 +134,7 @@ recorded:
     where: { form: plan_event, event_kind: [parents_unlikely_to_change, plan_not_achievable] } }
 # A person who could not be asked needs no consultation, and is not informed of the plan. An adult who gave no view in a talk is informed.
 - { <<: &consulted { fact: consulted, take: all, members: { role: consultee, not_applicable: nobody }, from: form },
-    where: { form: plan_consultation, why_no_views: null } }
+    where: { form: plan_consultation, why_no_views: null, not_consulted: false } }
 - { <<: *consulted, where: { form: plan_consultation }, unless: { why_no_views: null, their_views: null } }
 - { <<: *consulted, where: { form: plan_consultation, their_views: null }, unless: { why_no_views: null, talked_on: null, consultee: child } }
 - { <<: *consulted, members: &not_asked { role: consultee, not_applicable: why_no_views }, unless: { why_no_views: null },
@@ -143,11 +150,10 @@ recorded:
   where: { form: plan_consultation, nobody: false }
   members: { person: consultee, role: consultee, name: consultee_ref, has_parental_responsibility: holds_parental_responsibility,
     discussed_on: talked_on, options_explained: explained_options, view_recorded: their_views, view_not_obtained_reason: why_no_views }
-- fact: persons
-  take: all
-  from: care_event
-  where: { kind: connected_person, relationship: [mother, father, parent, guardian], ended_on: null }
-  members: { person: relationship, role: relationship, name: person }
+- { fact: consultation_roles, take: all, member: consultee, from: form, where: { form: plan_consultation } }
+- { fact: consultees_left_out, take: all, member: consultee, from: form, where: { form: plan_consultation, not_consulted: true } }
+- { fact: parents_on_record, take: all, member: relationship, from: care_event,
+    where: { kind: connected_person, relationship: [mother, father, parent, guardian], ended_on: null } }
 - { fact: plan_to_send_on, member: date, <<: *plan }
 - { fact: plan_to_send_on, member: date, from: form, where: { form: plan_consultation } }
 - { fact: notified, take: all, member: sent_to, from: follow_up, where: { code: proposed_plan }, since: option_chosen_on }
@@ -162,9 +168,10 @@ recorded:
 - { fact: plan_reviewed_on, <<: *endorsing, where: { form: review_record, discussed_plan: true }, unless: {} }
 - { fact: adoption_plan_reviewed_on, <<: *endorsing, where: { form: review_record, discussed_adoption_plan: true }, unless: {} }
 - { fact: carers_plan_endorsements, take: all, <<: *endorsing,
-    where: { form: review_record, endorsed_option: [family_and_friends, permanent_fostering] } }
+    where: { form: review_record, endorsed_option: [family_and_friends, permanent_fostering, special_guardianship, child_arrangements] } }
 - { fact: endorsement_on_record, value: true, from: form, where: { form: review_record }, unless: { endorsed_option: null }, dated_by: held_on }
 - { fact: attendees_on_record, value: true, from: form, where: { form: review_record }, unless: { attendees: null } }
+- { fact: first_record_on, take: first, since: second_statutory_review_on, <<: *endorsing, unless: {} }
 - { fact: latest_record_on, <<: *endorsing, unless: {} }
 # An endorsement asks for the six entries, even if its record has none of them.
 - { fact: review_record, value: {}, from: form, where: { form: review_record }, unless: { endorsed_option: null }, dated_by: held_on,
@@ -173,18 +180,19 @@ recorded:
 # Adoption
 # No rule reads adoption_counts_from; it stays for clients that read or send it.
 - { fact: adoption_counts_from, member: date, from: care_event, where: { kind: episode, start: S } }
-- { fact: adoption_counts_from, <<: *endorsing, unless: { endorsed_option: [adoption, early_permanence, null] } }
-- { fact: other_plan_endorsed_on, <<: *endorsing, unless: { endorsed_option: [adoption, early_permanence, null] } }
+- { fact: adoption_counts_from, <<: *endorsing, unless: { endorsed_option: [adoption, early_permanence, fostering_for_adoption, null] } }
+- { fact: other_plan_endorsed_on, <<: *endorsing, unless: { endorsed_option: [adoption, early_permanence, fostering_for_adoption, null] } }
 - { fact: adoption_chosen_on, take: first, member: date, from: care_event, where: { kind: permanence_plan, option: adoption } }
 - { fact: adoption_contingency_on, take: first, member: date, from: care_event, where: { kind: permanence_plan, contingency: adoption } }
 - { fact: adoption_endorsed_on, take: first, <<: *endorsing, where: { form: review_record, endorsed_option: adoption } }
 - { fact: adoption_being_considered, value: false, <<: *plan }
-- { fact: adoption_being_considered, value: true, <<: *plan, where: { kind: permanence_plan, option: [adoption, early_permanence] } }
+- { fact: adoption_being_considered, value: true, <<: *plan, where: { kind: permanence_plan, option: [adoption, early_permanence, fostering_for_adoption] } }
 - { fact: adoption_being_considered, value: true, <<: *plan, where: { kind: permanence_plan, contingency: adoption } }
 - { fact: adoption_being_considered, value: true, from: form, dated_by: held_on,
-    where: { form: review_record, endorsed_option: [adoption, early_permanence] } }
+    where: { form: review_record, endorsed_option: [adoption, early_permanence, fostering_for_adoption] } }
 - { from: form, where: { form: adoption_referral },
-    facts: { adoption_being_considered: { value: true }, adoption_team_consulted_on: { take: first, member: team_consulted_on },
+    facts: { adoption_being_considered: { value: true }, has_adoption_referral: { value: true },
+      adoption_team_consulted_on: { take: first, member: team_consulted_on },
       adoption_referral_form_sent_on: referred_on, adoption_team_manager_invited_on: manager_invited_on,
       adoption_representative_invited_on: { take: first, member: manager_invited_on, dated_by: manager_invited_on,
         since: other_plan_endorsed_on } } }

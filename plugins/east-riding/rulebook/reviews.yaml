@@ -103,11 +103,20 @@ clauses:
   at: "List D (procedure), step 8"
   topic: paperwork
   says: The social worker brings the amended Care Plan, which includes the permanence plan, to the second review.
+  reading: >-
+    The case system has the Care Plan, so a child without one here is only shown as information. A Care Plan that was amended
+    too late, or without the permanence plan, is flagged.
   values:
     document: care_plan
     responsible: social_worker
-  when: { fact: second_statutory_review_on, none: false }
-  requires:
+  when:
+    all:
+      - &second_review { fact: second_statutory_review_on, none: false }
+      - not: &no_care_plan_here
+          all:
+            - &stored { fact: has_social_worker, absent: false }
+            - not: { fact: [first_amended_on, amended_on, care_plan_includes_permanence_plan], absent: false }
+  requires: &amended_in_time
     all:
       - any:
           - { fact: first_amended_on, on_or_before: second_statutory_review_on }
@@ -130,6 +139,18 @@ clauses:
     step: once
     drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: first_amended_on, none: false } ] }
   rules:
+    - also: [checkpoints, exceptions]
+      when: { all: [ *second_review, *no_care_plan_here, *plan_on_record ] }
+      severity: information
+      step: once
+      responsible: social_worker
+      message: No Care Plan here shows whether it included the permanence plan at the second review.
+      matter: care_plan
+      next_step: Check the Care Plan in the case system.
+      states: { recorded_in: { form: care_plan } }
+      rule:
+        must_be_recorded: { requires: *amended_in_time, flag: amended_care_plan_missing, since: second_statutory_review_on }
+
     # The same if the second review is identified by its number.
     - also: [checkpoints]
       when:
@@ -155,9 +176,18 @@ clauses:
   says: The second statutory review discusses and endorses the permanence plan.
   reading: >-
     If the review endorses a different plan, this counts once the Care Plan is amended to match, on or after the day of the
-    review.
-  when: { fact: second_statutory_review_on, none: false }
-  requires:
+    review. The case system has the minutes, so a second review without a record here is only shown as information. A record
+    that endorses no plan is flagged.
+  when:
+    all:
+      - *second_review
+      - not: &no_record_here
+          all:
+            - *stored
+            - not: { fact: first_record_on, on_or_before: second_statutory_review_on }
+            - not: { fact: [plan_discussed, plan_endorsed], absent: false, yes: false }
+            - not: { fact: different_plan_endorsed, is: true }
+  requires: &endorsed
     all:
       - any:
           - all: [ { fact: plan_discussed, yes: true }, { fact: plan_endorsed, yes: true } ]
@@ -184,7 +214,7 @@ clauses:
     if_unknown: ignore
     step: once
     states: { recorded_in: { form: review_record } }
-    drift_ends_when: { any: [ *no_plan_on_record, { fact: first_endorsed_on, none: false } ] }
+    drift_ends_when: &endorsed_since { any: [ *no_plan_on_record, { fact: first_endorsed_on, none: false } ] }
     settled_by: [plan_discussed, plan_endorsed]
     certain_when:
       any:
@@ -192,6 +222,19 @@ clauses:
         - { fact: [plan_discussed, plan_endorsed], absent: false, yes: false }
         - { fact: endorsing_review_on, after: second_statutory_review_on }
   rules:
+    - also: [exceptions]
+      when: { all: [ *second_review, *no_record_here, *plan_on_record ] }
+      severity: information
+      step: once
+      drift_ends_when: *endorsed_since
+      responsible: independent_reviewing_officer
+      message: No record here says whether the second review endorsed the permanence plan.
+      matter: plan_endorsement
+      next_step: Check the minutes of the review in the case system. If it did not endorse the plan, record that here.
+      states: { recorded_in: { form: review_record } }
+      rule:
+        must_be_recorded: { requires: *endorsed, flag: plan_not_endorsed_at_second_review, since: second_statutory_review_on }
+
     # The record of the second review endorses an option that differs from the recorded plan.
     - also: [exceptions]
       when:
@@ -210,7 +253,7 @@ clauses:
           requires:
             any:
               - { fact: option_endorsed, among: option_written }
-              - all: [ { fact: option_endorsed, is: &adopters [adoption, early_permanence] }, { fact: option_written, is: *adopters } ]
+              - all: [ { fact: option_endorsed, is: &adopters [adoption, early_permanence, fostering_for_adoption] }, { fact: option_written, is: *adopters } ]
           flag: plan_not_endorsed_at_second_review
           since: endorsing_review_on
 

@@ -205,8 +205,9 @@ clauses:
   topic: meeting
   says: If the plan turns out not to be achievable and new objectives are needed, a review is held early.
   reading: >-
-    The procedure sets no time limit. The flag stays until a review is held after the day of that finding; a planned review
-    does not clear it. The procedure does not say who calls the review, so the reviewing officer is assumed.
+    The procedure sets no time limit. The flag stays until a review is held on or after the day of that finding, because a
+    review can itself find that the plan has failed. A planned review does not clear it.
+    The procedure does not say who calls the review, so the reviewing officer is assumed.
   values:
     trigger: plan_not_achievable_on
     action: hold_early_review
@@ -216,7 +217,7 @@ clauses:
   requires: &held_since
     fact: [review_on, next_review_on, early_review_on, last_review_on, previous_review_on, endorsing_review_on,
       second_statutory_review_on, reviews]
-    after: plan_not_achievable_on
+    on_or_after: plan_not_achievable_on
   after_care: true
   flag: early_review_required
   responsible: independent_reviewing_officer

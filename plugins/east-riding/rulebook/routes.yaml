@@ -21,9 +21,18 @@ derived:
     of: carers_plan_endorsements
     where: [ { not: { member: date, before: carers_order_named_on } } ]
     if_unknown: ignore
+  carers_order_planned_on:
+    means: The day from which the plan has named a carer's order, while no record here shows a review that endorsed it since.
+    first_of:
+      - when: { fact: option, is: &other_options [return_home, adoption, residential, early_permanence] }
+      - when: { fact: endorsing_review_on, on_or_after: carers_order_named_on }
+      - carers_order_named_on
+      - when: { fact: endorsing_review_on, on_or_after: option_chosen_on }
+      - { when: &order_as_option { fact: option, is: [special_guardianship, child_arrangements] }, fact: option_chosen_on }
+    if_unknown: ignore
   carers_order_endorsed_on:
     means: The day from which the plan has to go to the Permanency Panel. A review that endorses it again does not change it.
-    first_of: [carers_order_first_endorsed_on, endorsing_review_on]
+    first_of: [carers_order_first_endorsed_on, carers_order_planned_on, endorsing_review_on]
     if_unknown: ignore
   heard_for_former_carers:
     means: Whether the Permanency Panel has only considered an application by carers whom the child has left.
@@ -73,29 +82,32 @@ clauses:
     Permanency Panel.
   reading: >-
     The procedure sets no time limit. The flag is raised from when a review endorses the plan until the panel has considered
-    it. The carer is assumed to be the applicant unless another applicant is named. A plan with another option, or an
+    it. The case system has the minutes of each review, so without a record here it is raised from the day on which the plan
+    names the order. The carer is assumed to be the applicant unless another applicant is named. A plan with another option, or an
     application by new carers, goes to the panel again.
   values:
     orders: [child_arrangements_order, special_guardianship_order]
     required_forum: [permanence_panel]
   when:
-    all:
-      - any: [ { fact: endorsing_review_on, none: false }, { fact: plan_endorsed, is: true } ]
-      - not: { fact: option_endorsed, is: [return_home, adoption, residential, early_permanence] }
+    any:
+      - &from_the_plan { fact: carers_order_planned_on, recorded: true }
+      - all:
+          - any: [ { fact: endorsing_review_on, none: false }, { fact: plan_endorsed, is: true } ]
+          - not: { fact: option_endorsed, is: *other_options }
   requires:
     any:
-      - { fact: orders_sought_by_carer, at_most: 0 }
+      - all: [ { fact: orders_sought_by_carer, at_most: 0 }, { not: *order_as_option } ]
       # The server gives the date of the last hearing under these two names, even if it was about another request.
       - all:
           - { fact: presented_to_permanence_panel_on, none: false }
           - not: { fact: presented_to_permanence_panel_on, among: last_heard_on }
       - all: [ { fact: presented_at_panel_on, none: false }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
       - all:
-          - { fact: legal_orders, has: child_arrangements_order }
+          - any: [ { fact: legal_orders, has: child_arrangements_order }, { fact: option, is: child_arrangements } ]
           - { fact: applications_heard, has: child_arrangements_application }
           - &same_carers { not: { fact: heard_for_former_carers, is: true } }
       - all:
-          - { fact: legal_orders, has: special_guardianship_order }
+          - any: [ { fact: legal_orders, has: special_guardianship_order }, { fact: option, is: special_guardianship } ]
           - { fact: applications_heard, has: special_guardianship_application }
           - *same_carers
   after_care: true
@@ -110,13 +122,13 @@ clauses:
     if_unknown: ignore
     step: once
     settled_by: [presented_to_permanence_panel_on]
-    certain_when: { fact: option_endorsed, none: false }
+    certain_when: { any: [ { fact: option_endorsed, none: false }, *from_the_plan ] }
     drift_ends_when: { fact: has_recorded_plan, is: false }
   rules:
     - rule:
         lookup:
           rows:
-            - when: { fact: orders_sought_by_carer, at_least: 1 }
+            - when: { any: [ { fact: orders_sought_by_carer, at_least: 1 }, *order_as_option ] }
               gives: { required_forum: [permanence_panel] }
           otherwise: { required_forum: [] }
 

@@ -25,7 +25,7 @@ steps:
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-07-01, details: { option: residential, orders: [care_order] } }
 - team_manager listExceptions:
   finds:
-    ERY-RECORD-01: { code: plan_incomplete, evidence: { missing: [how_achieved, timescale] } }
+    ERY-RECORD-01: { code: plan_incomplete, severity: information, evidence: { missing: [how_achieved, timescale] } }
     ERY-CHECKPOINT-05: twin_track_incomplete
   lacks: { items: [{ finding: { code: contingency_plan_missing } }] }
 - social_worker submitForm: { form: care_plan, content: { howAchieved: A small home nearby., timescale: By the winter. } }

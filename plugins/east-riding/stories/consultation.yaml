@@ -4,7 +4,8 @@ steps:
 - include: in_care
 - social_worker createCareEvent: { kind: connected_person, details: { person: P-2, relationship: father } }
 - social_worker submitForm: { form: plan_consultation, content: { consultee: mother, talkedOn: 2026-03-02, theirViews: Wants Wren home. } }
-  finds: { ERY-ACTION-01: parent_view_missing }
+  finds: { ERY-ACTION-01: { code: parent_view_missing, severity: warning } }
+  says: ["Missing: mother."]
 - social_worker updateFormSubmission: { content: { explainedOptions: true } }
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: permanent_fostering } }
 - team_manager listExceptions:
@@ -12,8 +13,8 @@ steps:
     ERY-MEETING-01:
       code: consultation_incomplete
       evidence: { missing: [child, extended_family_member, current_carer, other_significant_person] }
-    ERY-ACTION-01: parent_view_missing
-    ERY-ACTION-02: child_views_missing
+    ERY-ACTION-01: { code: parent_view_missing, severity: information, evidence: { missing: [father] } }
+    ERY-ACTION-02: { code: child_views_missing, severity: information }
 
 - day: 2026-03-09
 - social_worker submitForm: { form: plan_consultation, content: { consultee: father, whyNoViews: He cannot be found. } }

@@ -1,15 +1,12 @@
-title: A plan names one of the six options, goes into detail, and is endorsed by the Team Manager
+title: A plan may have any option, goes into detail, and is endorsed by the Team Manager
 steps:
 - day: 2026-03-02
 - include: in_care
-- social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: staying_put } }
-  finds: { ERY-OPTION-07: option_not_in_policy }
-- team_manager listExceptions:
-  finds: { ERY-OPTION-07: plan_option_not_in_policy }
+- social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: supported_independent_living } }
+  omits: [ERY-OPTION-07]
+- team_manager listOverdueChildren: { list: overdue }
+  omits: [ERY-OPTION-07]
 - social_worker updateCareEvent: { details: { option: permanent_fostering, orders: [care_order], timescale: By the autumn } }
-  clears: [ERY-OPTION-07]
-- team_manager listExceptions:
-  clears: [ERY-OPTION-07]
 
 - team_manager listCheckpoints:
   finds: { ERY-CHECKPOINT-07: plan_not_endorsed_by_team_manager }

@@ -21,7 +21,7 @@ fn ask(capability: Capability, as_of: &str, facts: Value) -> Answer {
 fn the_rulebook_has_all_clauses_of_the_procedure() {
     let proof = proof();
     let kinds = [ClauseKind::Rule, ClauseKind::Data, ClauseKind::Text];
-    assert_eq!(kinds.map(|kind| proof.clauses_of(kind)), [38, 28, 10]);
+    assert_eq!(kinds.map(|kind| proof.clauses_of(kind)), [37, 29, 10]);
 }
 
 #[test]
