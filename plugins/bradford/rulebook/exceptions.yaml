@@ -34,6 +34,7 @@ clauses:
     says: After more than {time_to_place_escalated} the same child is flagged again, because the panel should have
       considered the case by then.
     reading: Both limits are calculated, and this one only escalates the case. Plans are interpreted as in BRA-EXCEPTION-01.
+      It is not listed for {time_between_reports} after the panel has considered an exception report on the child.
   - id: BRA-EXCEPTION-03
     at: '4.11; Terms of Reference (App. 5), Purpose'
     topic: exception
@@ -56,7 +57,8 @@ clauses:
     topic: exception
     kind: rule
     says: The child is flagged again after more than {time_to_apply_escalated} in an adoptive placement without an application.
-    reading: Both limits are calculated, and this one only escalates the case.
+    reading: Both limits are calculated, and this one only escalates the case. It is not listed for {time_between_reports} after
+      the panel has considered an exception report on the child.
   - id: BRA-EXCEPTION-06
     at: App. 1 s3 (1c); App. 4
     topic: exception
@@ -145,7 +147,11 @@ forms:
             signedAt: {type: string, format: date-time, description: 'The time, if the deadline for papers is close'}
         teamManagerSignature: *signature
 
+facts:
+  report_heard_on: {type: date, means: Day on which the panel last considered an exception report and did not defer it.}
+
 recorded:
+  - {fact: report_heard_on, from: decision, where: {request_type: exception_report, postponed: false, outside_panel: false}, member: panel_date}
   - fact: last_completed_on
     from: exception_report
     where:
@@ -196,6 +202,7 @@ rules:
   - clauses: [BRA-EXCEPTION-02]
     responsible: social_worker
     severity: escalated
+    drift_ends_when: {fact: report_heard_on, within_last: time_between_reports, after: placement_order_on}
     message: The child has been on a Placement Order for over {time_to_place_escalated} and is not placed for adoption.
     matter: adoption_match
     next_step: Write an exception report for the panel on the search for adopters.
@@ -282,6 +289,7 @@ rules:
   - clauses: [BRA-EXCEPTION-05]
     responsible: social_worker
     severity: escalated
+    drift_ends_when: {fact: report_heard_on, within_last: time_between_reports, after: placement_started_on}
     message: The child has lived with adopters for over {time_to_apply_escalated}, and no adoption application has been lodged.
     matter: adoption_application
     next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record "Adoption application lodged on" on the case.

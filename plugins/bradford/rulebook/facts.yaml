@@ -44,6 +44,7 @@ codes:
   actions:
     title: Actions
     codes:
+      record_gateway_decision: {label: Record the Legal Gateway Panel's decision on this start of care}
       book_exception_report: {label: Book the exception report on the next sitting}
       book_final_care_plan: {label: Book the final care plan on a sitting before the review that decides on it}
       follow_up_action: {label: Carry out the action that the panel set}

@@ -56,31 +56,38 @@ clauses:
     kind: rule
     says: A permanence plan must include at least one contingency plan.
     reading: A child who has no permanence plan yet is not flagged for a missing contingency plan. A new plan needs its
-      own contingency.
+      own contingency. A plan from files has no details, so without its form here this is only shown as information.
     capability: plan_check
   - id: BRA-MEETING-10
     at: '7.1.4'
     topic: meeting
     kind: rule
     says: The social worker explains to the parents why there are parallel plans.
-    reading: There are parallel plans as soon as the child has both a plan and a contingency plan.
+    reading: There are parallel plans as soon as the child has both a plan and a contingency plan. The case system has the talk
+      with the parents, so a plan without its form here is only shown as information.
     capability: plan_check
   - id: BRA-MEETING-11
     at: '7.1.4'
     topic: meeting
     kind: rule
     says: When a planning meeting identifies the most likely option, the permanence plan and the Care Plan must be updated.
-    reading: The policy sets no time limit. The flag remains until both plans are updated. A meeting that names the same
-      option again asks for no further update. Only the most likely option counts, and not the selected plan.
+    reading: The policy sets no time limit. The flag remains while the plan on record has another option and was not updated.
+      The case system has the Care Plan, so its update is only shown as information, unless the plan's form has been saved since
+      without it. A meeting that names the same option again asks for no further update. Only the most likely option counts,
+      and not the selected plan.
     capability: plan_check
-    when:
+    when: &option_is_clear
       all:
         - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
         - {fact: option_settled_on, recorded: true}
-    requires:
+    requires: &nothing_against
       all:
-        - {fact: [plan_written_on, permanence_plan_updated_on], on_or_after: option_clear_from}
-        - {fact: care_plan_updated_on, on_or_after: option_clear_from}
+        - any:
+            - &plan_updated {fact: [plan_written_on, permanence_plan_updated_on], on_or_after: option_clear_from}
+            - {fact: option, among: last_settled_option}
+        - any:
+            - &care_plan_updated {fact: care_plan_updated_on, on_or_after: option_clear_from}
+            - not: {fact: plan_form_saved_on, on_or_after: option_clear_from}
     since: option_clear_from
     after_care: true
     flag: plans_not_updated
@@ -249,6 +256,11 @@ rules:
             any:
               - all: [{fact: permanence_plan_on, absent: false}, {fact: permanence_plan_on, known: false}]
               - {fact: has_permanence_plan, is: false}
+        - not: &plan_without_details
+            all:
+              - &no_form_here {all: [*stored, {fact: plan_form_saved_on, recorded: false}]}
+              - {fact: has_permanence_plan, is: true}
+              - not: {fact: [fallback_options, contingency_plans, contingency_options, contingency_plan, contingency_plan_on], absent: false}
     rule:
       must_be_recorded:
         requires:
@@ -263,21 +275,42 @@ rules:
         flag: contingency_plan_missing
         returns: {raised: contingency_plan_missing}
 
+  - clauses: [BRA-MEETING-09]
+    concerns: *plan_without_details
+    when: *plan_without_details
+    severity: information
+    responsible: social_worker
+    message: No form here says whether the plan has a contingency plan.
+    rule:
+      must_be_recorded: {requires: {fact: contingency_plan, yes: true}, flag: contingency_plan_missing}
+
   - clauses: [BRA-MEETING-10]
     responsible: social_worker
     when:
       all:
-        - *there_is_a_plan
-        - any:
-            - {fact: contingency_plans, at_least: 1}
-            - {fact: contingency_options, known: true}
-            - {fact: contingency_plan, yes: true}
-            - {fact: contingency_plan_on, known: true}
+        - &parallel_plans
+          all:
+            - *there_is_a_plan
+            - any:
+                - {fact: contingency_plans, at_least: 1}
+                - {fact: contingency_options, known: true}
+                - {fact: contingency_plan, yes: true}
+                - {fact: contingency_plan_on, known: true}
+        - not: &no_answer_here {all: [*no_form_here, {fact: parents_informed_of_parallel_plans_on, absent: true}]}
     rule:
       must_be_recorded:
-        requires: {fact: [parents_informed_of_parallel_plans_on, parents_told_of_plan_on], yes: true}
+        requires: &parents_told {fact: [parents_informed_of_parallel_plans_on, parents_told_of_plan_on], yes: true}
         flag: parents_not_informed
         returns: {raised: parents_not_informed}
+
+  - clauses: [BRA-MEETING-10]
+    concerns: *no_answer_here
+    when: {all: [*parallel_plans, *no_answer_here]}
+    severity: information
+    responsible: social_worker
+    message: No form here says whether the parents were informed of the reasons for parallel plans.
+    rule:
+      must_be_recorded: {requires: *parents_told, flag: parents_not_informed}
 
   - clauses: [BRA-MEETING-11]
     responsible: social_worker
@@ -354,6 +387,22 @@ rules:
         otherwise: {ratified: false}
 
   # Rules for stored records: see recorded.yaml.
+  - clauses: [BRA-MEETING-11]
+    also: [exceptions]
+    concerns: *option_is_clear
+    when: {all: [*option_is_clear, *nothing_against]}
+    severity: information
+    step: once
+    responsible: social_worker
+    message: No record here says whether both plans were updated after the meeting that identified the most likely option.
+    matter: plan_update
+    next_step: Check the Care Plan in the case system.
+    rule:
+      must_be_recorded:
+        requires: {all: [*plan_updated, *care_plan_updated]}
+        flag: plans_not_updated
+        since: option_clear_from
+
   - &ratification
     clauses: [BRA-MEETING-12]
     also: [exceptions]

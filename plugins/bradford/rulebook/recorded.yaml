@@ -25,6 +25,7 @@ facts:
   police_protection_on: {type: date, means: Day on which the child was last taken into police protection.}
   permanence_recorded_on: {type: date, means: 'Day of the last planning meeting that recorded permanence, whatever has changed since.'}
   threshold_met_again_on: {type: date, means: Day of the first decision since that meeting that the threshold for the PLO is met.}
+  gateway_form_on: {type: date, means: 'Day of the last decision on the form of the Legal Gateway Panel, whoever made it.'}
   gateway_refused_care_on: {type: date, means: Day on which the Legal Gateway Panel last decided that the child will not become looked after.}
   gateway_agreed_care_on: {type: date, means: Day on which the Legal Gateway Panel decided that the child will become looked after.}
   initial_meeting_on: {type: date, means: Day of the first planning meeting since the threshold for the PLO was found to be met.}
@@ -47,6 +48,7 @@ facts:
   parents_told_of_plan_on: {type: date, scope: prepared_plan, means: 'Day on which the parents were informed of the reasons for parallel plans, on any form of the present plan.'}
   permanence_intended_on: {type: date, means: Day of the last plan that says whether the placement is meant to last.}
   permanence_with_relatives_intended_on: {type: date, scope: connected_placement, means: 'The same day, if that plan is about the present or coming placement with relatives or friends.'}
+  plan_form_saved_on: {type: date, scope: prepared_plan, means: Day on which the form of the present permanence plan was last saved.}
   plan_written_on: {type: date, means: Day on which the permanence plan was last written or changed.}
   reason_siblings_apart: {type: text, means: Why brothers and sisters live apart.}
   ways_recorded_on: {type: date, means: Day on which it was recorded which routes to permanence a review considered.}
@@ -131,6 +133,9 @@ recorded:
   - {fact: decision_source, from: decision, where: {decided_by: legal_gateway_panel}, unless: {plo_threshold_decision_on: null}, value: legal_gateway_panel}
   - {fact: decision_source, from: decision, where: *urgent, unless: {plo_threshold_decision_on: null, decided_by: legal_gateway_panel}, value: head_of_service_urgent}
   - {fact: gateway_decision_on, from: form, where: {form: legal_gateway_decision, decided_by: legal_gateway_panel}, dated_by: decided_on, member: decided_on}
+  - {fact: gateway_form_on, from: form, where: {form: legal_gateway_decision}, dated_by: decided_on, member: decided_on}
+  - {completes: [record_gateway_decision], from: form, where: {form: legal_gateway_decision}}
+  - {completes: [record_gateway_decision], from: decision, where: *urgent, unless: {plo_threshold_decision_on: null}}
   - {fact: gateway_agreed_care_on, from: form, where: {form: legal_gateway_decision, becomes_looked_after: true}, dated_by: decided_on, member: decided_on}
   - {fact: gateway_refused_care_on, from: form, where: {form: legal_gateway_decision, becomes_looked_after: false}, dated_by: decided_on, member: decided_on}
 
@@ -154,6 +159,7 @@ recorded:
   - {fact: parents_told_of_plan_on, from: form, where: *plan_form, member: parents_informed_of_parallel_plans_on}
   - {fact: permanence_intended_on, from: form, where: *plan_form, unless: {placement_intended_as_permanent: null}, member: date}
   - {fact: permanence_with_relatives_intended_on, from: form, where: *plan_form, unless: {placement_intended_as_permanent: null}, member: date}
+  - {fact: plan_form_saved_on, from: form, where: *plan_form, member: date}
   - {fact: plan_written_on, from: care_event, where: {kind: permanence_plan}, member: date}
   - {fact: plan_written_on, from: form, where: {form: permanence_plan}, member: date}
   - {fact: permanence_plan_on, from: form, where: {form: permanence_plan, permanence_plan_on: null}, take: first, member: date}

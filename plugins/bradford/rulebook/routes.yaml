@@ -8,13 +8,15 @@ clauses:
     says: The Legal Gateway Panel, not the Permanence Panel, deals with starting the PLO, starting care proceedings,
       requests for section 20 accommodation and every child under police protection.
     reading: A child under police protection is listed until a decision of the Legal Gateway Panel is recorded. That
-      also holds after the protection has ended, for as long as the child stays in care.
+      also holds after the protection has ended, for as long as the child stays in care. For any other start of care but a
+      remand, the social worker gets one task to record the decision, because it starts the planning meetings.
     per: time_in_care
     when:
       all:
         - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
         - &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
-        - any:
+        - &protected
+          any:
             - {fact: legal_status, is: police_protection}
             - all: [{fact: police_protection_on, recorded: true}, {fact: looked_after, is: true}]
     requires: {all: [{fact: gateway_decision_on, recorded: true}, {not: {fact: gateway_decision_on, before: became_looked_after_on}}]}
@@ -42,17 +44,11 @@ clauses:
       does not name a panel is treated as the Permanence Panel's. The first approval counts. For a stored child, it applies
       to the current placement, or to a long-term placement that starts within three months. A match with the next carers
       does not make the present placement permanent.
-    when: {all: [*child, *tracked, {fact: matched, is: true}, {fact: placement_type, is: [foster_placement, connected_person]}]}
-    requires: {fact: match_approved_on, recorded: true}
-    since: match_needed_from
-    after_care: true
-    flag: match_not_approved
+    long_term_home_needs: permanent_fostering_match
     responsible: social_worker
     message: The foster placement is recorded as long-term, and the panel has not approved the match.
     matter: fostering_match
     next_step: Book the match on the Permanence Panel.
-    book_as: [permanent_fostering_match]
-    long: {if_unknown: ignore, step: once}
   - id: BRA-ROUTE-04
     at: '6.5.2; 4.11'
     topic: route
@@ -330,6 +326,20 @@ rules:
     unmet: [{result: all_considered, flag: routes_not_considered, when: &stored {fact: facts_known_to, absent: false}}]
 
   # Rules for stored records: see recorded.yaml.
+  - clauses: [BRA-ROUTE-01]
+    concerns: &start_of_care
+      all:
+        - *child
+        - *tracked
+        - {fact: looked_after, is: true}
+        - not: {any: [*protected, {fact: legal_status, is: remand}]}
+        - not: {fact: [gateway_form_on, gateway_decision_on, plo_threshold_decision_on], recorded: true}
+    when: *start_of_care
+    creates: {kind: action, occasion: became_looked_after_on}
+    rule:
+      create_actions:
+        actions: [{action: record_gateway_decision, responsible: social_worker, with: {form: legal_gateway_decision}}]
+
   - clauses: [BRA-ROUTE-01]
     responsible: social_worker
     message: This matter is for the Legal Gateway Panel.

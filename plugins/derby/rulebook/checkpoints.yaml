@@ -63,7 +63,8 @@ clauses:
   reading: >-
     The flag is raised from the day after that time ends. Once the exploration is recorded, a review on or after
     that date must record the discussion, even if the start of the placement is not known. The child is not listed as
-    overdue until a later review has been held. A visit to carers who showed interest counts as exploring it. The rule
+    overdue until a later review has been held. The case system has its minutes, so a review of which nothing is recorded here is
+    only shown as information, and a recorded no is flagged. A visit to carers who showed interest counts as exploring it. The rule
     does not apply once the order is made, or to a child who lives with a connected person, unless that person is their
     long-term foster carer.
   values:
@@ -105,20 +106,27 @@ clauses:
           flag: sgo_exploration_due
 
     # Explored, but no review on or after that day recorded the discussion.
-    - also: [exceptions]
+    - &not_in_review
+      also: [exceptions]
       when:
         all:
-          - { fact: special_guardianship_explored_on, yes: true }
-          # The time is counted from the move: counted back from a 29 February it would end a day later.
-          - any:
-              - { fact: placement_started_on, absent: true }
-              - { fact: as_of, after: { fact: placement_started_on, offset: time_before_exploration } }
-          - *with_foster_carers
-          - { fact: special_guardianship_order_on, yes: false }
+          - &explored
+            all:
+              - { fact: special_guardianship_explored_on, yes: true }
+              # The time is counted from the move: counted back from a 29 February it would end a day later.
+              - any:
+                  - { fact: placement_started_on, absent: true }
+                  - { fact: as_of, after: { fact: placement_started_on, offset: time_before_exploration } }
+              - *with_foster_carers
+              - { fact: special_guardianship_order_on, yes: false }
+          - not: &no_answer_here
+              all:
+                - &stored { fact: has_social_worker, absent: false }
+                - not: { fact: statutory_reviews_where_discussed, absent: false, yes: false }
       settled_by: [placement_started_on, guardianship_discussions_if_needed, explorations_after_discussion]
       drift_ends_when:
         all:
-          - &stored { fact: has_social_worker, absent: false }
+          - *stored
           - { fact: special_guardianship_explored_on, on_or_before: as_of }
           - not: { fact: reviews, after: special_guardianship_explored_on }
       step: once
@@ -135,6 +143,12 @@ clauses:
               - { fact: guardianship_last_discussed_on, on_or_after: special_guardianship_explored_on }
           flag: sgo_exploration_not_in_review
           since: special_guardianship_explored_on
+    - <<: *not_in_review
+      when: { all: [*explored, *no_answer_here] }
+      severity: information
+      settled_by: []
+      message: Special Guardianship was explored, and no record here says whether a review has discussed it since.
+      next_step: Check the minutes of the review in the case system. If it left this out, record that here.
 
 - id: DER-TRACKER-01
   at: "Assessing and Planning for Permanence, para 4"

@@ -17,6 +17,14 @@ clauses:
     effective_from: &effective_from "2025-01-01"
     provider_types: [in_house, ifa]
     required_forum: permanence_panel
+  long_term_home_needs: permanent_fostering_match
+  when: { fact: made_long_term_on, on_or_after: *effective_from }
+  since: made_long_term_on
+  flag: must_be_heard_at_panel
+  responsible: team_manager
+  message: The placement is recorded as long-term fostering, and the Permanence Panel has not approved the match.
+  matter: permanent_fostering_panel
+  next_step: Book the match onto the next Permanence Panel.
 
 - id: DER-URGENT-01
   at: "Permanency Panel, para after first list"
@@ -112,29 +120,6 @@ rules:
                   - not: { fact: decided_by, one_of: [permanence_panel, permanency_panel, panel, panel_chair] }
         flag: must_be_heard_at_panel
         since: decided_on
-
-  # A placement that became long-term without the panel. A return does not show what a panel decided, so imported children
-  # count only once the council records its steps here.
-  - clauses: [DER-ROUTE-04]
-    also: [exceptions]
-    concerns: &made_long_term
-      all:
-        - { fact: made_long_term_on, on_or_after: *effective_from }
-        - { fact: matched, is: true }
-        - { any: [{ fact: records_known_to, absent: true }, { fact: steps_tracked_from, known: true }] }
-        - { fact: request_type, absent: true }
-    when: *made_long_term
-    step: once
-    responsible: team_manager
-    message: The placement is recorded as long-term fostering, and the Permanence Panel has not approved the match.
-    matter: permanent_fostering_panel
-    next_step: Book the match onto the next Permanence Panel.
-    book_as: [permanent_fostering_match]
-    rule:
-      must_be_recorded:
-        requires: { fact: match_approved_on, known: true }
-        flag: must_be_heard_at_panel
-        since: made_long_term_on
 
   - clauses: [DER-DECISION-01]
     rule:

@@ -21,7 +21,8 @@ facts:
     means: Since when the present placement is long-term fostering, if staff enter it. It takes the place of long_term_since.
   made_long_term_on:
     means: Since when the present placement is long-term fostering.
-    first_of: [long_term_fostering_from, long_term_since]
+    first_of: [long_term_fostering_from, long_term_since, placement_started_on]
+    if_unknown: ignore
   last_match_decided_on: { type: date, scope: plan, means: "When a match for this plan was last decided or recorded, with any carers." }
   sgo_request_withdrawn_on: { type: date, scope: placement, means: "When the carers withdrew their interest in Special Guardianship." }
   sgo_booked_for: { type: date, planned: true, means: "The sitting for which a Special Guardianship case is listed." }
@@ -102,10 +103,6 @@ recorded:
   - { fact: special_guardianship_explored_on, from: tracker_entry, where: { exploration_on: null, left_on: null }, value: false }
   - { fact: special_guardianship_explored_on, from: form, where: { form: sgo_interest }, dated_by: visited_on, member: visited_on }
   - { fact: statutory_reviews_where_discussed, from: tracker_entry }
-  - fact: statutory_reviews_where_discussed
-    from: tracker_entry
-    where: { statutory_reviews_where_discussed: null, left_on: null }
-    value: false
   - { fact: information_visit_on, from: form, dated_by: visited_on, since: interest_expressed_on, take: first, member: visited_on }
   - { fact: formal_request_received_on, from: tracker_entry, dated_by: formal_request_on, member: formal_request_on }
   - { fact: form_c_received_on, from: paper, where: { document: baaf_form_c }, since: formal_request_received_on, take: first, member: date }

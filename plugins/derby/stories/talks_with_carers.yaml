@@ -13,8 +13,11 @@ steps:
 - day: 2026-02-02
 - social_worker createCareEvent: { kind: review, startedOn: 2026-02-02 }
 - team_manager listExceptions:
-  finds: { DER-CHECKPOINT-01: sgo_exploration_not_in_review }
+  finds: { DER-CHECKPOINT-01: { code: sgo_exploration_not_in_review, severity: information } }
+- team_manager recordTrackerEntry: { tracker: sgo_tracker, content: { explorationOn: 2026-01-05, statutoryReviewsWhereDiscussed: [] } }
+- team_manager listExceptions:
+  finds: { DER-CHECKPOINT-01: { code: sgo_exploration_not_in_review, severity: warning } }
   has: { items: [{ step: { facts: [{ name: statutoryReviewsWhereDiscussed }] } }] }
-- team_manager recordTrackerEntry: { tracker: sgo_tracker, content: { explorationOn: 2026-01-05, statutoryReviewsWhereDiscussed: [2026-02-02] } }
+- team_manager updateTrackerEntry: { content: { explorationOn: 2026-01-05, statutoryReviewsWhereDiscussed: [2026-02-02] } }
 - team_manager listExceptions:
   clears: [DER-CHECKPOINT-01]

@@ -1,6 +1,7 @@
 # What a permanence assessment covers, what the plan is based on, and who considers the funding.
 
 facts:
+  assessment_form_on: {type: date, means: When a form on an assessment for permanence was last saved.}
   present_plan_on:
     means: The day of the first plan, or of the last change to another option.
     first_of:
@@ -76,18 +77,27 @@ clauses:
     says: The plan must refer to at least one assessment dated on or before the date of the plan. Otherwise it is flagged.
     reading: >-
       The date of the plan is that of its latest record. After a change to another option, the plan needs its own link: an
-      assessment, new or old, that was saved as its basis no more than four weeks before the change, or since.
+      assessment, new or old, that was saved as its basis no more than four weeks before the change, or since. The case system has
+      the assessments, so a plan without this form here is only shown as information. A form that is not its basis is flagged.
     values:
       minimum_linked_assessments: 1
       linked_by: social_worker
     # A question with linked assessments is about a plan, even if the plan's date is not given.
     when:
-      any:
-        - {fact: permanence_plan_on, none: false}
-        - all:
-            - {fact: permanence_plan_on, absent: true}
-            - any: [{fact: linked_assessments, absent: false}, {fact: has_permanence_plan, is: true}]
-    requires:
+      all:
+        - &has_plan
+          any:
+            - {fact: permanence_plan_on, none: false}
+            - all:
+                - {fact: permanence_plan_on, absent: true}
+                - any: [{fact: linked_assessments, absent: false}, {fact: has_permanence_plan, is: true}]
+        - not: &no_form_here
+            all:
+              - *stored
+              - any:
+                  - all: [{fact: assessment_form_on, recorded: false}, {fact: linked_assessments, absent: true}]
+                  - all: [*plan_changed, {fact: assessment_form_on, before: {fact: option_chosen_on, offset: -4 weeks}}]
+    requires: &linked
       all:
         - any:
             - &assessed_first {fact: linked_assessments, on_or_before: plan_last_recorded_on}
@@ -104,17 +114,20 @@ clauses:
     long:
       if_unknown: ignore
       concerns:
-        not: &assessed_later
-          all:
-            - {fact: assessment_linked_on, none: false}
-            - {fact: linked_assessments, after: plan_last_recorded_on}
-            - not: {any: [*assessed_first, *of_a_former_plan]}
+        not:
+          any:
+            - *no_form_here
+            - &assessed_later
+              all:
+                - {fact: assessment_linked_on, none: false}
+                - {fact: linked_assessments, after: plan_last_recorded_on}
+                - not: {any: [*assessed_first, *of_a_former_plan]}
       states: {recorded_in: {form: permanence_assessment}}
       also: [plan_check, exceptions]
       settled_by: [linked_assessments]
       certain_when: {fact: plan_recorded_on, none: false}
       # A list gives a plan without its day, so the start of care shows whether it is tracked.
-      drift_ends_when:
+      drift_ends_when: &before_the_first_day
         all:
           - *undated
           - {fact: became_looked_after_on, before: steps_tracked_from}
@@ -122,6 +135,20 @@ clauses:
       rule:
         returns: {raised: plan_not_linked_to_assessment}
     rules:
+      - also: [plan_check, exceptions]
+        concerns: *no_form_here
+        when: {all: [*has_plan, *no_form_here]}
+        severity: information
+        drift_ends_when: *before_the_first_day
+        responsible: social_worker
+        step: once
+        message: No form here says on which assessment the permanence plan is based.
+        matter: plan_assessments
+        next_step: Check the plan in the case system. If it is based on no assessment, record that here.
+        states: {recorded_in: {form: permanence_assessment}}
+        rule:
+          must_be_recorded: {requires: *linked, flag: plan_not_linked_to_assessment, since: present_plan_on}
+
       - also: [plan_check, exceptions]
         concerns: *assessed_later
         when: *assessed_later

@@ -205,15 +205,25 @@ clauses:
     reading: >-
       A missing recommendation is flagged from the day of the second review. If one is then made elsewhere, that is flagged
       instead. A plan that is chosen more than a week after the second review is not flagged: its task is due at a later review.
+      The case system has the minutes, so a review of which nothing is recorded here is only shown as information, and a recorded no
+      is flagged.
     values:
       at_review_number: 2
     rules:
       - also: [exceptions]
-        concerns:
+        concerns: &by_the_second_review
           all:
             - {fact: [option, plan_determined], absent: false}
             - {not: {fact: current_plan, is_not: special_guardianship}}
             - {not: *later_plan}
+        when:
+          not: &no_answer_here
+            all:
+              - *stored
+              - not:
+                  fact: [sgo_recommendation, sgo_recommendations, sgo_recommendation_on, sgo_recommendation_review_number,
+                    recommend_at_second_review]
+                  absent: false
         responsible: social_worker
         drift_ends_when: {any: [{fact: sgo_recommendation_on, yes: true}, {fact: sgo_recommendations, at_least: 1}]}
         step: once
@@ -228,3 +238,23 @@ clauses:
               sgo_recommendation_on, sgo_recommendation, sgo_recommendation_review_number, recommend_at_second_review, actions_done,
               recommended_on, recommended_by, matched_on, ratified_on, ratified_by, fostering_panel_on, guardianship_chosen_on]
             returns: [flags]
+
+      - also: [exceptions]
+        concerns: *by_the_second_review
+        when:
+          all:
+            - *no_answer_here
+            - {fact: [option, plan_determined], is: special_guardianship}
+            - {fact: second_statutory_review_on, on_or_before: as_of}
+        severity: information
+        responsible: social_worker
+        step: once
+        message: No record here says whether the second review recommended special guardianship.
+        matter: special_guardianship_recommendation
+        next_step: Check the minutes of the review in the case system. If it did not recommend the plan, record that here.
+        states: {recorded_in: {fact: sgo_recommendation}}
+        rule:
+          must_be_recorded:
+            requires: {fact: actions_done, has: recommend_at_second_review}
+            flag: sgo_recommendation_missing_at_second_review
+            since: second_statutory_review_on

@@ -147,11 +147,17 @@ clauses:
     reading: >-
       Any Head of Service may ratify, including on the day of the recommendation. If it is unknown who ratified the match,
       it does not count as ratified. A match can be refused or deferred without a recommendation. Any other outcome is
-      recorded and flagged, and counts as a ratification if it is favourable.
+      recorded and flagged, and counts as a ratification if it is favourable. A placement that is recorded as long-term needs a
+      ratified match.
     values:
       outcomes: *of_a_match
       recommended_by: fostering_panel
       ratified_by: &ratifiers [head_of_service, head_of_service_lac]
+    long_term_home_needs: permanent_fostering_match
+    responsible: social_worker
+    message: The placement is recorded as long-term fostering, and no Head of Service has ratified the match.
+    matter: fostering_match
+    next_step: Book the match onto the Fostering Panel.
     rules:
       # A recommendation does not count if another body made it, or if it came after the ratification.
       - certain_when: {any: [{fact: decided_by, absent: false}, {fact: outcome, none: false}]}

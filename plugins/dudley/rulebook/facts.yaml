@@ -18,6 +18,7 @@ codes:
       weeks_unchecked: {label: The list of admissions was not checked}
       panel_record_incomplete: {label: The record of the early permanence panel is incomplete}
       carer_talk_incomplete: {label: The talk with the carer is missing or incomplete}
+      match_not_approved: {label: The long-term match is not ratified}
       matching_meeting_missing: {label: No matching meeting is arranged}
       arp_sign_off_missing: {label: The business case is not signed off}
       pen_picture_incomplete: {label: The pen picture is not made by both workers or not sent to every carer}
@@ -38,6 +39,7 @@ codes:
       head_of_service_lac_sign_off: {label: "Sign off the business case as Head of Service"}
       complete_and_send_arp_referral: {label: "Complete and send the referral to the Access to Resources Panel"}
       complete_initial_sections: {label: "Complete the first sections of the permanency assessment report"}
+      confirm_special_guardianship: {label: "Is this a plan for special guardianship? If so, record it as the child's plan"}
       create_pen_picture: {label: "Write a pen picture of the child"}
       explore_sgo_and_transfer_with_carer: {label: "Talk with the carer about special guardianship and a transfer to the council"}
       explore_sgo_with_carer: {label: "Talk with the carer about special guardianship"}

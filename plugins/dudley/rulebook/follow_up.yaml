@@ -189,6 +189,9 @@ clauses:
       A plan of special guardianship creates four actions. A special guardianship worker is allocated, and the second
       statutory review recommends the plan. The child's social worker sends the referral to the special guardianship team
       manager. Recommendations are made on the initial assessments and support plans.
+    reading: >-
+      A case system may have only one plan for all homes with relatives or friends. For such a plan the social worker is asked
+      once whether it is for special guardianship, unless the plan names other orders. A no completes the task.
     values:
       option: special_guardianship
       strategy_page: 17
@@ -226,3 +229,16 @@ clauses:
               - {step: recommend_initial_assessments_and_support_plans, or_when: {fact: sgo_advice_given_on, none: false}}
             missing: open_actions
         otherwise: {open_actions: []}
+
+      - concerns: &with_relatives
+          all:
+            - {fact: has_social_worker, absent: false}
+            - {fact: request_type, absent: true}
+            - {fact: option, is: family_and_friends}
+            - any: [{not: {fact: legal_orders, yes: true}}, {fact: legal_orders, has: special_guardianship_order}]
+            - not: {fact: option_chosen_on, before: steps_unknown_until}
+        when: *with_relatives
+        creates: {kind: action, occasion: option_chosen_on}
+        rule:
+          create_actions:
+            actions: [{action: confirm_special_guardianship, responsible: social_worker}]

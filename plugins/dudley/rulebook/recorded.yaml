@@ -46,6 +46,7 @@ recorded:
   - {from: decision, unless: *no_plan, facts: {option: plan_determined, current_plan: plan_determined}}
   - {fact: plan_recorded_on, from: care_event, where: {kind: permanence_plan}, take: first, member: date}
   - {fact: linked_assessments, from: form, where: {basis_of_plan: true}, dated_by: assessment_on, take: first, member: assessment_on}
+  - {fact: assessment_form_on, from: form, where: {form: permanence_assessment}, member: date}
   - {fact: assessment_linked_on, from: form, where: {basis_of_plan: true}, member: date}
   - {from: form, dated_by: assessment_on, facts: {latest_assessment_on: assessment_on, latest_assessment_elements: elements}}
   - {fact: current_plan, from: decision, where: {history: true}, unless: *no_plan, member: option}
@@ -68,6 +69,7 @@ recorded:
   - {fact: sgo_recommendation_on, from: follow_up, where: {code: recommend_at_second_review}, member: date}
   - {fact: sgo_referral_sent_on, from: follow_up, where: {code: send_sgo_referral_form}, member: date}
   - {fact: sgo_advice_given_on, from: follow_up, where: {code: recommend_initial_assessments_and_support_plans}, member: date}
+  - {completes: [confirm_special_guardianship], from: care_event, where: {kind: permanence_plan, option: [special_guardianship, child_arrangements]}}
   - {completes: [agree_planning_meeting], from: care_event, where: {kind: planning_meeting}}
   - {completes: [agree_planning_meeting], from: decision, unless: {first_planning_meeting_on: null}}
   - {completes: [complete_initial_sections], from: paper, where: {document: fostering_permanency_assessment_report}}

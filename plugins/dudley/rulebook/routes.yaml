@@ -11,8 +11,8 @@ clauses:
       Family finding applies only if it is known that there is no carer. No route is given if nothing is known about carers,
       if the plan is different or not single-track, or before the date of the plan. For a stored child, the carers are those
       of the current placement, unless a family finding record is open. The steps start again after a decision on a match.
-      After a move, the tasks of a match wait for a booking or a form, unless a search found the new carers. A task that a
-      person has dropped does not hold up the next, and does not count as done.
+      After a move, and during care proceedings, the tasks of a match wait for a booking or a form, unless a search found the
+      carers. A task that a person has dropped does not hold up the next, and does not count as done.
       A plan counts as single-track, even with a contingency plan, unless staff record that it is not.
     values:
       routes:

@@ -14,12 +14,17 @@ rules:
                 - *booked
                 - {all: [{fact: current_plan, is: permanent_fostering}, {not: {fact: matched, is: true}}]}
                 - {all: [{fact: match_final, is: false}, {not: {fact: current_plan, is_not: permanent_fostering}}]}
-        # A move does not show that anyone has proposed the new carers. A search that found them does, and so does a booking or a form.
+        # Neither a move nor a plan during proceedings shows that anyone has proposed these carers. A search that found them does, and
+        # so does a booking or a form.
         - &proposed
           any:
             - *booked
             - {fact: route, has: [internal_match, ifa_match]}
-            - {not: {fact: placement_started_on, after: match_work_on}}
+            - all:
+                - {not: {fact: placement_started_on, after: match_work_on}}
+                - any:
+                    - {not: {fact: legal_status, is: [interim_care_order, emergency_protection_order, police_protection]}}
+                    - {fact: [explored_on, matching_meeting_on], yes: true}
         - &own_carers
           any:
             - {fact: route, has: internal_match}

@@ -3,7 +3,10 @@ steps:
 - include: fostering_plan
   with: { placement: U6, provider: PR1 }
 - team_manager listExceptions: {}
-  finds: { DUD-ASSESSMENT-02: plan_not_linked_to_assessment }
+  finds: { DUD-ASSESSMENT-02: { code: plan_not_linked_to_assessment, severity: information } }
+- social_worker submitForm: { form: permanence_assessment, content: { assessmentOn: 2026-03-09, basisOfPlan: false, elements: [outcomes] } }
+- team_manager listExceptions: {}
+  finds: { DUD-ASSESSMENT-02: { code: plan_not_linked_to_assessment, severity: warning } }
   says: [mark it as the basis of the plan]
 - day: 2026-04-15
 - social_worker submitForm: &full
@@ -28,7 +31,7 @@ steps:
 - day: 2026-09-01
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-09-01, details: { option: adoption } }
 - team_manager listExceptions: {}
-  finds: { DUD-ASSESSMENT-02: { code: plan_not_linked_to_assessment, since: 2026-09-01 } }
+  finds: { DUD-ASSESSMENT-02: { code: plan_not_linked_to_assessment, since: 2026-09-01, severity: information } }
 - social_worker submitForm: *full
 - team_manager listExceptions: {}
   clears: [DUD-ASSESSMENT-02]

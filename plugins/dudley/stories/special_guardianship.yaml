@@ -16,7 +16,10 @@ steps:
 - social_worker createCareEvent: { kind: review, startedOn: 2026-03-25 }
 - social_worker createCareEvent: { kind: review, startedOn: 2026-05-20 }
 - team_manager listExceptions: {}
-  finds: { DUD-CHECKPOINT-01: sgo_recommendation_missing_at_second_review }
+  finds: { DUD-CHECKPOINT-01: { code: sgo_recommendation_missing_at_second_review, severity: information } }
+- social_worker putCaseFact: { fact: sgoRecommendation, value: false }
+- team_manager listExceptions: {}
+  finds: { DUD-CHECKPOINT-01: { code: sgo_recommendation_missing_at_second_review, severity: warning } }
 - social_worker completeTask: { followUpId: $recommend_at_second_review, completedOn: 2026-05-20 }
 - team_manager listExceptions: {}
   clears: [DUD-CHECKPOINT-01]

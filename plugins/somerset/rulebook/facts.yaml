@@ -5,9 +5,11 @@ codes:
   flags:
     carers_approval_not_confirmed: The carers' approval for a lasting placement is not confirmed
     concerns_not_booked: Concerns about the plan are not booked for panel
+    match_not_approved: The panel has not ratified the long-term match
     form_f_date_not_confirmed: The date of the Form F may be that of other carers
     special_guardianship_not_booked: Special guardianship is not booked for panel before the final court date
   actions:
+    book_placement_move: Book the child's move onto the Permanence Panel
     provide_deferred_information: Provide the information for which the panel deferred
     add_minutes_to_child_file: Add the minutes to the child's file
     add_minutes_to_carer_file: Add the minutes to the carers' file

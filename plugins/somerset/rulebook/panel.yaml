@@ -29,22 +29,6 @@ panels:
     papers: { before: papers_notice }
 
 clauses:
-- id: SOM-ROLE-01
-  at: "3. The Purpose of the Permanence Panel, item 2"
-  topic: role
-  says: Before a looked-after child moves to another placement, the panel decides whether to approve the move.
-  held_in: [requests: { panel: permanence_panel, types: [placement_move] }]
-  values: { request_type: placement_move }
-
-- id: SOM-ROLE-02
-  at: "3. The Purpose of the Permanence Panel, item 3"
-  topic: role
-  says: Every permanent match with foster carers goes to the panel, whether they foster for the council or for an agency.
-  held_in:
-  - requests: { panel: permanence_panel, types: [permanent_fostering_match] }
-  - fact: { fact: provider_type, codes: [in_house, ifa] }
-  values: { request_type: permanent_fostering_match, provider_types: [in_house, ifa] }
-
 - id: SOM-ROLE-03
   at: "3. The Purpose of the Permanence Panel, item 4"
   topic: role

@@ -193,14 +193,17 @@ on_both_databases!(
         assert_eq!(life.found("ENG-REVIEW-01", TODAY).await, "certain");
     }
 
-    async fn the_review_of_an_earlier_plan_starts_no_clock_for_adoption(database: &TestDatabase) {
+    async fn the_clock_for_adoption_starts_with_its_plan_and_not_an_earlier_review(
+        database: &TestDatabase,
+    ) {
         let day = Day::at(database, "east-riding", NOW).await;
         let life = Life::new(&day, "2020-04-02").await;
         life.episode("2026-01-05", None, "S C1 U6").await;
         life.add("permanence_plan", "2026-04-22", json!({ "option": "return_home" })).await;
         life.set("endorsingReviewOn", json!("2026-04-22")).await;
         life.add("permanence_plan", "2027-01-05", json!({ "option": "adoption" })).await;
-        assert_ne!(life.found("ERY-DEADLINE-04", TODAY).await, "certain");
+        assert_ne!(life.found("ERY-DEADLINE-04", "2027-03-05").await, "certain");
+        assert_eq!(life.found("ERY-DEADLINE-04", "2027-03-06").await, "certain");
         life.user.fact(&life.case, "endorsingReviewOn", "2027-01-05").if_match("*").ok().await;
         assert_eq!(life.found("ERY-DEADLINE-04", TODAY).await, "certain");
     }

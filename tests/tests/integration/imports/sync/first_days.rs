@@ -169,7 +169,7 @@ async fn a_final_order_ends_proceedings_that_were_extended() {
 }
 
 #[tokio::test]
-async fn east_riding_asks_for_consultation_only_on_a_new_plan() {
+async fn east_riding_asks_for_its_own_paper_only_on_a_new_plan() {
     let pilot = start("east-riding").await;
     let life = |reference: &str, plans: &[Value]| {
         let reviews = ["2019-03-20", "2019-06-10", "2026-08-24"].map(held);
@@ -192,9 +192,23 @@ async fn east_riding_asks_for_consultation_only_on_a_new_plan() {
     assert_eq!(pilot.codes("overdue", "SETTLED").await, NONE);
     assert_eq!(pilot.codes("overdue", "RENEWED").await, NONE);
     let codes = pilot.codes("overdue", "CHANGED").await;
+    assert!(codes.contains(&"adoption_referral_form_missing".to_owned()), "{codes:?}");
     for code in ["consultation_incomplete", "adoption_team_not_consulted"] {
-        assert!(codes.contains(&code.to_owned()), "{codes:?}");
+        assert!(!codes.contains(&code.to_owned()), "{codes:?}");
     }
+}
+
+#[tokio::test]
+async fn an_assessment_is_overdue_only_if_the_sync_has_every_assessment() {
+    let pilot = start("east-riding").await;
+    pilot.move_to("2026-11-02");
+    let children = [with("WREN", &[stay(FIRST_DAY, "S C1 U6"), held("2026-09-21")])];
+    pilot.sync(&children).await;
+    assert_eq!(pilot.codes("overdue", "WREN").await, NONE);
+    assert_eq!(pilot.codes("missing_data", "WREN").await, NONE);
+    let kinds = ["review", "permanence_plan", "assessment"];
+    pilot.post(json!({ "cases": children, "completeKinds": kinds })).await;
+    assert_eq!(pilot.codes("overdue", "WREN").await, ["single_assessment_overdue"]);
 }
 
 fn waiting(matched_on: Option<&str>) -> Value {

@@ -1,5 +1,6 @@
 //! A plan that begins or changes between two extracts has a day. The council's first day is 5 January 2026.
 
+mod councils;
 mod dates;
 mod rules;
 
@@ -28,6 +29,8 @@ struct Pilot {
     /// The day on which Wren came into care, or is to come.
     entered_on: &'static str,
     placement: &'static str,
+    /// The first day and the code of Wren's next placement, and whether it is with other carers.
+    next_placement: Option<(&'static str, &'static str, bool)>,
     /// Wren's further reviews.
     reviews: Vec<&'static str>,
     is_complete: bool,
@@ -53,6 +56,7 @@ impl Pilot {
             clock,
             entered_on: "2023-03-06",
             placement: "U6",
+            next_placement: None,
             reviews: Vec::new(),
             is_complete: true,
         }
@@ -85,9 +89,15 @@ impl Pilot {
         for (id, since, plan) in children.filter(|it| it.1 <= day) {
             let [person, episodes, statuses, placements, reviews, plans] = &mut tables;
             person.1.push(format!("{id},F,2016-04-09"));
-            episodes.1.push(format!("{id},c{id},{since},S,"));
+            let next = self.next_placement.filter(|(on, ..)| id == "WREN" && *on <= day);
+            let until = next.map_or("", |(on, ..)| on);
+            episodes.1.push(format!("{id},c{id},{since},S,{until}"));
             statuses.1.push(format!("{id},C2,{since},"));
-            placements.1.push(format!("c{id},{},{since},", self.placement));
+            placements.1.push(format!("c{id},{},{since},{until}", self.placement));
+            if let Some((on, code, is_move)) = next {
+                episodes.1.push(format!("{id},c{id},{on},{},", if is_move { "P" } else { "T" }));
+                placements.1.push(format!("c{id},{code},{on},"));
+            }
             let further = self.reviews.iter().filter(|_| id == "WREN");
             let held = ["2023-03-24", "2023-06-16", "2025-12-15"].iter().chain(further);
             reviews.1.extend(

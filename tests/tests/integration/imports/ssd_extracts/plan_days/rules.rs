@@ -235,10 +235,7 @@ async fn a_plan_of_the_tables_can_be_entered_again_after_its_assessment() {
     let row = Some(("2026-02-02", FOSTERING));
     pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
     pilot.night("2026-02-23", row).await;
-    assert_eq!(
-        pilot.reason("overdue", "DUD-ASSESSMENT-02").await.unwrap()["step"]["kind"],
-        "submit_form"
-    );
+    assert_eq!(pilot.listed("DUD-ASSESSMENT-02").await, None);
     let form = json!({ "form": "permanence_assessment", "content": { "assessmentOn": "2026-02-20", "basisOfPlan": true, "elements": [] } });
     let path = format!("/cases/{}/form-submissions", pilot.case_id().await);
     pilot.post(Role::PanelAdministrator, &path, form).await.expect(201);
