@@ -41,6 +41,9 @@ const HISTORIES: [History; 10] = {
     ]
 };
 
+/// The places of the histories that break no limit of the law. Long-term fostering is the most frequent.
+const IN_TIME: [usize; 6] = [6, 0, 6, 9, 8, 5];
+
 #[derive(Clone)]
 pub struct Child {
     pub reference: String,
@@ -88,12 +91,27 @@ impl Child {
         child
     }
 
+    /// One of those whose lives give the lists work.
     pub fn with_history(number: usize, random: &mut Random) -> Self {
-        let (age, months, turns) = HISTORIES[number % HISTORIES.len()];
+        Self::with(HISTORIES[number % HISTORIES.len()], true, number, random)
+    }
+
+    /// One of the majority, who have had their reviews and their plan in time.
+    pub fn in_time(number: usize, random: &mut Random) -> Self {
+        Self::with(HISTORIES[IN_TIME[number % IN_TIME.len()]], false, number, random)
+    }
+
+    fn with(
+        (age, months, turns): History,
+        may_miss_review: bool,
+        number: usize,
+        random: &mut Random,
+    ) -> Self {
         let entered = FIRST_DAY - Months::new(months) - Days::new(random.below(28) as u64);
         let mut child = Self::new(number, age, random);
         // Every third child has missed the latest review.
-        let last = FIRST_DAY - Days::new(if random.below(3) == 0 { 120 } else { 7 });
+        let last =
+            FIRST_DAY - Days::new(if may_miss_review && random.below(3) == 0 { 120 } else { 7 });
         let reviews = (0..).map(|count| entered + Days::new(18 + 85 * count));
         let mut all: Vec<(NaiveDate, Turn)> =
             reviews.take_while(|day| *day < last).map(|day| (day, Turn::Review)).collect();

@@ -11,7 +11,6 @@ use serde_json::{Map, Value, json};
 use super::complete::{REVIEWS_KNOWN_TO, Source, is_listed_without_plan};
 use super::sheet::Sheet;
 use crate::care_history::kinds::CareEventKind;
-use crate::imported::is_imported;
 use crate::syncs::is_quiet;
 
 /// About when the second review is due, and with it the plan.
@@ -46,9 +45,6 @@ impl Sheet<'_> {
             }
             Source::Sync | Source::Files => self.child.first_stored_on(),
         };
-        // A step that was missed while the child was only in files is still missed after a sync or staff have taken over.
-        let in_files_from = first_day.filter(|_| is_imported(&self.child.case));
-        let steps_from = steps_from.map(|own| in_files_from.map_or(own, |on| on.min(own)));
         members.insert(camel(fact::STEPS_UNKNOWN_UNTIL), json!(steps_from));
         if complete.episodes.source == Source::Files {
             return;

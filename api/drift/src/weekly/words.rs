@@ -178,6 +178,10 @@ impl Weekly {
             };
             format!("{}{rest}{}", first.to_lowercase(), clauses.unwrap_or_default())
         });
-        facts.chain(self.unseen().into_iter().map(str::to_owned)).unique().collect()
+        let facts: Vec<String> = facts.collect();
+        // A fact can have the same words, and then names its clauses too.
+        let is_new = |words: &&str| !facts.iter().any(|it| it.starts_with(words));
+        let unseen: Vec<&str> = self.unseen().into_iter().filter(is_new).collect();
+        facts.into_iter().chain(unseen.into_iter().map(str::to_owned)).unique().collect()
     }
 }

@@ -58,7 +58,9 @@ pub fn run(
         let mut pilot =
             Pilot::start(council, Some(rules), system, Random::of(seed), on_postgres).await;
         pilot.dropping.is_off = true;
-        let mut lives = Lives::invent(setup.children.into(), &mut random);
+        let mut lives = Lives::invent((setup.children / 3).into(), &mut random);
+        let others = lives.children.len()..setup.children.into();
+        lives.children.extend(others.map(|number| Child::in_time(number, &mut random)));
         lives.changes_plans_once = true;
         let mut run = ByTables { setup, pilot, lives, random, figures: Figures::default() };
         if let Err(fault) = Box::pin(run.play(weeks)).await {

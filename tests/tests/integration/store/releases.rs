@@ -239,7 +239,9 @@ fn remove_corrections(found: &mut Vec<String>, release: &Release) {
 }
 
 async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
-    let app = upgraded(database, release, kind).await;
+    let app = upgraded(database.clone(), release, kind).await;
+    // The migration stores the real day, which is long after this server's clock. `releases_pilot.rs` checks that day.
+    database.run("DELETE FROM first_days").await;
     let token = reader(&app, release);
     let get = async |path: &str| read(&app, &token, path).await;
     let mut answers = releases::responses(&format!("{}.{kind}", release.commit));

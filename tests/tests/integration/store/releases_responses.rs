@@ -90,7 +90,8 @@ pub(super) fn without_seal(path: &str, then: &mut Value, now: &mut Value, case: 
 
 /// Gives a response of 1.4.0 today's words. A grant for an unknown person no longer has a warning.
 pub(super) fn reword(then: &mut Value) {
-    const REWORDED: [(&str, &str); 2] = [
+    const REWORDED: [(&str, &str); 3] = [
+        (" Or set the day from which the council's own steps are tracked.", ""),
         (
             "Check the protections that the server has put back",
             "Check the restrictions and holds after a restore",

@@ -27,7 +27,8 @@ on_both_databases!(
         let (app, set_day) = server(database).await;
         let mut child = child(1);
         child["careEvents"] = json!([episode("1", "2026-02-25")]);
-        sync(&app, &child).await;
+        let night = json!({ "cases": [child], "completeKinds": ["review"] });
+        send(&app, night.clone()).await;
         set_day("2026-04-20");
         let list = async || {
             let page = head(&app).get("/overdue-children").ok().await;
@@ -36,7 +37,7 @@ on_both_databases!(
         assert_eq!(list().await, json!([0, "2026-02-25"]));
         assert_eq!(head(&app).all("/overdue-children?fact=recordsKnownTo").await.len(), 1);
         let before = feed_length(&app).await;
-        assert_eq!(sync(&app, &child).await["status"], "unchanged");
+        assert_eq!(send(&app, night).await[0]["status"], "unchanged");
         assert_eq!(feed_length(&app).await, before);
         assert_eq!(list().await, json!([1, "2026-04-20"]));
     }

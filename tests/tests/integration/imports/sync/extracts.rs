@@ -119,7 +119,10 @@ on_both_databases!(
         let (app, set_day) = server(database).await;
         let made = extract(&app, "lcs", child(1), "2026-02-25").await;
         set_day("2026-04-15");
-        extract(&app, "mosaic", with_events(&[episode("A", "2025-10-01")]), "2026-04-15").await;
+        let child = with_events(&[episode("A", "2025-10-01")]);
+        let body =
+            json!({ "cases": [child], "extractedOn": "2026-04-15", "completeKinds": ["review"] });
+        system(&app).post("/external/mosaic/cases", body).ok().await;
         assert_eq!(
             overdue_reviews(&app, &made["caseId"]).await,
             ["statutory_first_review_overdue"]

@@ -109,13 +109,15 @@ on_both_databases!(
 );
 
 #[tokio::test]
-async fn a_sync_keeps_the_rows_of_the_files_and_its_own_children_begin_with_it() {
+async fn a_synced_child_is_checked_from_their_first_sync() {
     let database = TestDatabase::sqlite();
     Server::on(&database, "2026-02-02", &[]).await.import(false).await;
-    let later = Server::on(&database, "2026-04-01", &[]).await;
-    let children =
-        [("JANUARY", "2026-01-01"), ("FEBRUARY", "2026-01-22"), ("SYNCED", "2026-01-22")];
+    // The hearings are due on 19 February and 20 March.
+    let children = [("EARLIER", "2026-01-22"), ("LATER", "2026-02-20")];
     let cases = children.map(|(name, since)| with(name, &[stay(since, "S C2 U6")]));
-    later.system().post("/external/lcs/cases", json!({ "cases": cases })).ok().await;
-    assert_eq!(later.late().await, ["FEBRUARY"]);
+    for day in ["2026-03-02", "2026-04-01"] {
+        let system = Server::on(&database, day, &[]).await;
+        system.system().post("/external/lcs/cases", json!({ "cases": cases })).ok().await;
+    }
+    assert_eq!(Server::on(&database, "2026-04-01", &[]).await.late().await, ["LATER"]);
 }
