@@ -10,7 +10,7 @@ use rcgen::{CertificateParams, KeyPair};
 use serde_json::json;
 use tempfile::TempDir;
 
-use super::sqlcmd::{self, TABLES, fill_tables};
+use super::sqlcmd::{self, TABLES, days_ago, fill_tables};
 use crate::program::faults::postgres_cluster::Cluster;
 use crate::support::{Process, text, wait_until};
 
@@ -21,6 +21,8 @@ const QUERY: &str =
 struct Pilot {
     home: TempDir,
     folders: String,
+    /// The day on which the plans begin.
+    first_day: String,
     server: Option<Process>,
 }
 
@@ -34,17 +36,18 @@ impl Pilot {
         let folders = format!(
             "[{{ council = 'derby', path = {path:?}, complete = true, store_names = true, keep_files = false, keep_days = 30 }}]"
         );
-        let mut pilot = Self { home, folders, server: None };
+        let mut pilot = Self { home, folders, first_day: days_ago(260).to_string(), server: None };
         pilot.restrict(&["7002"]);
         pilot.configure(&format!("{LOGIN}{QUERY}"));
         pilot.server = Some(Process::start(pilot.home.path(), &pilot.settings()));
         pilot
     }
 
-    fn settings(&self) -> [(&str, &str); 2] {
+    fn settings(&self) -> [(&str, &str); 3] {
         [
             ("PERMANENCE__IMPORTS__FOLDERS", &self.folders),
             ("PERMANENCE__IMPORTS__LOOK_EVERY_SECONDS", "1"),
+            ("PERMANENCE__COUNCILS__DERBY__STEPS_TRACKED_FROM", &self.first_day),
         ]
     }
 

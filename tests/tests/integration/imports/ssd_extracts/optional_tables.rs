@@ -147,6 +147,12 @@ impl Council {
         references(found.iter())
     }
 
+    async fn assert_ash_has_no_sibling(&self) {
+        assert_eq!(self.asked().await, [""; 0]);
+        assert_eq!(self.fact("ASH", "livedWithSiblingOn").await, None);
+        assert!(self.fact("ASH", "siblingGroupId").await.is_some());
+    }
+
     async fn siblings(&self, role: Role, reference: &str) -> Vec<String> {
         let id = self.path(reference).await.replace("/cases/", "");
         let path = format!("/overdue-children?list=in_care&siblingOf={id}");
@@ -205,6 +211,7 @@ on_both_databases!(
         for alone in ["JO", "PIP", "OLD"] {
             assert_eq!(council.siblings(Role::HeadOfService, alone).await, [""; 0], "{alone}");
         }
+        assert_eq!(council.fact("ASH", "livedWithSiblingOn").await, Some(json!("2025-10-06")));
         assert_eq!(council.fact("GONE", "siblingGroupId").await, None);
         assert_eq!(council.asked().await, [""; 0]);
 
@@ -263,10 +270,7 @@ async fn a_restricted_child_leaves_no_trace_in_a_siblings_case() {
     let council = Council::start(&TestDatabase::sqlite(), "bradford").await;
     council.send(&listed(families().moved("IVY"), "IVY"), 3, true).await;
     assert_eq!(council.siblings(Role::PanelAdministrator, "ASH").await, [""; 0]);
-    assert_eq!(council.siblings(Role::HeadOfService, "ASH").await, ["IVY"]);
-    assert_eq!(council.asked().await, ["IVY"]);
-    let ivy = council.path("IVY").await;
-    council.get(Role::PanelAdministrator, &ivy).await.expect(404);
+    council.assert_ash_has_no_sibling().await;
 
     // The same if a person restricts the case, or if it waits for a good list.
     let council = Council::start(&TestDatabase::sqlite(), "bradford").await;
@@ -275,12 +279,23 @@ async fn a_restricted_child_leaves_no_trace_in_a_siblings_case() {
     let body = json!({ "restricted": true, "reason": "A relative works here." });
     council.put(Role::HeadOfService, &path, body).if_match("*").await.expect(200);
     council.send(&families().moved("IVY"), 3, true).await;
-    assert_eq!(council.asked().await, ["IVY"]);
+    council.assert_ash_has_no_sibling().await;
 
     let council = Council::start(&TestDatabase::sqlite(), "bradford").await;
     council.send(&listed(families().without(&["IVY"]), "OLD"), 1, true).await;
     council.send(&families().moved("IVY"), 3, true).await;
-    assert_eq!(council.asked().await, ["IVY"]);
+    council.assert_ash_has_no_sibling().await;
+}
+
+#[tokio::test]
+async fn rules_read_each_assessment_as_a_care_event() {
+    let council = Council::start(&TestDatabase::sqlite(), "bradford").await;
+    council.send(&children().assessed(&ASSESSED), 10, true).await;
+    let both = json!([
+        { "startedOn": "2025-10-06", "completedOn": "2025-11-10" },
+        { "startedOn": "2026-01-05", "completedOn": "2026-02-16" },
+    ]);
+    assert_eq!(council.fact("ASH", "assessments").await, Some(both));
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
-use chrono::{Days, Utc};
+use chrono::{Days, NaiveDate, Utc};
 
 /// A fake `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
 const SQLCMD: &str = r#"#!/bin/bash
@@ -68,13 +68,15 @@ pub(super) const TABLES: [(&str, &str, &[&str]); 10] = [
     ),
 ];
 
-/// Writes the tables of four children as `sqlcmd` prints them. Only the first `planned` children have a plan.
 #[expect(clippy::disallowed_methods, reason = "the script names its folder after the real day")]
+pub(super) fn days_ago(days: u64) -> NaiveDate {
+    Utc::now().date_naive() - Days::new(days)
+}
+
+/// Writes the tables of four children as `sqlcmd` prints them. Only the first `planned` children have a plan.
 pub(super) fn fill_tables(folder: &Path, planned: usize) {
     let cell = |cell: &str| match cell.strip_prefix('@') {
-        Some(ago) => {
-            format!("{} 00:00:00.000", Utc::now().date_naive() - Days::new(ago.parse().unwrap()))
-        }
+        Some(ago) => format!("{} 00:00:00.000", days_ago(ago.parse().unwrap())),
         None => cell.to_owned(),
     };
     for (name, heading, rows) in TABLES {
