@@ -1,30 +1,34 @@
 //! What no finding says about the deadlines of a child: that one has not started, or that a day does not meet it.
 
-use std::collections::BTreeSet;
-
 use chrono::NaiveDate;
 
 use crate::code::{ClauseId, FactName};
 use crate::contract::fact;
 use crate::evaluation::{Capability, Effect, Finding, Question};
+use crate::facts::FactValue;
 use crate::mechanism::{Context, DueDate, Mechanism};
 use crate::rulebook::{Policy, Rule, RuleId};
 
-/// A deadline that depends on one of these is about a part of the children. Any other waits for an event that most children never have.
+/// A deadline that needs a certain value of one of these is about this child. Any other waits for an event that most children never have.
 const SITUATION: [&str; 3] = [fact::OPTION, fact::PLACEMENT_TYPE, fact::LEGAL_STATUS];
 
 /// The deadlines for the child's plan, placement or legal status that have no first day. Each finding lacks the facts that would give one.
 pub fn not_started(policy: &Policy, question: &Question) -> Vec<Finding> {
+    let elsewhere = in_other_situation(question);
     let of_rule = |(rule, due): (&Rule, &DueDate)| {
         let question = policy.with_derived([rule], question);
         let context = Context::new(policy, question.as_of, &question.facts);
         let is_met = due.met_facts().any(|it| {
             !context.days(it).is_empty() || context.facts().boolean(it.as_str()) == Some(true)
         });
+        let is_for_anyone = || {
+            let other = policy.with_derived([rule], &elsewhere);
+            is_open(rule, due, &Context::new(policy, other.as_of, &other.facts))
+        };
         let is_waiting = start(due, &context).is_none()
             && !is_met
             && is_open(rule, due, &context)
-            && is_for_situation(rule, &context);
+            && !is_for_anyone();
         let flag = due.flag.as_ref().filter(|_| is_waiting)?;
         let mut finding = context.labelled(rule, flag, Effect::Flag);
         let starts = due.from.iter().flat_map(|it| policy.dictionary().sources(&it.fact));
@@ -80,9 +84,12 @@ fn is_open(rule: &Rule, due: &DueDate, context: &Context<'_>) -> bool {
         && !context.policy().limit(rule).is_some_and(|it| it.drift_has_ended(rule, context))
 }
 
-fn is_for_situation(rule: &Rule, context: &Context<'_>) -> bool {
-    let mut named = BTreeSet::new();
-    rule.when.iter().chain(&rule.concerns).for_each(|it| it.facts(&mut named));
-    let mut read = named.iter().flat_map(|it| context.policy().dictionary().sources(it));
-    read.any(|it| SITUATION.contains(&it.as_str()) && context.code(it).is_some())
+/// The same child with a plan, a placement and a legal status that no rule names.
+fn in_other_situation(question: &Question) -> Question {
+    let mut other = question.clone();
+    for name in SITUATION.into_iter().filter(|it| question.facts.code(it).is_some()) {
+        let code = FactName::known("named_by_no_rule").to_code();
+        other.facts.insert(FactName::known(name), FactValue::Code(code));
+    }
+    other
 }

@@ -29,6 +29,7 @@ clauses:
     flag: no_adoption_plan
   - id: ANY-ORDER-01
     says: A carer who asks about an order is sent the leaflet within a week.
+    when: { fact: placement_type, is_not: with_parents, recorded: true }
     due: { within: 1 weeks, of: interest_shown_on, met_by: leaflet_sent_on }
     flag: no_leaflet
   - id: ANY-HOME-01

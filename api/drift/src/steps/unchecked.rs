@@ -23,7 +23,13 @@ impl Step {
         };
         let mut records = names().filter_map(|it| Place::of_record(&it, given));
         let place = records.find(is_always_there).or_else(by_name)?;
-        Some(Self::only_at(place, reason, given))
+        match given.remedies.of_reason(reason).filter(|it| !it.sentences.is_empty()) {
+            // Files do not bring all that the case system has, such as the day of a plan.
+            Some(supply) if matches!(place, Place::CaseSystem(_)) => {
+                Some(Self::new(Action::Supply(supply), reason, given))
+            }
+            _ => Some(Self::only_at(place, reason, given)),
+        }
     }
 
     /// Where staff record what the reason's rule asks for.

@@ -24,7 +24,7 @@ pub enum NotCheckedCause {
     NotStarted,
     /// The child's records do not show the facts that it needs.
     NotInRecords,
-    /// It asks for a form that the council keeps in its case system. No one has to copy it.
+    /// It asks for a form or a record that the council keeps in its case system. No one has to copy it.
     InCaseSystem,
     /// It was due before staff began to record such steps here.
     BeforeFirstDay,
@@ -87,7 +87,13 @@ impl NotChecked {
                     && question.facts.date(rulebook::Step::TRACKED_FROM).is_some()
                     && !rulebook::Step::would_be_recorded(&question.facts, it)
             });
-        let forms = found.iter().chain(notes).filter(|it| is_note(it) && it.effect == Effect::Flag);
+        // The rules on plans and routes also give advice as information.
+        let is_about_form = |it: &&Finding| {
+            let reason = Reason::of(&[it], Part::Unknown, sheet.as_of);
+            reason.and_then(|it| Step::to_meet(&it, given)).is_some_and(|it| it.is_form())
+        };
+        let forms = found.iter().chain(notes.filter(is_note).filter(is_about_form));
+        let forms = forms.filter(|it| is_note(it) && it.effect == Effect::Flag);
         let all = (waiting.iter().map(|it| (NotCheckedCause::NotStarted, it)))
             .chain(unknown.into_iter().map(|it| (NotCheckedCause::NotInRecords, it)))
             .chain(forms.map(|it| (NotCheckedCause::InCaseSystem, it)))
@@ -125,9 +131,8 @@ impl NotChecked {
                 (format!("The records do not show {names}."), supply().or_else(meet))
             }
             NotCheckedCause::InCaseSystem => (
-                "The form is not recorded here. If the case system has it, no one needs to copy it."
-                    .to_owned(),
-                Some(meet().into_iter().chain(supply()).find(Step::is_form)?),
+                format!("{} If the case system has it, no one needs to copy it.", finding.message),
+                Some(meet().or_else(supply)?),
             ),
             NotCheckedCause::BeforeFirstDay => {
                 let when = reason.due_on.map(|on| format!(" on {},", long_date(on)));
@@ -156,7 +161,11 @@ impl NotChecked {
             cause: NotCheckedCause::NotInRecords,
             clause: None,
             says: format!("{}{rest}.", first.to_uppercase()),
-            why: "The council's files do not show this.".to_owned(),
+            why: match of_plan {
+                Some(_) => "The council's files do not show the day of this child's plan.",
+                None => "The council's files do not show this.",
+            }
+            .to_owned(),
             step: step.map(|it| NextStep::new(&it, given.policy)),
         })
     }

@@ -1,6 +1,6 @@
 //! A clause that lists no one is named, with its cause and the record that would have it checked.
 
-use permanence_api::auth::Role::{IntegrationClient, SocialWorker};
+use permanence_api::auth::Role::{HeadOfService, IntegrationClient, SocialWorker};
 use serde_json::{Value, json};
 
 use super::{Child, anytown};
@@ -76,6 +76,20 @@ on_both_databases!(
         assert_eq!(causes(&child.overview(&day).await), ["ANY-ADOPTION-02 not_started"]);
     }
 
+    async fn a_form_of_the_case_system_is_named_and_asks_for_nothing(database: &TestDatabase) {
+        let day = Day::at(database, "east-riding", "2026-03-02T09:00:00Z").await;
+        let child = Child::new(&day, "CH-1", "2025-12-01", "U6").await;
+        child.record(&day, "permanence_plan", "2026-02-09", json!({ "option": "adoption" })).await;
+        let overview = child.overview(&day).await;
+        let mut all = overview["notChecked"].as_array().unwrap().iter();
+        let one = all.find(|it| it["step"]["forms"][0]["code"] == "plan_consultation");
+        let one = one.unwrap_or_else(|| panic!("{}", overview["notChecked"]));
+        assert_eq!(one["cause"], "in_case_system");
+        assert!(text(&one["why"]).ends_with("no one needs to copy it."));
+        assert!(!overview["steps"].to_string().contains("plan_consultation"));
+        assert_eq!(overview["endorsementForms"][0]["code"], "review_record");
+    }
+
     async fn what_files_do_not_show_is_named_until_staff_enter_it(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:00:00Z").await;
         let list = "Child Unique ID,Date of Birth,Date Started to be Looked After,Child's Legal Status,\
@@ -84,14 +98,15 @@ on_both_databases!(
             CH1,04/05/2023,03/03/2025,E1,Adoption,03/03/2025,U6,02/02/2026,\n";
         let client = day.by(IntegrationClient);
         client.import_files([json!({ "name": "List 8 2026-03-02.csv", "content": list })]).await;
-        let (head, says) =
-            (day.by(permanence_api::auth::Role::HeadOfService), "Matches with adopters.");
+        let (head, says) = (day.by(HeadOfService), "Matches with adopters.");
         let case = id(&head.find_case("CH1").await);
         let entry = async || {
             let overview = head.get(&format!("/cases/{case}/overview")).ok().await;
             assert_eq!(overview["timeline"]["keptHere"], false);
             overview["notChecked"].as_array().unwrap().iter().find(|it| it["says"] == says).cloned()
         };
+        let overview = head.get(&format!("/cases/{case}/overview")).ok().await;
+        assert!(!overview["notChecked"].to_string().contains("not_started"), "no event of others");
         let one = entry().await.expect("an entry");
         assert_eq!(
             [&one["cause"], &one["step"]["facts"][0]["name"]],
