@@ -36,6 +36,7 @@ import { FillInForm } from "./screens/children/FillInForm";
 import { FindChild } from "./screens/children/FindChild";
 import { History } from "./screens/children/History";
 import { RecordEvent } from "./screens/children/RecordEvent";
+import { RecordMove } from "./screens/children/RecordMove";
 import { Report } from "./screens/children/Report";
 import { SubmittedForm } from "./screens/children/SubmittedForm";
 import { Tracker } from "./screens/children/Tracker";
@@ -101,6 +102,7 @@ export default function App(): ReactElement {
           <Route path="children/:id/fact" element={<EnterFact />} />
           <Route path="children/:id/event" element={<RecordEvent />} />
           <Route path="children/:id/event/:part" element={<CorrectEvent />} />
+          <Route path="children/:id/move" element={<RecordMove />} />
           <Route path="children/:id/form" element={<FillInForm />} />
           <Route path="children/:id/tracker" element={<Tracker />} />
           <Route path="children/:id/task" element={<AgreeAction />} />

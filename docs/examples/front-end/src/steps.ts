@@ -69,6 +69,9 @@ export function wayOfTask({ nextOperation, followUp }: Api["TaskView"]): Way | u
   return way && { ...way, choice: nextOperation === "createBooking" ? details.requestType : undefined };
 }
 
+/** The task about a booking whose carers the child has left. Completing it keeps the booking. */
+export const CHECK_BOOKING = "check_booking_after_move";
+
 const ABOUT_ACCESS = new Set(["give_case_access", "check_case_access", "check_seal", "oversee_restricted_child"]);
 
 /** The page of a task's child. A task about access reaches people from whom the child is hidden. */
@@ -103,6 +106,10 @@ export function wayToAgree({ responsibleRole }: Reason, caseId: string): Way {
   return { to: `/children/${caseId}/task`, name: "Agree an action", choice: responsibleRole };
 }
 
+export function wayToForm({ code, title }: Api["StepForm"], caseId: string): Way {
+  return { to: `/children/${caseId}/form`, name: `Fill in: ${title}`, choice: code };
+}
+
 /** The form that accepts a delay, with these reasons ticked. */
 export function wayToAccept(reasons: Reason[], caseId: string): Way[] {
   const choice = reasons.filter(canBeAccepted).map(keyOf).join(" ");
@@ -124,7 +131,7 @@ function ownWays(step: Step, caseId: string): Way[] {
       // The colleague sees the same row. To accept a delay has its own link.
       return step.operation === "createExceptionReport" ? [] : [{ ...way, choice: step.tracker ?? step.findingCode }];
     case "submit_form":
-      return step.forms.map(({ code, title }) => ({ ...way, name: `Fill in: ${title}`, choice: code }));
+      return step.forms.map((form) => wayToForm(form, caseId));
     case "record_event":
       return events.map((kind) => ({ ...way, name: `Record: ${label("server", kind)}`, choice: kind }));
     case "book":

@@ -253,8 +253,7 @@ describe("the example front end", () => {
     await user.unfold("More actions");
     await user.follow("Record a review, plan or meeting");
     await user.choose("What has happened?", "Permanence plan");
-    await user.follow(name);
-    await user.unfold("What the rules could not check");
+    await user.open("/weekly-list?list=missing_data");
     await user.follow(/^Enter: /);
     await user.page.getByLabel("Note").fill(TYPED);
     const [local, ...others] = await user.page.evaluate(async () => [

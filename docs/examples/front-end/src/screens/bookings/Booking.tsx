@@ -3,11 +3,13 @@ import { Link } from "react-router";
 import { can, label } from "../../api/council";
 import { useBooking } from "../../api/read";
 import { Button } from "../../components/Button";
+import { CarersLeft } from "../../components/CarersLeft";
 import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
 import { Summary } from "../../components/Summary";
 import { TaskRows } from "../../components/TaskRows";
 import { day, joined, nameOf, prose } from "../../format";
+import { CHECK_BOOKING } from "../../steps";
 import { useHearing } from "../item/reads";
 import { LegalAdvice } from "./LegalAdvice";
 import { Papers } from "./Papers";
@@ -20,6 +22,12 @@ export function Booking(): ReactElement {
   const whyNoDecision = notOffered.find(({ operation }) => operation === "recordDecision")?.reason;
   return (
     <Page title="Booking" heading={label("request_types", booking.requestType)} caption={nameOf(booking.child)}>
+      {view.carersLeftOn && (
+        <>
+          <CarersLeft on={view.carersLeftOn} />
+          <TaskRows filter={{ caseId: booking.caseId, bookingId: view.id, code: [CHECK_BOOKING] }} empty="" />
+        </>
+      )}
       <div className="with-side">
         <Summary
           rows={[
@@ -73,7 +81,7 @@ export function Booking(): ReactElement {
           )}
         </ul>
       </div>
-      {!booking.decisionId && <Findings findings={findings} />}
+      {!booking.decisionId && <Findings findings={findings.filter(({ code }) => code !== "booked_carers_left")} />}
       <Recorded view={view} recommendationId={recommendationId} />
       {booking.decisionId && (
         <section>

@@ -4,6 +4,7 @@ import { all, api } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useId, useOverview, usePolicy } from "../../api/read";
 import type { Api } from "../../api/types";
+import { CarersLeft } from "../../components/CarersLeft";
 import { DataDay } from "../../components/DataDay";
 import { Findings } from "../../components/Findings";
 import { Folded } from "../../components/Folded";
@@ -13,9 +14,10 @@ import { Reason } from "../../components/Reason";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
-import { day, joined, nameOf, prose } from "../../format";
+import { count, day, joined, nameOf, prose } from "../../format";
 import { ChildMenu } from "./ChildMenu";
 import { EnteredFacts } from "./EnteredFacts";
+import { NotChecked } from "./NotChecked";
 import { Story } from "./Story";
 
 export function Child(): ReactElement {
@@ -37,7 +39,14 @@ export function Child(): ReactElement {
         <div>
           {child.status !== "closed" && <DataDay asOf={overview.asOf} knownTo={overview.knownTo} />}
           <Story overview={overview} />
+          {overview.bookingsToCheck?.map(({ bookingId, carersLeftOn }) => (
+            <CarersLeft key={bookingId} on={carersLeftOn}>
+              {" "}
+              <Link to={`/bookings/${bookingId}`}>Check the booking</Link>
+            </CarersLeft>
+          ))}
           {steps && <Steps overview={overview} steps={steps} />}
+          <NotChecked caseId={caseId} all={overview.notChecked ?? []} />
         </div>
         <ChildMenu child={child} />
       </div>
@@ -133,17 +142,27 @@ function Steps({ overview, steps }: { overview: Api["CaseOverview"]; steps: Api[
   const shown = ({ reason, furtherReasons }: Api["ChildStep"], index: number): ReactElement => (
     <Reason key={index} caseId={overview.id} reason={reason} sharing={furtherReasons} canAgree={canAgree} />
   );
-  const urgent = steps.filter(({ needsAction }) => needsAction);
-  const unchecked = steps.filter(({ needsAction, reason }) => !needsAction && reason.list !== "accepted");
-  const notes = (overview.exceptions ?? []).filter(({ step }) => !step).map(({ finding }) => finding);
+  const notChecked = overview.notChecked ?? [];
+  // The other steps, and some findings, are under "What was not checked".
+  const listed = steps.filter(({ needsAction, reason }) => needsAction || reason.list === "accepted");
+  const notes = (overview.exceptions ?? [])
+    .filter(({ step, finding }) => !step && !notChecked.some(({ clause }) => clause === finding.clauses[0]))
+    .map(({ finding }) => finding);
+  const hasNoStep = !steps.some(({ needsAction }) => needsAction);
   return (
     <section>
       <h2>What needs action</h2>
-      {urgent.length === 0 && <p>Nothing needs action now.</p>}
-      {steps.filter((step) => !unchecked.includes(step)).map(shown)}
-      {unchecked.length + notes.length > 0 && (
-        <Folded title="What the rules could not check, and other notes" className="further">
-          {unchecked.map(shown)}
+      {hasNoStep && (
+        <p>
+          {notChecked.length > 0
+            ? `Nothing in what was checked. But ${count(notChecked.length, "rule was", "rules were")} not checked: see below.`
+            : "Nothing is overdue or due soon."}
+          {!!overview.tasks?.length && " The child has open tasks."}
+        </p>
+      )}
+      {listed.map(shown)}
+      {notes.length > 0 && (
+        <Folded title="Other notes" className="further">
           <Findings findings={notes} />
         </Folded>
       )}

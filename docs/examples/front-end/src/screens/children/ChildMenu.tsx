@@ -10,6 +10,7 @@ import { Siblings } from "./Siblings";
 
 const RARE = [
   ["createCareEvent", "event", "Record a review, plan or meeting"],
+  ["createCareEvent", "move", "Record a move or a breakdown"],
   ["putCaseFact", "fact", "Enter a fact"],
   ["submitForm", "form", "Fill in a form"],
   ["createExceptionReport", "report", "Write an exception report"],
@@ -23,7 +24,10 @@ const RARE = [
 /** Who works with the child, and what the user can do. */
 export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
   const { id, team, people, operations } = child;
-  const rare = RARE.filter(([operation]) => operations.includes(operation));
+  // A reviewing officer records only reviews.
+  const rare = RARE.filter(
+    ([operation, to]) => operations.includes(operation) && (to !== "move" || can("cases.write")),
+  );
   return (
     <div className="side">
       <div className="govuk-button-group">

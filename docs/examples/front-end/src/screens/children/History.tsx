@@ -1,14 +1,15 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { can, label } from "../../api/council";
-import { useId, useRead } from "../../api/read";
+import { useId, useOverview, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { day, joined, prose } from "../../format";
 import { ChildPage } from "./ChildPage";
 import { RECORDED_KINDS } from "./events";
+import { kindOfMove, reasonOfMove, routeOfMove } from "./moves";
 
 type Entry = Api["TimelineEntryView"];
 
@@ -26,6 +27,19 @@ export function History(): ReactElement {
         : [],
     ]),
   );
+
+  const { moves, keptHere } = useOverview().timeline;
+  const isEpisode = ({ code, subjectId }: Entry): boolean =>
+    code === "episode" && events.find(({ id }) => id === subjectId)?.counts !== false;
+  const moveOf = (entry: Entry): Api["CareMove"] | undefined =>
+    moves.find(({ movedOn }) => isEpisode(entry) && entry.dayOn === movedOn);
+  // A list of Annex A shows a move without an episode.
+  const listed = moves
+    .filter((move) => !entries.some((entry) => moveOf(entry) === move))
+    .map(({ movedOn }): Entry => {
+      return { kind: "care_event", code: "episode", dayOn: movedOn, untilOn: null, subjectId: "", status: null };
+    });
+  const rows = [...entries, ...listed].toSorted((one, other) => one.dayOn.localeCompare(other.dayOn)).toReversed();
 
   function describe({ kind, code, status, subjectId }: Entry): string {
     if (kind === "import") return "Records imported";
@@ -45,17 +59,31 @@ export function History(): ReactElement {
   return (
     <ChildPage title="History">
       {can("cases.write") && <p>To correct a record, such as the date of a review, open it.</p>}
+      {can("cases.write") && moves.length > 0 && (
+        <p>
+          {keptHere ? (
+            <Link to={`/children/${path.caseId}/move`}>Correct the last move</Link>
+          ) : (
+            "Correct a move in your case system."
+          )}
+        </p>
+      )}
       {!can("cases.write") && RECORDED_KINDS.length > 0 && (
         <p>To correct a review, ask the child's social worker or manager.</p>
       )}
       <Table
-        rows={entries.toReversed()}
+        rows={rows}
         empty="Nothing is recorded yet."
         columns={{
           Date: ({ kind, dayOn, untilOn }) =>
             joined([day(dayOn), untilOn !== dayOn && kind !== "follow_up" && day(untilOn)], " to "),
           What: (entry) =>
-            entry.kind === "care_event" && can("cases.write") && RECORDED_KINDS.includes(entry.code) ? (
+            moveOf(entry) ? (
+              <Move
+                move={moveOf(entry)}
+                legalStatus={events.find(({ id }) => id === entry.subjectId)?.details.legalStatus}
+              />
+            ) : entry.kind === "care_event" && can("cases.write") && RECORDED_KINDS.includes(entry.code) ? (
               <Link to={`/children/${path.caseId}/event/${entry.subjectId}`}>{describe(entry)}</Link>
             ) : tasks.some(({ id }) => id === entry.subjectId) ? (
               <Link to={`/follow-ups/${entry.subjectId}`}>{describe(entry)}</Link>
@@ -68,5 +96,15 @@ export function History(): ReactElement {
         }}
       />
     </ChildPage>
+  );
+}
+
+function Move({ move, legalStatus }: { move?: Api["CareMove"]; legalStatus?: string | null }): ReactNode {
+  if (!move) return null;
+  return (
+    <>
+      <strong>{kindOfMove(move)}</strong> · {reasonOfMove(move)}
+      <span className="quiet">{joined([routeOfMove(move), label("ssda903_legal_status", legalStatus)], " · ")}</span>
+    </>
   );
 }

@@ -29,8 +29,9 @@ export function RecordEvent(): ReactElement {
   return (
     <ChildPage title="Record a review, plan or meeting" operation="createCareEvent">
       <p className="narrow">
-        If your case system keeps reviews, plans, placements and legal statuses, record them there, unless a next step
-        has sent you here. To correct an earlier record, open it in <Link to={`${to}/history`}>the history</Link>.
+        If your case system keeps reviews and plans, record them there, unless a next step has sent you here.{" "}
+        <Link to={`${to}/move`}>A move or a breakdown</Link> has its own page. To correct an earlier record, open it in{" "}
+        <Link to={`${to}/history`}>the history</Link>.
       </p>
       <Choice title="What has happened?" choices={choices("server", RECORDED_KINDS)} empty="">
         {(kind) => form(kind as Api["CareEventKind"])}

@@ -1,7 +1,11 @@
-import type { ReactElement } from "react";
-import { label } from "../../api/council";
+import type { ReactElement, ReactNode } from "react";
+import { Link } from "react-router";
+import { can, label } from "../../api/council";
 import type { Api } from "../../api/types";
+import { WayLink } from "../../components/WayLink";
 import { day, joined } from "../../format";
+import { wayToForm } from "../../steps";
+import { kindOfMove, reasonOfMove } from "./moves";
 
 type Kind = Api["PictureSpan"]["kind"];
 
@@ -28,12 +32,27 @@ export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactEle
   const care = timeline.timesInCare.at(-1);
   const episode = care?.episodes.at(-1);
   const lastReview = overview.lastReviewOn ?? care?.reviews.at(-1);
-  const facts: [title: string, value: string | false | null | undefined, note?: string | false | null][] = [
+  const { nextReviewDueOn, earlierReviewDueOn } = overview;
+  const reviewDueOn = earlierReviewDueOn ?? nextReviewDueOn;
+  const moves = timeline.moves.filter(({ movedOn }) => care && movedOn >= care.startedOn);
+  const [move, loss] = [moves.at(-1), moves.findLast(({ isLossOfHome }) => isLossOfHome)];
+  const endorsements = child.operations.includes("submitForm") ? overview.endorsementForms : [];
+  const facts: [title: string, value: string | false | null | undefined, ...notes: ReactNode[]][] = [
     ["Stage", label("stages", stage), stageSince && `Since ${day(stageSince)}`],
-    ["Plan", planLabel ?? label("options", care?.plans.findLast(({ endedOn }) => !endedOn)?.code)],
+    [
+      "Plan",
+      planLabel ?? label("options", care?.plans.findLast(({ endedOn }) => !endedOn)?.code),
+      ...endorsements.map((form) => (
+        <WayLink
+          key={form.code}
+          way={{ ...wayToForm(form, child.id), name: `Record its endorsement: ${form.title}` }}
+        />
+      )),
+    ],
     [
       "Next review",
-      overview.nextReviewDueOn ? `Due by ${day(overview.nextReviewDueOn)}` : (stage ?? lastReview) && "Not known",
+      reviewDueOn ? `Due by ${day(reviewDueOn)}` : (stage ?? lastReview) && "Not known",
+      earlierReviewDueOn && nextReviewDueOn && `Brought forward from ${day(nextReviewDueOn)}`,
       lastReview && `Last held ${day(lastReview)}`,
     ],
     [
@@ -42,7 +61,23 @@ export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactEle
       waitingFor && `Waiting for a permanent home: ${waitingFor}`,
     ],
     ["Legal status", label("ssda903_legal_status", episode?.legalStatus)],
-    ["Placement", label("ssda903_placement", episode?.placement)],
+    [
+      "Placement",
+      label("ssda903_placement", episode?.placement),
+      !care?.endedOn &&
+        (!timeline.keptHere ? (
+          "Moves are recorded in your case system"
+        ) : can("cases.write") ? (
+          <Link key="move" to="move">
+            Record a move
+          </Link>
+        ) : (
+          "Moves are recorded here"
+        )),
+    ],
+    ...[...new Set([move, loss])].flatMap((one): [string, string, string][] =>
+      one ? [[kindOfMove(one), day(one.movedOn), reasonOfMove(one)]] : [],
+    ),
   ];
   return (
     <>
@@ -50,12 +85,16 @@ export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactEle
       <dl className="story">
         {facts
           .filter(([, value]) => value)
-          .map(([title, value, note]) => (
+          .map(([title, value, ...notes]) => (
             <div key={title}>
               <dt>{title}</dt>
               <dd>
                 <strong>{value}</strong>
-                <span className="quiet">{note}</span>
+                {notes.filter(Boolean).map((note, index) => (
+                  <span className="quiet" key={index}>
+                    {note}
+                  </span>
+                ))}
               </dd>
             </div>
           ))}

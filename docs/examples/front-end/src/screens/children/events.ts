@@ -13,7 +13,7 @@ function event(title: string, details: Fields<Details>, required: (keyof Details
   );
 }
 
-/** The events that staff record here. Episodes of care come from the case system. */
+/** The events that staff record here. A move, which is two episodes of care, has its own screen. */
 export const EVENTS: Record<string, Schema> = {
   review: event("Date of the review", {}),
   permanence_plan: event(

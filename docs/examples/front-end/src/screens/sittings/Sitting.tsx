@@ -149,7 +149,14 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
               {entry.number}. {nameOf(entry)}
             </Link>
           ),
-          Request: ({ requestType, slotStartTime }) => joined([slotStartTime, label("request_types", requestType)]),
+          Request: ({ requestType, slotStartTime, carersLeftOn }) => (
+            <>
+              {joined([slotStartTime, label("request_types", requestType)])}
+              {carersLeftOn && (
+                <span className="quiet late">Check this booking: the child moved on {day(carersLeftOn)}</span>
+              )}
+            </>
+          ),
           Papers: ({ bookingId, outcome, papers }) =>
             outcome ? (
               count(new Set(papers).size, "paper")

@@ -15,7 +15,7 @@ import { WayLink } from "../../components/WayLink";
 import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf } from "../../forms/schema";
-import { hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
+import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
 import { ToApprove } from "../bookings/Papers";
 import { ReportRows, useReports } from "../week/Reports";
 
@@ -60,6 +60,9 @@ export function Task(): ReactElement {
         </Button>
         <Button to="/access/restricted" when={RESTRICTION_TASKS.includes(facts.code) && can("access.manage")}>
           See the restricted cases
+        </Button>
+        <Button to={`/bookings/${bookingId}/take-off`} when={isToDo && facts.code === CHECK_BOOKING} isMain>
+          Withdraw the booking
         </Button>
         <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
@@ -138,6 +141,12 @@ function wordsFor({ kind, code, caseId }: Api["FollowUpView"]): Record<"heading"
       heading: "When you have posted the letter",
       button: "Mark as sent",
       message: "The letter is recorded as sent.",
+    };
+  if (code === CHECK_BOOKING)
+    return {
+      heading: "If the panel should still hear it",
+      button: "Keep the booking",
+      message: "The booking is kept.",
     };
   if (kind === "record" && code === "minutes" && !caseId) {
     return {

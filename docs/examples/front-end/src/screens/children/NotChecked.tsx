@@ -1,0 +1,57 @@
+import type { ReactElement, ReactNode } from "react";
+import type { Api } from "../../api/types";
+import { Folded } from "../../components/Folded";
+import { WayLink } from "../../components/WayLink";
+import { prose } from "../../format";
+import { waysOfStep } from "../../steps";
+
+type One = Api["NotChecked"];
+
+/** A time limit that has not started can hide a delay of today, so only the other causes are folded away. */
+const FOLDED = {
+  not_in_records: "The records do not show it",
+  in_case_system: "Only your case system has it",
+  before_first_day: "Due before staff began to record steps here",
+} satisfies Record<Exclude<One["cause"], "not_started">, string>;
+
+const titleOf = ({ cause }: One): string =>
+  cause === "not_started" ? "" : ((FOLDED as Record<string, string>)[cause] ?? FOLDED.not_in_records);
+
+/** The rules that apply to the child and cannot put them on a list, and what would have each checked. */
+export function NotChecked({ caseId, all }: { caseId: string; all: One[] }): ReactNode {
+  if (all.length === 0) return null;
+  const shown = (one: One, index: number): ReactElement => <Rule key={index} caseId={caseId} one={one} />;
+  return (
+    <section>
+      <h2>What was not checked</h2>
+      <p className="quiet">These rules apply to the child, but give no reminder and put the child on no list.</p>
+      {[...Map.groupBy(all, titleOf)].map(([title, own]) =>
+        title ? (
+          <Folded key={title} title={`${title} (${own.length})`} className="further">
+            {title === FOLDED.before_first_day && <p>No one has to record these. If one was never done, do it now.</p>}
+            {own.map(shown)}
+          </Folded>
+        ) : (
+          own.map(shown)
+        ),
+      )}
+    </section>
+  );
+}
+
+function Rule({ caseId, one: { says, why, step } }: { caseId: string; one: One }): ReactElement {
+  const ways = step ? waysOfStep(step, caseId) : [];
+  return (
+    <div className="reason">
+      <p>{says}</p>
+      <p className="quiet">
+        {prose(why)} {ways.length === 0 && step && prose(step.text)}
+      </p>
+      <div className="inline">
+        {ways.map((way) => (
+          <WayLink key={way.name} way={way} />
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,143 @@
+// A child's page says what was not checked, and staff record a breakdown, which puts a booking in doubt.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, beforeEach, test } from "node:test";
+import { inspect } from "./support/inspect.js";
+import { startStage } from "./support/stage.js";
+
+/** @typedef {import("./support/user.js").User} User */
+
+const WORKER = "social_worker";
+const folder = process.env.PICTURES;
+
+const stage = await startStage("east-riding");
+after(() => stage.stop());
+beforeEach(() => stage.reset());
+
+/** @type {(user: User, name: string) => Promise<void>} */
+const look = (user, name) => inspect(user.page, name, folder && join(folder, name));
+
+/** A child whom staff keep here, with reviews in time. @type {(placement: string, option: string, plannedOn: string, at?: typeof stage) => Promise<string>} */
+async function newChild(placement, option, plannedOn, { call } = stage) {
+  const { id } = await call("panel_administrator", "POST", "/cases", {
+    reference: "CH-NEW",
+    givenName: "Wren",
+    familyName: "Example",
+    dateOfBirth: "2019-05-04",
+    socialWorker: WORKER,
+    team: "north",
+  });
+  for (const event of [
+    { kind: "episode", startedOn: "2025-06-02", details: { start: "S", legalStatus: "C2", placement } },
+    ...["2025-06-23", "2025-09-15", "2025-11-26"].map((startedOn) => ({ kind: "review", startedOn })),
+    { kind: "permanence_plan", startedOn: plannedOn, details: { option } },
+  ])
+    await call(WORKER, "POST", `/cases/${id}/care-events`, event);
+  return id;
+}
+
+/** @type {(user: User, on: string) => Promise<void>} */
+async function recordBreakdown(user, on) {
+  await user.unfold("More actions");
+  await user.follow("Record a move or a breakdown");
+  await user.main.getByLabel("First day in the new placement").fill(on);
+  await user.main.getByLabel("New placement", { exact: true }).selectOption({ label: "Children's home" });
+  await user.choose("Why did the old placement end?", "The carer asked, because of the child's behaviour");
+  await look(user, "child-move");
+  assert.equal(await user.save("Record the move"), "The move is recorded.");
+}
+
+test("a plan leads to the form for its endorsement, and the page says what was not checked", async () => {
+  const user = await stage.signIn(WORKER, `/children/${await newChild("U6", "adoption", "2026-01-09")}`);
+  assert.match(await user.main.innerText(), /What was not checked/);
+  assert.doesNotMatch(await user.main.innerText(), /Nothing is overdue/);
+  await look(user, "child-not-checked");
+  await user.unfold("Only your case system has it");
+  await look(user, "child-not-checked-open");
+  await user.follow("Record its endorsement: Review record");
+  assert.match(await user.main.locator("form").innerText(), /endorse/i);
+  await user.leave();
+});
+
+test("a breakdown is recorded, shown, corrected and removed", async () => {
+  const child = `/children/${await newChild("U4", "permanent_fostering", "2025-09-15")}`;
+  const user = await stage.signIn(WORKER, child);
+  const story = () => user.main.locator(".story").innerText();
+  await recordBreakdown(user, "2026-02-27");
+  assert.match(await story(), /Lost a permanent home\s+27 February 2026\s+Reason: The carer asked/);
+  assert.match(await story(), /Next review\s+Due by 27 February 2026\s+Brought forward from 26 May 2026/);
+  await look(user, "child-lost-home");
+  await user.follow("See the history");
+  assert.match(
+    await user.main
+      .getByRole("row", { name: /^27 February/ })
+      .first()
+      .innerText(),
+    /Lost a permanent home/,
+  );
+  await look(user, "child-history");
+
+  await user.follow("Correct the last move");
+  await user.choose("What has happened?", "The last move was recorded wrongly");
+  await user.main.getByLabel("First day in the new placement").fill("2026-02-25");
+  await user.save("Save the correction");
+  assert.match(await story(), /Lost a permanent home\s+25 February 2026/);
+
+  await user.follow("Record a move");
+  await user.choose("What has happened?", "The last move did not happen");
+  await user.fillIn("2026-03-02");
+  await user.save("Remove the move");
+  assert.doesNotMatch(await story(), /Lost a permanent home|Brought forward|Children's home/);
+  assert.equal(await user.page.locator(".govuk-notification-banner .warning").count(), 0);
+  await user.leave();
+});
+
+test("a child from files has earlier steps that are not checked, and moves in the case system", async () => {
+  /** @type {{ caseId: string }[]} */
+  const rows = (await stage.call(WORKER, "GET", "/overdue-children?list=in_care")).items;
+  const all = await Promise.all(rows.map((row) => stage.call(WORKER, "GET", `/cases/${row.caseId}/overview`)));
+  const { id: caseId } = all.find(
+    ({ steps, notChecked }) =>
+      !JSON.stringify(steps).includes('"needsAction":true') && JSON.stringify(notChecked).includes("before_first_day"),
+  );
+  const user = await stage.signIn(WORKER, `/children/${caseId}`);
+  assert.match(await user.main.innerText(), /Moves are recorded in your case system/);
+  assert.match(await user.main.innerText(), /Nothing in what was checked\. But \d+ rules? w(as|ere) not checked/);
+  await user.unfold("Due before staff began to record steps here");
+  await look(user, "child-from-files");
+  await user.unfold("More actions");
+  await user.follow("Record a move or a breakdown");
+  assert.match(await user.main.innerText(), /Record it in your case system/);
+  assert.equal(await user.main.locator("form").count(), 0);
+  await look(user, "child-move-elsewhere");
+  await user.leave();
+});
+
+test("a booking is flagged after a breakdown, until its task is done", async (context) => {
+  const own = await startStage("dudley");
+  context.after(() => own.stop());
+  const caseId = await newChild("U6", "permanent_fostering", "2025-09-15", own);
+  const sitting = { panel: "fostering_panel", heldOn: "2026-04-29", reason: "An extra one." };
+  const sittingId = (await own.call("panel_administrator", "POST", "/sittings", sitting)).made[0].id;
+  const booking = { caseId, sittingId, requestType: "permanent_fostering_match", requestedBy: WORKER };
+  await own.call(WORKER, "POST", "/bookings", booking);
+  const user = await own.signIn(WORKER, `/children/${caseId}`);
+  const warning = /The child moved on 2 March 2026, after the booking was made/;
+  await recordBreakdown(user, "2026-03-02");
+  assert.match(await user.main.innerText(), warning);
+  assert.doesNotMatch(await user.main.innerText(), /Wait for the panel/);
+  await look(user, "child-booked");
+  await user.open(`/sittings/${sittingId}`);
+  assert.match(await user.main.innerText(), /Check this booking: the child moved on 2 March 2026/);
+  await look(user, "child-agenda");
+  await user.follow(/Wren Example/);
+  assert.match(await user.main.innerText(), warning);
+  await look(user, "child-booking");
+  await user.follow(/^Withdraw or confirm the booking/);
+  await look(user, "child-booking-task");
+  await user.main.getByText("Withdraw the booking", { exact: true }).waitFor();
+  await user.save("Keep the booking");
+  await user.open(`/children/${caseId}`);
+  assert.doesNotMatch(await user.main.innerText(), warning);
+  await user.leave();
+});
