@@ -10,6 +10,8 @@ use crate::support::{Callers, own_councils, text};
 const ADOPTION: &str = r#""{""ADOPTION"": ""Y""}""#;
 const SUPPORTED_LIVING: &str = r#""{""SUPPLIV"": ""Y""}""#;
 const OLD_PLAN: Option<(&str, &str)> = Some(("2025-11-03", HOME));
+/// The extracts name no social worker, so this task comes with any of theirs.
+const NO_WORKER: &str = "allocate_social_worker";
 
 impl Pilot {
     async fn of(council: &'static str) -> Self {
@@ -61,7 +63,9 @@ async fn a_home_that_becomes_long_term_is_listed_where_the_policy_needs_a_panel(
 
 #[tokio::test]
 async fn somerset_asks_once_about_a_move_since_the_first_day() {
-    for (on, tasks) in [("2026-01-04", &[][..]), ("2026-02-02", &["book_placement_move"])] {
+    for (on, tasks) in
+        [("2026-01-04", &[][..]), ("2026-02-02", &[NO_WORKER, "book_placement_move"])]
+    {
         let mut pilot = Pilot::of("somerset").await;
         pilot.next_placement = Some((on, "U6", true));
         for night in [FIRST_DAY, "2026-02-03", "2026-03-03"] {
@@ -96,7 +100,7 @@ async fn dudley_asks_once_whether_a_new_plan_with_relatives_is_for_special_guard
     let (pilot, row) = (Pilot::of("dudley").await, Some(("2026-02-02", RELATIVES)));
     pilot.night(FIRST_DAY, OLD_PLAN).await;
     pilot.night("2026-02-03", row).await;
-    assert_eq!(pilot.tasks().await, ["confirm_special_guardianship"]);
+    assert_eq!(pilot.tasks().await, [NO_WORKER, "confirm_special_guardianship"]);
     assert_eq!(pilot.overdue_in_policy().await, [""; 0]);
 
     pilot.type_plan("2026-02-02", "special_guardianship").await;
