@@ -119,9 +119,9 @@ on_both_databases!(
         let (app, set_day) = server(database).await;
         let made = extract(&app, "lcs", child(1), "2026-02-25").await;
         set_day("2026-04-15");
-        let child = with_events(&[episode("A", "2025-10-01")]);
+        let sent = with_events(&[episode("A", "2025-10-01")]);
         let body =
-            json!({ "cases": [child], "extractedOn": "2026-04-15", "completeKinds": ["review"] });
+            json!({ "cases": [sent], "extractedOn": "2026-04-15", "completeKinds": ["review"] });
         system(&app).post("/external/mosaic/cases", body).ok().await;
         assert_eq!(
             overdue_reviews(&app, &made["caseId"]).await,
