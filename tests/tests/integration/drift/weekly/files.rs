@@ -121,7 +121,7 @@ fn each_list_is_dated_by_its_own_rows_whatever_its_name() {
         old_list.1.extend(b"LEFT,2024-01-08,2026-01-05,Adoption,,\n");
         let new_list = (new.to_owned(), list(&["2024-01-08,2026-12-01,Adoption,,"]).1);
         report(&[old_list, new_list])
-            .has(&[])
+            .has(&["LEFT 2026-07-05"])
             .says(&format!("{old}: The import has a newer list"))
             .says("No longer in the data: 1 child");
     }

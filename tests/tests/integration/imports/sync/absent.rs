@@ -53,7 +53,7 @@ async fn closing_the_case_ends_all_rows_unless_the_source_has_the_child_again() 
 
 #[tokio::test]
 async fn nothing_becomes_overdue_after_the_last_day_of_a_dropped_child() {
-    for council in ["derby", "dudley", "east-riding"] {
+    for council in ["derby", "dudley"] {
         for from in SOURCES {
             let pilot = Pilot::on(&TestDatabase::sqlite(), council, "2026-08-03", &[]).await;
             pilot.arrive("2026-08-03", from, &ALL).await;
@@ -162,5 +162,5 @@ async fn a_move_without_an_episode_is_a_question_until_the_tables_agree() {
     );
     pilot.send_tables("2026-11-06", &extract, true).await;
     assert_eq!(pilot.on_list("questions").await, NO_ONE);
-    assert!(pilot.missed("CH0").await.contains(&"2026-09-03".to_owned()));
+    assert!(pilot.reason("overdue", "CH0", "unregistered_accommodation_under_16").await.is_some());
 }

@@ -59,7 +59,12 @@ impl Pilot {
     /// Moves to a day, on which a source has these children. Returns the import of files.
     pub async fn arrive(&self, day: &str, from: Source, children: &[&str]) -> Value {
         if from != Source::Sync {
-            return self.send_tables(day, &tables(from, children), from == Source::Ssd).await;
+            let mut files = tables(from, children);
+            // A return is only as new as its records show.
+            if let [_, _, (_, reviews)] = &mut files[..] {
+                reviews.extend(["CH7,", day, ",PN1\n"]);
+            }
+            return self.send_tables(day, &files, from == Source::Ssd).await;
         }
         self.move_to(day);
         let events =
