@@ -11,6 +11,7 @@ use permanence_store::ids::CaseId;
 
 use super::child::{Child, child_of};
 use super::complete::{Current, Source};
+use super::gaps::LEGAL_STATUS;
 use super::sheet::Sheet;
 use crate::imported::{Absence, IN_CARE};
 use crate::syncs::{Syncs, is_quiet};
@@ -48,7 +49,7 @@ impl Sheet<'_> {
         let (Current { source, to }, child) = (self.complete.episodes, self.child);
         let involvement = Involvement::of(facts, self.as_of);
         // Not every file has the children with short breaks.
-        let has_breaks = facts.code("legal_status").is_some_and(|it| it == "short_breaks");
+        let has_breaks = facts.code(LEGAL_STATUS).is_some_and(|it| it == "short_breaks");
         let is_open = child.case.closed_on.is_none_or(|on| on > day);
         if source == Source::Files
             && is_open

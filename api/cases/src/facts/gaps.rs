@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::complete::Source;
 use super::sheet::Sheet;
 
-const LEGAL_STATUS: &str = "legal_status";
+pub(super) const LEGAL_STATUS: &str = "legal_status";
 
 /// From this age the place of a short break matters for no duty.
 const UNREGISTERED_FROM_AGE: u32 = 16;
