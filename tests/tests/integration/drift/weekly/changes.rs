@@ -44,6 +44,10 @@ const WEEKS: [(&str, &str, &[&str]); 3] = [
     ),
 ];
 
+/// `report` has only the law here. The server also has Dudley's policy, which adds this change.
+const NOT_RATIFIED: &str = "<tr><td><strong>Newly overdue</strong></td><td><strong>ASK1</strong></td><td>No team recorded</td>\
+    <td>The placement is recorded as long-term fostering, and no Head of Service has ratified the match.</td></tr>\n";
+
 fn changes(page: &str) -> &str {
     page.split_once("Changes since").unwrap().1.split_once("</table>").unwrap().0
 }
@@ -68,7 +72,9 @@ on_both_databases!(
             let day = on(today).await;
             import(&day, CHILDREN, drawn_on).await;
             let served = day.get(Role::HeadOfService, "/overdue-children?pageOne=true").await.text;
-            assert_eq!(changes(&served), changes(&html(&folder)));
+            let served = changes(&served);
+            assert_eq!(served.contains(NOT_RATIFIED), today == "2026-03-23", "{served}");
+            assert_eq!(served.replace(NOT_RATIFIED, ""), changes(&html(&folder)));
             let other = day
                 .get(Role::SocialWorker, "/overdue-children?pageOne=true")
                 .await
