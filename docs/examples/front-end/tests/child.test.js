@@ -7,10 +7,11 @@ import { startStage } from "./support/stage.js";
 
 /** @typedef {import("./support/user.js").User} User */
 
+const HEAD = "head_of_service";
 const WORKER = "social_worker";
 const folder = process.env.PICTURES;
 
-const stage = await startStage("east-riding");
+const stage = await startStage("east-riding", "--england", "--children", "40");
 after(() => stage.stop());
 beforeEach(() => stage.reset());
 
@@ -52,7 +53,7 @@ test("a plan leads to the form for its endorsement, and the page says what was n
   assert.match(await user.main.innerText(), /What was not checked/);
   assert.doesNotMatch(await user.main.innerText(), /Nothing is overdue/);
   await look(user, "child-not-checked");
-  await user.unfold("Only your case system has it");
+  await user.unfold("Due before staff began to record steps here");
   await look(user, "child-not-checked-open");
   await user.follow("Record its endorsement: Review record");
   assert.match(await user.main.locator("form").innerText(), /endorse/i);
@@ -94,13 +95,13 @@ test("a breakdown is recorded, shown, corrected and removed", async () => {
 
 test("a child from files has earlier steps that are not checked, and moves in the case system", async () => {
   /** @type {{ caseId: string }[]} */
-  const rows = (await stage.call(WORKER, "GET", "/overdue-children?list=in_care")).items;
-  const all = await Promise.all(rows.map((row) => stage.call(WORKER, "GET", `/cases/${row.caseId}/overview`)));
+  const rows = (await stage.call(HEAD, "GET", "/overdue-children?list=in_care")).items;
+  const all = await Promise.all(rows.map((row) => stage.call(HEAD, "GET", `/cases/${row.caseId}/overview`)));
   const { id: caseId } = all.find(
     ({ steps, notChecked }) =>
       !JSON.stringify(steps).includes('"needsAction":true') && JSON.stringify(notChecked).includes("before_first_day"),
   );
-  const user = await stage.signIn(WORKER, `/children/${caseId}`);
+  const user = await stage.signIn(HEAD, `/children/${caseId}`);
   assert.match(await user.main.innerText(), /Moves are recorded in your case system/);
   assert.match(await user.main.innerText(), /Nothing in what was checked\. But \d+ rules? w(as|ere) not checked/);
   await user.unfold("Due before staff began to record steps here");

@@ -10,7 +10,7 @@ type One = Api["NotChecked"];
 /** A time limit that has not started can hide a delay of today, so only the other causes are folded away. */
 const FOLDED = {
   not_in_records: "The records do not show it",
-  in_case_system: "Only your case system has it",
+  in_case_system: "Only your case system can show it",
   before_first_day: "Due before staff began to record steps here",
 } satisfies Record<Exclude<One["cause"], "not_started">, string>;
 
