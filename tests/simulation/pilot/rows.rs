@@ -63,8 +63,9 @@ impl Pilot {
         self.taken.retain(|it| !it.starts_with('[') || seen.contains(it));
         let earlier = self.taken.clone();
         // Nothing else is done for a child until it is known whether they are in care.
-        let is_in_doubt =
-            |row: &Row| ["end_does_not_fit", "closed_while_in_care"].contains(&row.code());
+        let is_in_doubt = |row: &Row| {
+            ["end_does_not_fit", "closed_while_in_care", "not_in_files"].contains(&row.code())
+        };
         let in_doubt: Vec<Value> =
             work.iter().filter(|it| is_in_doubt(it)).map(|it| it.case_id.clone()).collect();
         work.retain(|row| is_in_doubt(row) || !in_doubt.contains(&row.case_id));

@@ -90,6 +90,11 @@ impl Pilot {
             }
             "reopen_case" => self.attempt(owner, &row.path("/reopening"), why).await?,
             "close_case" => {
+                // The step also says to have the sync send a child who is in care.
+                if let Some(child) = self.system.child(&row.case_id).filter(|it| it.is_left_out) {
+                    child.is_left_out = false;
+                    return Ok(Taken::Sent);
+                }
                 let body = json!({ "reason": "left_care" });
                 self.attempt_with(Method::PUT, owner, &row.path("/closure"), body).await?
             }
