@@ -27,6 +27,7 @@ const APPENDED: &[(&str, &str)] = &[
     ("ExceptionReportView", "writtenByName"),
     ("FollowUpView", "warnings"),
     ("FollowUpView", "title"),
+    ("ImportView", "endsDataFeed"),
     ("OverdueChild", "reason.list"),
     ("OverdueChild", "reason.title"),
     ("OverdueChild", "reason.overdueFor"),

@@ -80,7 +80,7 @@ pub struct Progress {
     pub stage: Stage,
     /// Its first day on record.
     pub since: Option<NaiveDate>,
-    /// Whether it may have begun later, because it counts from a plan whose day is not known.
+    /// Whether it may have begun later, because it counts from a plan that is older than the first file that has it.
     pub may_be_later: bool,
     /// The first day of this time in care.
     pub in_care_since: Option<NaiveDate>,
@@ -170,7 +170,8 @@ impl Progress {
             stage,
             since: since.max(in_care_since),
             may_be_later: (course.undated_plan_behind(stage))
-                .is_some_and(|plan| since.max(in_care_since) < Some(plan.started_on)),
+                .is_some_and(|plan| since.max(in_care_since) < Some(plan.started_on))
+                && course.planned_on().is_none(),
             in_care_since,
             has_plan: if is_for_adoption { Some(true) } else { course.has_plan() },
             option: course.option().and_then(|it| Code::new(it).ok()).or(adoption),

@@ -254,6 +254,8 @@ fn a_child_without_a_plan_has_no_option() {
 async fn a_listed_plan_without_its_day_puts_the_child_under_missing_data() {
     let file = docs().join("../tests/data/policies/plans/anytown.yaml");
     let council = from_document(&permanence_plugin::build::compile(&file).unwrap()).unwrap();
+    // A plan of the council's first day would only be counted.
+    council.track_steps_from("2025-01-01".parse().unwrap());
     let councils = std::iter::once(Arc::new(council)).collect();
     let app = TestApp::with(TestDatabase::sqlite(), councils, "2026-03-02T09:00:00Z", &[]).await;
     let list = "Child Unique ID,Date Started to be Looked After,Child's Legal Status,What is the permanence plan for this child?,\

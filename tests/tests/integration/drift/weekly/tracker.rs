@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use permanence_api::auth::Role;
+use permanence_core::weekly::long_date;
 use serde_json::{Value, json};
 
 use super::council::{folder_of, import, report, rows};
@@ -15,17 +16,17 @@ use crate::support::{Callers, Day, library};
 const CHILDREN: &str = "
 D01 | 2023-01-10 | Adoption | 2023-06-01 S C1 U6, 2023-12-01 L E1 U6 | looking_for_family 2023-12-01 | long_wait_for_adopters
 D02 | 2024-06-20 | Adoption | 2024-07-01 S C1 U6 | waiting_for_court 2024-07-01 | long_in_proceedings
-D03 | 2022-03-01 | Return to family | 2024-02-01 S V2 U6 | going_home 2024-02-01 | young_child_under_section_20
+D03 | 2022-03-01 | Return to family | 2024-02-01 S V2 U6 | going_home 2024-02-01 or later | young_child_under_section_20
 D04 | 2019-05-01 | Long-term fostering | 2023-05-01 S C1 U6, 2023-11-01 L E1 U6, 2025-01-06 T E1 U4 | settled 2025-01-06 | placement_order_without_plan
-D05 | 2022-05-01 | Adoption | 2024-09-02 S C1 U6, 2025-03-03 L C2 U6 | waiting_for_court 2025-03-03 | adoption_plan_without_order
-D06 | 2016-05-01 | Return to family | 2024-03-01 S C1 U6, 2024-09-02 L C2 U6 | going_home 2024-09-02 | long_wait_to_go_home
+D05 | 2022-05-01 | Adoption | 2024-09-02 S C1 U6, 2025-03-03 L C2 U6 | waiting_for_court 2025-03-03 or later | adoption_plan_without_order
+D06 | 2016-05-01 | Return to family | 2024-03-01 S C1 U6, 2024-09-02 L C2 U6 | going_home 2024-09-02 or later | long_wait_to_go_home
 D07 | 2016-05-01 | Return to family | 2023-05-01 S C2 U6, 2024-06-03 P C2 P1 | going_home 2024-06-03 | long_at_home_under_care_order
-D08 | 2017-05-01 | Long-term fostering | 2023-05-01 S C2 U4, 2024-06-03 P C2 K2 | looking_for_family 2024-06-03 | long_wait_for_family
-D09 | 2020-05-01 | SGO/CAO | 2024-06-03 S C2 U3 | waiting_for_order 2024-06-03 | long_wait_for_order
+D08 | 2017-05-01 | Long-term fostering | 2023-05-01 S C2 U4, 2024-06-03 P C2 K2 | looking_for_family 2024-06-03 or later | long_wait_for_family
+D09 | 2020-05-01 | SGO/CAO | 2024-06-03 S C2 U3 | waiting_for_order 2024-06-03 or later | long_wait_for_order
 D10 | 2022-01-01 | Adoption | 2023-05-01 S C1 U6, 2023-11-01 L E1 U6, 2024-06-03 P E1 A6, 2025-12-20 P E1 T2, 2025-12-30 P E1 A6 | waiting_for_order 2024-06-03 | long_wait_for_order
-D11 | 2013-05-01 | Long-term fostering | 2025-05-01 S C2 U6, 2025-07-01 P C2 U6, 2025-10-01 P C2 K2, 2026-01-05 P C2 U6 | looking_for_family 2025-05-01 | repeated_moves
+D11 | 2013-05-01 | Long-term fostering | 2025-05-01 S C2 U6, 2025-07-01 P C2 U6, 2025-10-01 P C2 K2, 2026-01-05 P C2 U6 | looking_for_family 2025-05-01 or later | repeated_moves
 D12 | 2022-01-01 | Adoption | 2023-05-01 S C1 U6, 2024-06-03 L E1 U6, 2025-01-06 P E1 A6, 2026-01-05 P E1 U6 | looking_for_family 2026-01-05 | long_wait_for_adopters
-D13 | 2012-05-01 | Long-term fostering | 2024-12-02 S V2 U6 | looking_for_family 2024-12-02 | long_under_section_20
+D13 | 2012-05-01 | Long-term fostering | 2024-12-02 S V2 U6 | looking_for_family 2024-12-02 or later | long_under_section_20
 D14 | 2018-05-01 | Other | 2023-05-01 S C2 K2 | plan_not_known 2023-05-01 | long_without_permanent_home
 N01 | 2011-05-01 | Long-term fostering | 2023-05-01 S V2 U4 | settled 2023-05-01 |
 N02 | 2011-05-01 | | 2023-05-01 S C2 U4 | settled 2023-05-01 |
@@ -33,7 +34,7 @@ N03 | 2008-09-01 | Supported living in the community | 2024-10-01 S V2 K3 | prep
 N04 | 2011-05-01 | Long-term residential placement | 2023-05-01 S C2 K2 | settled 2023-05-01 |
 N05 | 2025-01-01 | Adoption | 2025-05-01 S C1 U6, 2025-11-03 L E1 U6 | looking_for_family 2025-11-03 |
 N06 | 2019-01-01 | Not yet agreed | 2026-01-05 S V2 U6 | no_plan 2026-01-05 |
-U16 | 2013-05-01 | Long-term residential placement | 2026-01-05 S C2 K3 | looking_for_family 2026-01-05 |
+U16 | 2013-05-01 | Long-term residential placement | 2026-01-05 S C2 K3 | looking_for_family 2026-01-05 or later |
 ";
 
 fn children() -> impl Iterator<Item = [&'static str; 6]> {
@@ -63,8 +64,18 @@ on_both_databases!(
         let waiting = page(&day, Role::HeadOfService, "list=waiting_longest").await;
         for [child, .., stage, warning] in children() {
             let own = row(&tracker, child);
-            let [code, since] = ["stage", "stageSince"].map(|it| own[it].as_str().unwrap());
-            assert_eq!(format!("{code} {since}"), stage, "{child}");
+            let (code, since) = (&own["stage"], &own["stageSince"]);
+            let (expected, on) = stage.split_once(' ').unwrap();
+            assert_eq!(code, expected, "{child}");
+            match on.strip_suffix(" or later") {
+                // The stage counts from a plan, and the list does not have its day.
+                Some(on) => {
+                    let words = format!("since {} at the earliest.", long_date(on.parse().unwrap()));
+                    assert!(own["reason"]["message"].as_str().unwrap().ends_with(&words), "{own}");
+                    assert_eq!(*since, Value::Null, "{child}");
+                }
+                None => assert_eq!(since, on, "{child}"),
+            }
             let path = format!("/cases/{}/overview", own["caseId"].as_str().unwrap());
             let overview = day.get(Role::HeadOfService, &path).await.expect(200).json();
             assert_eq!([&overview["stage"], &overview["stageSince"]], [code, since], "{child}");

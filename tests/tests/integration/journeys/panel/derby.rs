@@ -4,7 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{
-    booking_at, codes, day, exception, follow_ups, import_child, operations, refused, run_jobs,
+    booking_at, codes, day, follow_ups, import_child, operations, refused, run_jobs,
 };
 use crate::databases::TestDatabase;
 use crate::support::{Callers, Day};
@@ -20,12 +20,12 @@ async fn journey(database: TestDatabase) {
     let first = Day::at(&database, "derby", "2026-03-02T09:30:00Z").await;
     let case = import_child(&first).await;
 
-    let finding = exception(&first, &case, "sgo_exploration_due").await;
-    assert_eq!(finding["clauses"], json!(["DER-CHECKPOINT-01"]));
-    assert_eq!(finding["since"], "2023-05-01");
-    assert_eq!(finding["ranOutOn"], "2025-05-02");
-    assert_eq!(finding["certainty"], "cannot_be_known");
-    assert!(finding["missing"].as_array().is_some_and(|missing| !missing.is_empty()), "{finding}");
+    // The step was due before this first import, so only the child's own page has it.
+    let overview = first.get(Role::SocialWorker, &format!("/cases/{case}/overview")).ok().await;
+    let mut not_checked = overview["notChecked"].as_array().unwrap().iter();
+    let step = not_checked.find(|it| it["clause"] == "DER-CHECKPOINT-01").expect("the clause");
+    assert_eq!(step["cause"], "before_first_day");
+    assert!(step["why"].as_str().unwrap().contains("due on 1 May 2025"), "{step}");
 
     let sittings = first.make_sittings("2026-03-01", "2026-06-30").await;
     let days: Vec<&str> = sittings.iter().map(|(day, _)| day.as_str()).collect();
