@@ -13,6 +13,7 @@ use super::format::Table;
 use super::ledger::{Ledger, RowAt};
 use super::records::Cells;
 use super::report::{Action, Rule};
+use super::ssd::SsdPeriod;
 use super::unread::{Dependents, Unread, column_of};
 
 /// The facts about one child from one list. When a later version of the list is imported, it replaces all of them.
@@ -211,9 +212,9 @@ fn beside<'a>(
     for list in lists {
         let has_left = list.iter().any(|fact| fact.name == "looked_after" && fact.value == false);
         facts.retain(|fact| {
-            let Some((place, before)) = list.iter().find_position(|it| it.name == fact.name) else {
-                return true;
-            };
+            // Each table has periods of its own.
+            let is_same = |it: &&SourceFact| it.name == fact.name && it.name != SsdPeriod::ENTRY;
+            let Some((place, before)) = list.iter().find_position(is_same) else { return true };
             let is_open = before.value.is_null() || before.may_be_earlier;
             let is_care = GROUPS.first().is_some_and(|care| care.contains(&fact.name.as_ref()));
             if before.value != fact.value && is_open && !is_care && !has_left {

@@ -10,6 +10,7 @@ use permanence_core::contract::fact;
 use permanence_core::rulebook::Step;
 use permanence_core::weekly::Reason;
 use permanence_core::{FactName, Finding};
+use permanence_returns::format::Table;
 
 use super::place::Place;
 
@@ -40,6 +41,8 @@ pub(crate) struct Remedies {
     ends_in_doubt: bool,
     /// Whether an SSD extract has the child.
     is_in_ssd: bool,
+    /// Whether the extracts that still come have the table of assessments.
+    has_assessments: bool,
     /// Whether the child's source has dropped them, so that newer data alone would show no more.
     pub is_absent: bool,
     /// Whether a feed has sent nothing of the child for so long that the council may have ended it.
@@ -69,6 +72,8 @@ impl Remedies {
             lacks_start,
             ends_in_doubt,
             is_in_ssd,
+            has_assessments: sheet.complete.is_fed
+                && sheet.child.listed.iter().any(|it| it.list == Table::SsdCinAssessments.name()),
             is_absent: false,
             has_quiet_feed: false,
         }
@@ -80,6 +85,7 @@ impl Remedies {
             Episode | CareEventKind::PlacedForAdoption => Some(self.complete.episodes),
             Review => self.complete.reviews,
             PermanencePlan => self.complete.plans,
+            CareEventKind::Assessment if self.has_assessments => Some(self.complete.episodes),
             _ => None,
         };
         match current.map(|it| it.source) {

@@ -230,6 +230,25 @@ on_both_databases!(
 );
 
 #[tokio::test]
+async fn a_separation_is_listed_beside_the_table_of_assessments() {
+    let council = Council::start(&TestDatabase::sqlite(), "bradford").await;
+    let both = || families().assessed(&["ASH,2026-01-05,2026-02-16", "IVY,2026-01-05,2026-02-16"]);
+    council.send(&both(), 1, true).await;
+    council.send(&both().moved("ASH"), 3, true).await;
+    assert_eq!(council.listed("missing_data", APART).await, ["ASH", "IVY"]);
+}
+
+#[tokio::test]
+async fn a_missing_assessment_belongs_in_the_case_system() {
+    let council = Council::start(&TestDatabase::sqlite(), "east-riding").await;
+    council.send(&children().assessed(&ASSESSED), 10, true).await;
+    let path = format!("/exceptions?clause={ASSESSMENT}");
+    let found = council.by(Role::HeadOfService).all(&path).await;
+    let late = found.iter().find(|it| it["reference"] == "IVY").unwrap();
+    assert_eq!(late["step"]["kind"], "correct_case_system", "{late}");
+}
+
+#[tokio::test]
 async fn an_empty_or_old_table_makes_no_assessment_overdue() {
     for rows in [&[][..], &["ASH,2025-10-06,2025-11-10"]] {
         let council = Council::start(&TestDatabase::sqlite(), "east-riding").await;
