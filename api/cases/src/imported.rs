@@ -103,6 +103,9 @@ pub struct Imported {
     /// The tables of an SSD extract with a change that the open episode lacks, each with the day of the first such extract.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub ahead_of_episode: BTreeMap<Table, NaiveDate>,
+    /// The day on which a source last overwrote the code of the open episode with one of long-term fostering.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recoded_long_term_on: Option<NaiveDate>,
     /// Whether the last list of restricted records had the child.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_listed_as_restricted: bool,

@@ -208,6 +208,9 @@ impl<'a> Wanted<'a> {
         let time = self.sheet.timeline.in_care();
         let coded = time.and_then(|it| it.long_term_since());
         if let Some(on) = coded.and(coded.max(self.day(fact::PLACEMENT_STARTED_ON))) {
+            let recoded_on = self.sheet.child.imported().recoded_long_term_on;
+            let on =
+                recoded_on.filter(|day| *day <= self.sheet.as_of).map_or(on, |day| day.max(on));
             self.set(fact::LONG_TERM_SINCE, json!(on), self.source(fact::PLACEMENT_STARTED_ON));
         }
     }

@@ -95,6 +95,8 @@ pub(super) struct Update<'a> {
     pub(super) stored: &'a Stored,
     pub(super) case: Case,
     pub(super) is_new: bool,
+    /// Whether the source has overwritten the code of the present placement with a long-term one.
+    pub(super) is_recoded_long_term: bool,
     /// The changed records, for the history of the case.
     pub(super) records: Vec<ChangedRecord>,
     pub(super) changes: &'a mut Changes,
@@ -153,10 +155,12 @@ impl Changes {
             stored,
             case: before.clone(),
             is_new,
+            is_recoded_long_term: false,
             records: Vec::new(),
             changes: self,
         };
         compare(&mut update)?;
+        update.note_recoding()?;
         let Update { mut case, mut records, .. } = update;
         if is_new && let Some((line, is_left_out)) = disposed::check(context, &case) {
             self.lines.insert(lines, line);

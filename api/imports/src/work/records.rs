@@ -8,7 +8,8 @@ use permanence_cases::care_events::history::{EPISODE, EventDraft, drafts, histor
 use permanence_cases::care_events::origin::{NOTE, SOURCE};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
-use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Teller};
+use permanence_cases::imported::details_of;
+use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Placement, Teller};
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_store::ids::CareEventId;
@@ -124,6 +125,9 @@ impl Update<'_> {
             }
             new.note_uncorrected(&given);
         }
+        self.is_recoded_long_term |= new.kind == EPISODE
+            && new.ended_on.is_none()
+            && [event, &new].map(is_long_term) == [Some(false), Some(true)];
         let is_changed = content(event) != content(&new);
         self.changes.counts.events_changed += u32::from(is_changed);
         // The years of a record show whether the latest return still has it, so they are stored without being counted.
@@ -132,6 +136,16 @@ impl Update<'_> {
             (new.version, new.updated_at) = (new.version + 1, self.context.now);
         }
         Ok(new)
+    }
+
+    /// An episode with an overwritten code looks as if it had always been long-term, so the day of the change is stored.
+    pub(super) fn note_recoding(&mut self) -> Result<(), ServiceError> {
+        if self.is_recoded_long_term {
+            let mut details = details_of(&self.case)?;
+            details.imported.recoded_long_term_on = Some(self.context.today);
+            details.write(&mut self.case.details);
+        }
+        Ok(())
     }
 
     fn remove_redacted_texts(&mut self, draft: &mut EventDraft) {
@@ -197,6 +211,12 @@ impl Update<'_> {
         self.changes.changed_events.push(event);
         Ok(())
     }
+}
+
+/// `None` unless the episode is one of foster care.
+fn is_long_term(episode: &CareEvent) -> Option<bool> {
+    let code = episode.details.get("placement")?.as_str()?;
+    Placement::parse(code).ok()?.is_long_term_fostering()
 }
 
 /// Gives records with a new key their stored event: by the id of their row, or else by their day, if only the id is new.

@@ -24,6 +24,7 @@ mod nights;
 mod padding;
 mod pilot;
 mod quiet;
+mod recoded;
 mod sources;
 mod values;
 mod words;
