@@ -20,6 +20,7 @@ use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
 use crate::facts::child::Child;
 use crate::imported::Imported;
+use crate::syncs::is_quiet;
 
 pub(super) const REVIEWS_KNOWN_TO: &str = "reviews_known_to";
 
@@ -110,7 +111,8 @@ impl Child {
         // The time of a change does not count: a correction or a merge also changes an imported event.
         let lists = self.listed.iter().filter(|it| it.source == import.by).map(|it| it.recorded_at);
         let brought_at = self.events_from(import.by).map(|it| it.created_at).chain(lists).max();
-        if (is_of_ssd && self.has_feed_ended(to))
+        // A child whom the feed had dropped may not be in care, so only an entry of staff takes them over.
+        if (is_of_ssd && self.has_feed_ended(to) && self.absence().is_none())
             || (!is_fed && is_taken_over(self.events_from(Teller::Api), (to, brought_at), as_of))
         {
             return Completeness::of_staff(to, reviews_to >= to);
@@ -145,7 +147,11 @@ impl Child {
         };
         let to = self.synced_on().or_else(in_doubt_since).map(|on| on.min(as_of));
         let entered = self.events_from(Teller::Api).filter(|it| it.source_key.is_none());
-        if self.has_feed_ended(self.synced_on()) {
+        let days = self.synced_on().zip(self.coverage.feed_ends_on);
+        let was_dropped = days.is_some_and(|(last, end)| is_quiet(last, end));
+        if self.has_feed_ended(self.synced_on())
+            && (!was_dropped || is_taken_over(entered.clone(), (self.synced_on(), None), as_of))
+        {
             return Completeness::of_staff(to, imported.is_complete(REVIEW));
         }
         let sync = Current { source: Source::Sync, to };

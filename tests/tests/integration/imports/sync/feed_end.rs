@@ -72,6 +72,23 @@ async fn a_child_who_was_overdue_stays_so_when_the_feed_ends() {
     }
 }
 
+#[tokio::test]
+async fn a_dropped_child_gets_no_new_breach_when_the_feed_ends() {
+    for from in FEEDS {
+        let pilot = Pilot::derby("2026-08-03").await;
+        pilot.arrive("2026-08-03", from, &ALL).await;
+        pilot.arrive("2026-08-24", from, &ALL[1..]).await;
+        pilot.end_feed().await;
+        pilot.move_to("2026-11-02");
+        assert!(pilot.missed("CH1").await.contains(&"2026-10-20".to_owned()), "{from:?}");
+        assert!(!pilot.missed("CH0").await.contains(&"2026-10-20".to_owned()), "{from:?}");
+        assert!(pilot.on_list("missing_data").await.contains(&"CH0".to_owned()), "{from:?}");
+        pilot.enter("CH0", held("2026-10-12")).await;
+        pilot.move_to("2027-05-03");
+        assert!(pilot.is_kept_here().await, "{from:?}");
+    }
+}
+
 async fn assert_staff_keep_the_records_until_the_feed_resumes(
     database: &TestDatabase,
     from: Source,
