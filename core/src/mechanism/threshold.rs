@@ -102,7 +102,8 @@ impl Works for Threshold {
                 format!("{label} Since {since}; from {from} on.")
             });
             context.anchor(&mut finding, &self.anchor, since);
-            finding.due_on = Some(from.pred_opt().unwrap_or(threshold));
+            // What is needed at once is due on the day of its cause, not on the day before.
+            finding.due_on = Some(from.pred_opt().filter(|_| from != since).unwrap_or(threshold));
             finding.ran_out_on = Some(from);
             answer.findings.push(finding);
         }

@@ -69,11 +69,14 @@ async fn new_proceedings_count_from_their_own_start() {
 }
 
 #[tokio::test]
-async fn a_warning_is_not_due_before_the_move_that_causes_it() {
+async fn a_row_is_not_due_before_the_move_that_causes_it() {
     let day = on(&TestDatabase::sqlite(), "2026-03-02").await;
     let moves = ["2025-06-02", "2025-10-06", "2026-02-27"].map(|on| [on, "P", "C2", "U6"]);
     child(&day, "MOVES", &[&[["2025-01-06", "S", "C2", "U6"]], &moves[..]].concat()).await;
     assert_eq!(reason(&day, "MOVES", "PRACTICE-MOVES").await["dueOn"], "2026-02-27");
+
+    child(&day, "K3", &[["2026-01-05", "S", "C2", "U6"], ["2026-02-27", "P", "C2", "K3"]]).await;
+    assert_eq!(reason(&day, "K3", "ENG-ACCOMMODATION-01").await["dueOn"], "2026-02-27");
 
     child(&day, "LOST", &[["2022-01-03", "S", "C2", "U4"], ["2026-03-02", "P", "C2", "U6"]]).await;
     let lost = reason(&day, "LOST", "PRACTICE-TIME-IN-CARE").await;

@@ -70,7 +70,8 @@ on_both_databases!(
             match on.strip_suffix(" or later") {
                 // The stage counts from a plan, and the list does not have its day.
                 Some(on) => {
-                    let words = format!("since {} at the earliest.", long_date(on.parse().unwrap()));
+                    let words =
+                        format!("since {} at the earliest.", long_date(on.parse().unwrap()));
                     assert!(own["reason"]["message"].as_str().unwrap().ends_with(&words), "{own}");
                     assert_eq!(*since, Value::Null, "{child}");
                 }
