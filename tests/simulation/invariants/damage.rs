@@ -266,6 +266,8 @@ impl Trial<'_> {
         if has_left
             || self.row("tracker").await?.is_some()
             || self.row("questions").await?.is_some()
+            // A wrong adoption seals the case, so the head of service is asked.
+            || !self.server.list(Head, "/tasks?mine=true&code=oversee_restricted_child").await?.is_empty()
         {
             return Ok(());
         }

@@ -31,6 +31,8 @@ async fn fill(app: &TestApp, council: &str) -> Invented {
         (&import["result"]["errors"], &import["result"]["warnings"]),
         (&json!(0), &json!(0))
     );
+    // The delays are older than this import, so its day would leave the council's own steps only counted.
+    app.database().run("DELETE FROM first_days").await;
     let ids = ids(&caller).await;
     for other in &invented.facts {
         let case = &ids[&other.child];

@@ -3,9 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{
-    booking_at, codes, day, follow_ups, import_child, operations, refused, run_jobs,
-};
+use super::{booking_at, codes, day, follow_ups, import_child, operations, refused, run_jobs};
 use crate::databases::TestDatabase;
 use crate::support::{Callers, Day};
 
