@@ -9,7 +9,9 @@ use permanence_cases::care_events::origin::{NOTE, SOURCE};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
 use permanence_cases::imported::details_of;
-use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Placement, Teller};
+use permanence_core::care::{
+    CareHistory, CodedValue as _, Coverage, Episode, EpisodeStart, Placement, Teller,
+};
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_store::ids::CareEventId;
