@@ -109,7 +109,7 @@ clauses:
   after_care: true
   flag: adoption_team_not_consulted
   responsible: social_worker
-  message: The adoption team was not consulted by the time the plan for adoption was made.
+  message: No consultation of the adoption team is recorded by the time the plan for adoption was made.
   matter: adoption_team
   next_step: Consult the adoption team, and note the day on the referral.
   since: plan_chosen_on
