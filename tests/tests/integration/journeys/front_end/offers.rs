@@ -94,9 +94,8 @@ async fn a_person_who_has_signed_a_report_is_not_offered_a_second_signature() {
         "id": "1", "reference": "CH-1", "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker", "team": "north",
         "careEvents": [{ "id": "e", "kind": "episode", "startedOn": "2025-01-10", "details": details }],
     });
-    day.post(Role::IntegrationClient, "/external/lcs/cases", json!({ "cases": [child] }))
-        .ok()
-        .await;
+    let sync = json!({ "cases": [child], "completeKinds": ["review"] });
+    day.post(Role::IntegrationClient, "/external/lcs/cases", sync).ok().await;
     let worker = day.by(Role::SocialWorker);
     let mut late = worker.all("/exceptions").await;
     late.retain(|it| it["operations"] == json!(["createExceptionReport"]));
