@@ -145,7 +145,8 @@ pub(super) fn matter(finding: &Finding) -> &Code {
 
 pub(super) fn due_on(finding: &Finding) -> Option<NaiveDate> {
     // What is needed at once is due on the day of its cause, not on the day before.
-    finding.due_on.or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
+    let at_once = finding.since.filter(|day| Some(*day) == finding.ran_out_on);
+    at_once.or(finding.due_on).or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
 }
 
 pub(super) fn basis(finding: &Finding, as_of: NaiveDate) -> Basis {
