@@ -39,7 +39,7 @@ codes:
       head_of_service_lac_sign_off: {label: "Sign off the business case as Head of Service"}
       complete_and_send_arp_referral: {label: "Complete and send the referral to the Access to Resources Panel"}
       complete_initial_sections: {label: "Complete the first sections of the permanency assessment report"}
-      confirm_special_guardianship: {label: "Is this a plan for special guardianship? If so, record it as the child's plan"}
+      confirm_special_guardianship: {label: "Check whether this is a plan for special guardianship. If so, record it as the child's plan"}
       create_pen_picture: {label: "Write a pen picture of the child"}
       explore_sgo_and_transfer_with_carer: {label: "Talk with the carer about special guardianship and a transfer to the council"}
       explore_sgo_with_carer: {label: "Talk with the carer about special guardianship"}

@@ -6,7 +6,7 @@ steps:
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-04-01, details: { option: family_and_friends } }
 - social_worker listTasks: { mine: true }
   gives: { DUD-ACTION-03: { code: confirm_special_guardianship } }
-  says: ["Is this a plan for special guardianship?"]
+  says: ["Check whether this is a plan for special guardianship"]
 - team_manager listOverdueChildren: { list: overdue }
   omits: [DUD-ACTION-03, DUD-ASSESSMENT-02]
 - day: 2026-04-08
