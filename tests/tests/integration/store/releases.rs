@@ -12,8 +12,8 @@ use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use super::releases_responses::{
-    changed, kind_of_deleted_list, lost, mark_recommendations, name_successors, reword,
-    take_chairs_access, take_later_work, without_other_child, without_seal,
+    changed, changed_list, kind_of_deleted_list, lost, mark_recommendations, name_successors,
+    reword, take_chairs_access, take_later_work, without_other_child, without_seal,
 };
 use crate::databases::TestDatabase;
 use crate::support::moving::moved;
@@ -215,6 +215,10 @@ fn remove_corrections(found: &mut Vec<String>, release: &Release) {
     found.retain(|line| {
         !line.ends_with(r#""matchFirstBookedOn"/knownOn: "2026-04-08" is now "2026-04-01""#)
     });
+    // An empty cell of Derby's tracker is no longer a "no", because the case system has the minutes of reviews.
+    found.retain(|line| {
+        !line.contains(r#"{"name":"statutoryReviewsWhereDiscussed","value":false,"datedOn":null,"source":"panel""#)
+    });
     // A decision outside panel can now be corrected.
     found.retain(|line| {
         let refusal = r#"{"operation":"correctDecision","reason":"Withdraw this decision, and record another one as you recorded it."},"#;
@@ -265,7 +269,10 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         }
         if !is_before_1_4 {
             reword(then);
-            changed(then, &now, path, &mut found);
+            match path.starts_with("/overdue-children?") {
+                true => found.extend(changed_list(then, now, path)),
+                false => changed(then, &now, path, &mut found),
+            }
             continue;
         }
         if release.format < 19 && path.ends_with("/history") {

@@ -108,6 +108,25 @@ pub(super) fn reword(then: &mut Value) {
     }
 }
 
+/// The differences in a weekly list of 1.4.0. That version left out the child whom the files had dropped, and gave a day to a stage
+/// that counts from an undated plan.
+pub(super) fn changed_list(then: &Value, mut now: Value, at: &str) -> Vec<String> {
+    let rows = now["items"].as_array_mut().unwrap();
+    let has_dropped = rows.extract_if(.., |it| it["reference"] == "5002").count() == 1;
+    let mut found = Vec::new();
+    changed(then, &now, at, &mut found);
+    found.retain(|line| {
+        let Some((place, values)) = line.split_once(": ") else { return true };
+        let Some((then, now)) = values.split_once(" is now ") else { return true };
+        let is_one_more = then.parse::<u32>().is_ok_and(|it| (it + 1).to_string() == now);
+        let is_counted = is_one_more || now == r#"["DER-BOOKING-01","ENG-PLAN-01"]"#;
+        let is_undated = (place.ends_with("/stageSince") && now == "null")
+            || (place.ends_with("/message") && now.replace(" at the earliest", "") == then);
+        !(is_undated || (has_dropped && is_counted && place.contains("/summary/")))
+    });
+    found
+}
+
 /// Finds members of a response of 1.4.0 that are missing or different in `now`. Additional members are allowed.
 pub(super) fn changed(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
     match (then, now) {

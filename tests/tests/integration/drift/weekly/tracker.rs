@@ -115,9 +115,11 @@ on_both_databases!(
         // Only the limits of the law name a child: proceedings over 26 weeks, and a placement order over nine months.
         let missing = page(&day, Role::HeadOfService, "list=missing_data").await;
         assert_eq!(references(&missing), ["D02", "D01", "D04"], "{summary}");
-        assert!(summary["notChecked"].as_str().unwrap().contains("DUD-DEADLINE-01"));
-        let unchecked = page(&day, Role::HeadOfService, "fact=earlyPermanencePanelOn").await;
-        assert!(references(&unchecked).len() > 10, "staff can still fill it in");
+        let counted = summary["notChecked"].as_str().unwrap();
+        assert!(counted.contains("own steps that were due before it began"), "{counted}");
+        let path = format!("/cases/{}/overview", row(&tracker, "D06")["caseId"].as_str().unwrap());
+        let overview = day.get(Role::HeadOfService, &path).ok().await;
+        assert!(overview["notChecked"].to_string().contains("DUD-DEADLINE-01"), "{overview}");
     }
 );
 
