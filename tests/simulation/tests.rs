@@ -42,11 +42,12 @@ fn assert_seed_passes(simulation: &Simulation, seed: u64) {
 #[test]
 fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let reports = std::thread::scope(|scope| {
-        let run = |(council, weeks)| {
-            scope
-                .spawn(move || crate::pilot::run(Council::named(council).unwrap(), 1, weeks, false))
+        let run = |(council, seed, weeks)| {
+            scope.spawn(move || {
+                crate::pilot::run(Council::named(council).unwrap(), seed, weeks, false)
+            })
         };
-        [("bradford", 5), ("somerset", 4), ("anytown", 3), ("dudley", 4)]
+        [("bradford", 1, 5), ("somerset", 1, 4), ("anytown", 1, 3), ("dudley", 2, 4)]
             .map(run)
             .map(|it| it.join().unwrap())
     });
@@ -68,9 +69,7 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let taken = reports.iter().flat_map(|it| &it.kinds).map(String::as_str);
     // Staff do their tasks before their rows, so a short pilot may not meet these kinds as a row.
     let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
-    // A child whom the sync drops has this kind only if a deadline passes before the question about them is answered.
-    let rare = ["send_data"];
-    assert_eq!(taken.chain(by_task).chain(rare).collect::<BTreeSet<_>>(), kinds);
+    assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
 }
 
 #[test]
