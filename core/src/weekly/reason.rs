@@ -146,7 +146,7 @@ pub(super) fn matter(finding: &Finding) -> &Code {
 pub(super) fn due_on(finding: &Finding) -> Option<NaiveDate> {
     // What is needed at once is due on the day of its cause, not on the day before.
     let at_once = finding.since.filter(|day| Some(*day) == finding.ran_out_on);
-    at_once.or(finding.due_on).or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
+    finding.due_on.max(at_once).or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
 }
 
 pub(super) fn basis(finding: &Finding, as_of: NaiveDate) -> Basis {
