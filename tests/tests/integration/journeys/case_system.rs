@@ -165,8 +165,7 @@ async fn journey(provider: &Provider, mut random: Random) {
         (status == "succeeded").then_some(()).ok_or_else(|| format!("{status}\n{}", story.log()))
     })
     .await;
-    let overdue = story.get("/exceptions?code=sgo_exploration_due").await["items"][0].clone();
-    let case = overdue["caseId"].as_str().expect("an overdue child").to_owned();
+    let case = id(&story.get("/cases").await["items"][0]);
 
     let sitting = story.post("/sittings", "sitting", &json!({ "heldOn": "2026-03-25" })).await;
     let sitting = id(&sitting["made"][0]);
