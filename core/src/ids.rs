@@ -31,5 +31,5 @@ pub trait Ids: Clone + Eq + Debug {
     /// Of a follow-up.
     type FollowUp: Id;
     /// Of a record in another system.
-    type External: DeserializeOwned;
+    type External: Clone + Eq + Debug + Serialize + DeserializeOwned;
 }

@@ -31,14 +31,14 @@ pub type Sitting = panel::Sitting<RecordIds>;
 pub type Booking = panel::Booking<RecordIds>;
 pub type Attendance = panel::Attendance<RecordIds>;
 pub type Decision = panel::Decision<RecordIds>;
-pub type FollowUp = panel::FollowUp<RecordIds>;
+pub type Task = panel::Task<RecordIds>;
 
 audited!(Case as CASE, id);
 audited!(Sitting as SITTING);
 audited!(Booking as BOOKING, case_id);
 audited!(Decision as DECISION, case_id);
 
-impl Audited for FollowUp {
+impl Audited for Task {
     fn subject(&self) -> Subject {
         Subject {
             kind: self.kind.as_str(),

@@ -45,8 +45,7 @@ pub trait Row {
 /// }
 /// ```
 ///
-/// `BookingRow(Booking) in bookings` also defines the wrapper. With `fields of Columns { … }`, the record contains a
-/// struct with these fields; its own fields go under `write` and `read`.
+/// `BookingRow(Booking) in bookings` also defines the wrapper.
 #[macro_export]
 macro_rules! row {
     ($record:ident in $($rest:tt)+) => {
@@ -62,15 +61,9 @@ macro_rules! row {
         $crate::row!(@traits $row, $record, $wrap, $unwrap, $table $columns);
         $($crate::query!($query $name $(($($parameter)+))?, $row, $record, $table, $columns);)*
     };
-    (@build $record:ident { $($stored:tt)+ } { $($computed:tt)* }) => {
-        $record { $($stored)+ $($computed)* }
-    };
-    (@build $record:ident $base:ident { $($stored:tt)+ } { $($computed:tt)* }) => {
-        $record { $($computed)* ..$record::from($base { $($stored)+ }) }
-    };
     (@traits $row:ident, $record:ident, $wrap:expr, $unwrap:expr, $table:ident {
         key { $($key:ident),+ }
-        fields $(of $base:ident)? { $($field:ident),+ $(,)? }
+        fields { $($field:ident),+ $(,)? }
         $(write |$this:ident| { $($column:ident: $written:expr),+ $(,)? })?
         $(read { $($computed:ident: $read:expr),+ $(,)? })?
     }) => {
@@ -108,12 +101,11 @@ macro_rules! row {
 
             #[allow(unused_variables, reason = "some columns exist only for searching")]
             fn from_values(($($key,)+ $($field,)+ $($($column,)+)?): Values) -> Result<$record, StoreError> {
-                Ok($crate::row!(@build $record $($base)? {
+                Ok($record {
                     $($key: Field::<SqlTypeOf<$table::$key>>::read($key)?,)+
                     $($field: Field::<SqlTypeOf<$table::$field>>::read($field)?,)+
-                } {
                     $($($computed: $read,)+)?
-                }))
+                })
             }
 
             impl $crate::Row for $row {

@@ -33,9 +33,6 @@ pub(super) const LINKED_OUTCOME: &str = "linked_outcome";
 /// The member of a decision that was stored before a booking could say what it is about.
 pub const UPGRADED: &str = "upgraded";
 
-/// The field of the details of a decision outside panel that counts only once the panel has ratified it.
-pub const NEEDS_PANEL: &str = "needsPanel";
-
 /// The values of the member `kind` of a care event.
 pub const CARE_EVENT_KINDS: [&str; 14] = [
     "episode",

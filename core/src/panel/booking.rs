@@ -4,15 +4,19 @@ use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::details;
+use super::BookingDetails;
 use crate::code::Code;
 use crate::codes::codes;
+use crate::contract::fact;
 use crate::ids::Ids;
 use crate::life_cycle::{BookingMove, LifeCycle};
 use crate::rejection::Rejection;
 
 /// Reason for the status of a booking on the waiting list.
 pub const WAITING: &str = "waiting_list";
+
+/// The fact that says what a booking is about.
+pub const ABOUT: &str = "hearingAbout";
 
 codes! {
     BookingStatus: "Status of a booking.";
@@ -58,8 +62,8 @@ pub struct Booking<I: Ids> {
     pub moved_from: Option<I::Sitting>,
     /// Facts sent with the booking, by their API names.
     pub facts: Map<String, Value>,
-    /// Further details; see [`BookingDetails`].
-    pub details: Value,
+    /// Further details.
+    pub details: BookingDetails<I>,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
     pub created_at: DateTime<Utc>,
@@ -70,63 +74,6 @@ pub struct Booking<I: Ids> {
     /// Id of the earlier booking that it continues, because the decision on that one postponed it.
     #[serde(default)]
     pub continues_id: Option<I::Booking>,
-}
-
-/// The further details of a booking. `Some(None)` is a member that was cleared.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", bound = "")]
-pub struct BookingDetails<I: Ids> {
-    /// The sitting to which it should move after it was deferred.
-    #[serde(default, deserialize_with = "details::present")]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub target: Option<Option<Target<I>>>,
-    /// Its adjournments, oldest first.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub adjournments: Vec<Adjournment<I>>,
-    /// Who kept it on the agenda although papers were missing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub maintained: Option<Maintained>,
-    /// Id of the panel's recommendation.
-    #[serde(default, deserialize_with = "details::present")]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub recommendation_id: Option<Option<I::Decision>>,
-    /// All other members.
-    #[serde(flatten)]
-    pub other: Map<String, Value>,
-}
-
-/// The sitting to which a deferred booking should move.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", bound = "")]
-pub struct Target<I: Ids> {
-    pub on: NaiveDate,
-    /// The sitting on that day, if it exists.
-    pub sitting_id: Option<I::Sitting>,
-}
-
-/// One adjournment of an item.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", bound = "")]
-pub struct Adjournment<I: Ids> {
-    /// Date of the sitting.
-    pub on: NaiveDate,
-    pub sitting_id: I::Sitting,
-    pub reason: String,
-    /// What the panel has heard so far.
-    pub heard: Option<String>,
-}
-
-/// The agreement to keep a booking on the agenda.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Maintained {
-    /// Role that requested it.
-    pub requested_by: Code,
-    /// Role that approved it.
-    pub decided_by: Code,
-    pub on: NaiveDate,
-    /// Edition of the policy that allowed it.
-    pub edition: String,
 }
 
 impl<I: Ids> Booking<I> {
@@ -141,17 +88,9 @@ impl<I: Ids> Booking<I> {
         std::iter::once(self).chain(siblings).map(|it| it.id).collect()
     }
 
-    /// Reads the further details.
-    pub fn read_details(&self) -> serde_json::Result<BookingDetails<I>> {
-        details::read(&self.details)
-    }
-
-    /// Changes the further details.
-    pub fn edit_details(
-        &mut self,
-        change: impl FnOnce(&mut BookingDetails<I>),
-    ) -> serde_json::Result<()> {
-        details::edit(&mut self.details, change)
+    /// The option or the carers that it is about, if it says so.
+    pub fn about(&self) -> Option<Code> {
+        about_in(&Map::new(), &self.facts)
     }
 
     /// Whether it is on the list of its sitting.
@@ -203,4 +142,11 @@ impl<I: Ids> Booking<I> {
             Rejection::Conflict(reason)
         })
     }
+}
+
+/// What a hearing is about, from the facts of its decision or else those of its booking.
+pub fn about_in(decision: &Map<String, Value>, booking: &Map<String, Value>) -> Option<Code> {
+    let mut said =
+        [ABOUT, fact::OPTION].into_iter().flat_map(|it| [decision.get(it), booking.get(it)]);
+    Code::new(said.find_map(|it| it?.as_str())?).ok()
 }

@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use serde::{Deserialize, Serialize};
 
+use super::DecisionDetails;
 use crate::code::Code;
 use crate::codes::codes;
 use crate::ids::Ids;
@@ -71,7 +72,7 @@ pub struct Decision<I: Ids> {
     /// The policy's answer on the quorum.
     pub quorum: serde_json::Value,
     /// Further details.
-    pub details: serde_json::Value,
+    pub details: DecisionDetails<I>,
     /// Edition of the policy that was applied.
     pub edition: String,
     /// Id of the plugin that assessed the decision.

@@ -1,122 +1,118 @@
 //! What is noted with a decision beside its columns: who recorded it, its ratification, its withdrawal and related decisions.
 
 use chrono::NaiveDate;
-use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use serde_json::{Map, Value, value};
 
-use super::follow_up_details::{add_members, members_of};
-use super::{Decision, details};
+use super::members::{Members, stored};
+use super::{OnBehalf, Recorder};
 use crate::code::{ClauseId, Code};
 use crate::ids::Ids;
 
-/// The known members of a decision's `details`. `Some(None)` is written as null; null is read as `None`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", bound = "")]
+/// The details of a decision. A member in another format is an error, or a damaged withdrawal would be a decision in force.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase", bound = "", remote = "Self")]
 pub struct DecisionDetails<I: Ids> {
+    /// Whether it is from before the council used this service.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub history: bool,
+    /// Id of its row in the council's table of past decisions.
+    pub row_id: Option<String>,
     /// Role that chaired the item.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub chair: Option<Option<Code>>,
-    /// Type of request of a decision outside panel.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    pub chair: Option<Code>,
+    /// Type of request of a decision without a booking.
     pub request_type: Option<Code>,
     /// The panel that hears this type of request, and ratifies the decision.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub panel: Option<Code>,
     /// Why it could not wait for the panel.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub reason: Option<Option<String>>,
+    pub reason: Option<String>,
+    /// Whether a decision outside panel counts only once the panel has agreed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_panel: bool,
     /// The facts that were sent with it, by their API names. Unknown for a decision that was stored without them.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub facts: Option<Map<String, Value>>,
     /// Results of the policy's answer.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub results: Option<Map<String, Value>>,
     /// What the policy says nothing about.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub silent: Option<Vec<String>>,
     /// Unknown for the earliest decisions.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub recorded_by: Option<Recorder>,
     /// Name of the person who decided, if another user recorded the decision.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub on_behalf_of: Option<Option<String>>,
+    pub on_behalf_of: Option<String>,
+    /// The posts that decided or ratified, where that user does not hold them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub on_behalf: Vec<OnBehalf>,
     /// Date on which the decision is reviewed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub review_on: Option<Option<NaiveDate>>,
+    pub review_on: Option<NaiveDate>,
     /// The decision that postponed the item.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub previous_decision_id: Option<Option<I::Decision>>,
+    pub previous_decision_id: Option<I::Decision>,
     /// The panel's recommendation on which it was decided.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub recommendation_id: Option<Option<I::Decision>>,
+    pub recommendation_id: Option<I::Decision>,
     /// For a recommendation, the day on which the decision maker received it with the approved minutes.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub minutes_received_on: Option<NaiveDate>,
     /// Only if the policy requires one.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub ratification: Option<Ratification<I>>,
     /// The urgent decision that this one ratifies or refuses.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub ratifies: Option<I::Decision>,
-    /// The withdrawn decision that this one replaces.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The decision that this one replaces.
     pub corrects: Option<I::Decision>,
-    /// Only if it was withdrawn.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// Only if it was withdrawn or replaced.
     pub withdrawal: Option<Withdrawal<I>>,
+    /// All other members.
+    #[serde(skip)]
+    pub other: Map<String, Value>,
+}
+
+impl<I: Ids> DecisionDetails<I> {
+    /// Reads them, and says whether a member has another format.
+    fn read(all: Map<String, Value>) -> (Self, bool) {
+        let mut all = Members::new(all);
+        let details = Self {
+            history: all.take_or_default("history"),
+            row_id: all.take("rowId"),
+            chair: all.take("chair"),
+            request_type: all.take("requestType"),
+            panel: all.take("panel"),
+            reason: all.take("reason"),
+            needs_panel: all.take_or_default("needsPanel"),
+            facts: all.take("facts"),
+            results: all.take("results"),
+            silent: all.take("silent"),
+            recorded_by: all.take("recordedBy"),
+            on_behalf_of: all.take("onBehalfOf"),
+            on_behalf: all.take_or_default("onBehalf"),
+            review_on: all.take("reviewOn"),
+            previous_decision_id: all.take("previousDecisionId"),
+            recommendation_id: all.take("recommendationId"),
+            minutes_received_on: all.take("minutesReceivedOn"),
+            ratification: all.take("ratification"),
+            ratifies: all.take("ratifies"),
+            corrects: all.take("corrects"),
+            withdrawal: all.take("withdrawal"),
+            other: all.rest,
+        };
+        (details, all.has_misfit)
+    }
 }
 
 impl<I: Ids> Default for DecisionDetails<I> {
     fn default() -> Self {
-        Self {
-            chair: None,
-            request_type: None,
-            panel: None,
-            reason: None,
-            facts: None,
-            results: None,
-            silent: None,
-            recorded_by: None,
-            on_behalf_of: None,
-            review_on: None,
-            previous_decision_id: None,
-            recommendation_id: None,
-            minutes_received_on: None,
-            ratification: None,
-            ratifies: None,
-            corrects: None,
-            withdrawal: None,
+        Self::read(Map::new()).0
+    }
+}
+
+impl<I: Ids> Serialize for DecisionDetails<I> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        stored(&self.other, Self::serialize(self, value::Serializer)).serialize(serializer)
+    }
+}
+
+impl<'de, I: Ids> Deserialize<'de> for DecisionDetails<I> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        match Self::read(Option::deserialize(deserializer)?.unwrap_or_default()) {
+            (details, false) => Ok(details),
+            (_, true) => Err(de::Error::custom("a detail of the decision has another format")),
         }
-    }
-}
-
-impl<I: Ids> Decision<I> {
-    /// The known members of its details, which a store checks with [`details::readable`] when it loads a decision.
-    pub fn details(&self) -> DecisionDetails<I> {
-        details::read(&self.details).unwrap_or_default()
-    }
-
-    /// Writes the members that `set` gives a value; all others stay as they are.
-    pub fn note(&mut self, set: impl FnOnce(&mut DecisionDetails<I>)) {
-        add_members(&mut self.details, members_of(set));
-    }
-}
-
-/// The user who recorded a decision, as they were at the time.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Recorder {
-    /// Id of the user.
-    pub id: String,
-    /// Role of the user.
-    pub role: Option<String>,
-    /// Name of the user, if the council has a record of them.
-    pub name: Option<String>,
-}
-
-impl Recorder {
-    /// The user who recorded a decision.
-    pub fn of<I: Ids>(decision: &Decision<I>) -> Option<Self> {
-        decision.details().recorded_by
     }
 }
 
@@ -146,16 +142,6 @@ pub struct Ratification<I: Ids> {
 }
 
 impl<I: Ids> Ratification<I> {
-    /// The ratification of a decision, if one is required.
-    pub fn of(decision: &Decision<I>) -> Option<Self> {
-        decision.details().ratification
-    }
-
-    /// Stores it in the details of a decision.
-    pub fn note_on(&self, decision: &mut Decision<I>) {
-        decision.note(|details| details.ratification = Some(self.clone()));
-    }
-
     /// Whether the panel has ratified or refused the decision.
     pub fn is_settled(&self) -> bool {
         self.state != RatificationState::Awaited
@@ -169,11 +155,4 @@ pub struct Withdrawal<I: Ids> {
     pub reason: String,
     /// Id of the decision that replaces it, if it was corrected.
     pub corrected_by: Option<I::Decision>,
-}
-
-impl<I: Ids> Withdrawal<I> {
-    /// The withdrawal of a decision, if it was withdrawn.
-    pub fn of(decision: &Decision<I>) -> Option<Self> {
-        decision.details().withdrawal
-    }
 }

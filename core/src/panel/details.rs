@@ -3,8 +3,8 @@
 //! The field stays JSON, so that values written by a later version are kept. Damaged details are an error, except where a
 //! policy or a client chooses the fields: there a value in another format counts as absent.
 
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Value, json};
 
 /// Reads details; null counts as an empty object.
@@ -27,11 +27,4 @@ pub fn edit<T: DeserializeOwned + Serialize>(
     change(&mut typed);
     *details = serde_json::to_value(typed)?;
     Ok(())
-}
-
-/// Reads a member that is present, so that null is `Some(None)` and is written again.
-pub(super) fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
-    deserializer: D,
-) -> Result<Option<T>, D::Error> {
-    T::deserialize(deserializer).map(Some)
 }

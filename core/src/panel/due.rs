@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use serde_json::{Map, Value, json};
 
-use super::{Booking, BookingStatus, FollowUp, FollowUpKind, FollowUpState};
+use super::{Booking, BookingStatus, FollowUpKind, FollowUpState, Task};
 use crate::code::{ClauseId, Code};
 use crate::contract::Output;
 use crate::evaluation;
@@ -50,7 +50,7 @@ impl Notice {
     }
 
     /// Whether it is not among the follow-ups of a booking for its present sitting.
-    pub fn is_new<I: Ids>(&self, known: &[FollowUp<I>], booking: &Booking<I>) -> bool {
+    pub fn is_new<I: Ids>(&self, known: &[Task<I>], booking: &Booking<I>) -> bool {
         !known.iter().any(|known| {
             known.kind == FollowUpKind::Notice
                 && !known.is_void()
@@ -90,7 +90,7 @@ pub struct Due {
 
 impl Due {
     /// What is due for a booking on the date of its assessment, beside the follow-ups that it has.
-    pub fn of<I: Ids>(booking: &Booking<I>, known: &[FollowUp<I>], said: Assessment<'_>) -> Self {
+    pub fn of<I: Ids>(booking: &Booking<I>, known: &[Task<I>], said: Assessment<'_>) -> Self {
         let removal = said.notices.iter().find(|one| one.removes_from_list);
         let removal = removal.filter(|_| !booking.maintained_by_chair);
         let list = match (booking.status, removal) {
@@ -134,10 +134,10 @@ impl Due {
     }
 }
 
-impl<I: Ids> FollowUp<I> {
+impl<I: Ids> Task<I> {
     /// Whether it was cancelled because its booking changed, so that it can become due again.
     fn is_void(&self) -> bool {
-        let details = self.details();
+        let details = &self.details;
         self.status == FollowUpState::Cancelled
             && details.cancelled_by.is_none()
             && details.cancelled_because.as_deref() != Some(SITTING_OVER)
@@ -145,7 +145,7 @@ impl<I: Ids> FollowUp<I> {
 
     /// Whether it is a notice about the removal of its booking from the list.
     pub fn is_about_removal(&self) -> bool {
-        self.kind == FollowUpKind::Notice && self.details.get(MISSING).is_some()
+        self.kind == FollowUpKind::Notice && self.details.other.contains_key(MISSING)
     }
 }
 

@@ -5,26 +5,27 @@
 
 mod attendance;
 mod booking;
+mod booking_details;
 mod decision;
 mod decision_details;
 pub mod details;
 mod due;
-mod follow_up;
-mod follow_up_details;
 mod hours;
+mod members;
+mod on_behalf;
 pub mod places;
 mod sitting;
+mod task;
+mod task_details;
 
 pub use attendance::{Absence, Apology, Attendance, AttendanceDetails, Capacity, Interest};
-pub use booking::{
-    Adjournment, Booking, BookingDetails, BookingStatus, Maintained, Target, WAITING,
-};
+pub use booking::{ABOUT, Booking, BookingStatus, WAITING, about_in};
+pub use booking_details::{Adjournment, BookingDetails, Maintained, SiblingCarers, Target};
 pub use decision::{Decision, DecisionKind, DecisionStatus, MemberView};
-pub use decision_details::{
-    DecisionDetails, Ratification, RatificationState, Recorder, Withdrawal,
-};
+pub use decision_details::{DecisionDetails, Ratification, RatificationState, Withdrawal};
 pub use due::{Assessment, Due, Notice, SITTING_OVER};
-pub use follow_up::{FollowUp, FollowUpKind, FollowUpState, FollowUpStatus};
-pub use follow_up_details::{DraftedLetter, Escalation, FollowUpDetails};
 pub use hours::{Hours, SessionSettings, sessions_of};
+pub use on_behalf::{OnBehalf, Recorder};
 pub use sitting::{Sitting, SittingDetails, SittingSession, SittingStatus};
+pub use task::{FollowUpKind, FollowUpState, FollowUpStatus, Task};
+pub use task_details::{DraftedLetter, Escalation, Marks, TaskDetails};

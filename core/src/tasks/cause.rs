@@ -1,22 +1,14 @@
 //! Why a task exists, and whether two tasks are for the same work.
 
 use chrono::NaiveDate;
-use serde_json::Value;
 
-use super::Task;
-use super::duties::PERIOD_FROM;
 use crate::contract::code::MINUTES;
-use crate::contract::code::task::APPROVE_MINUTES;
-use crate::contract::code::task::FOR_EACH_POST;
-use crate::contract::record::day;
+use crate::contract::code::task::{APPROVE_MINUTES, FOR_EACH_POST};
 use crate::ids::Ids;
-use crate::panel::{FollowUp, FollowUpDetails, FollowUpKind};
+use crate::panel::{FollowUpKind, Task};
 
-/// The detail that names a [`Cause::Subject`].
-pub const SUBJECT: &str = "subject";
-
-/// The same detail in the tasks about a sync, an email address and a hidden case.
-const SUBJECTS: [&str; 4] = [SUBJECT, "system", "recipient", "hiddenFrom"];
+/// The names of the subject in the tasks about a sync, an email address and a hidden case.
+const SUBJECTS: [&str; 3] = ["system", "recipient", "hiddenFrom"];
 
 /// Why a task exists. It follows from the stored row, so the tasks of every release have one.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -39,36 +31,39 @@ pub enum Cause<I: Ids> {
     Other,
 }
 
-impl<I: Ids> Cause<I> {
-    pub(super) fn of(row: &FollowUp<I>, details: &FollowUpDetails<I>) -> Self {
-        let detail = |name: &str| row.details.get(name);
-        let is_notice = row.kind == FollowUpKind::Notice;
-        let is_of_sitting = row.case_id.is_none() && row.sitting_id.is_some();
-        let period = detail(PERIOD_FROM).and_then(day).filter(|_| row.case_id.is_none());
-        // A policy can give its own details any name.
-        let subject = SUBJECTS.into_iter().find_map(|name| detail(name)?.as_str());
-        let subject = subject.filter(|_| row.clauses.is_empty());
+impl<I: Ids> Task<I> {
+    /// Why it exists.
+    pub fn cause(&self) -> Cause<I> {
+        let details = &self.details;
+        let is_of_sitting = self.case_id.is_none() && self.sitting_id.is_some();
         if let Some(id) = details.follow_up_id {
-            Self::Task(id)
+            Cause::Task(id)
         } else if let Some(on) = details.occasion_on {
-            Self::Condition(on)
-        } else if row.decision_id.is_some() {
-            Self::Decision
-        } else if is_of_sitting && [MINUTES, APPROVE_MINUTES].contains(&row.code.as_str()) {
-            Self::Minutes(detail("revision").and_then(Value::as_i64).unwrap_or(1))
-        } else if let Some(from) = period {
-            Self::Period(from)
-        } else if let Some(subject) = subject {
-            Self::Subject(subject.to_owned())
-        } else if row.booking_id.is_some() && (is_notice || !row.clauses.is_empty()) {
-            Self::Booking
+            Cause::Condition(on)
+        } else if self.decision_id.is_some() {
+            Cause::Decision
+        } else if is_of_sitting && [MINUTES, APPROVE_MINUTES].contains(&self.code.as_str()) {
+            Cause::Minutes(details.revision.unwrap_or(1))
+        } else if let Some(from) = details.period_from.filter(|_| self.case_id.is_none()) {
+            Cause::Period(from)
+        } else if let Some(subject) = self.subject() {
+            Cause::Subject(subject.to_owned())
+        } else if self.booking_id.is_some()
+            && (self.kind == FollowUpKind::Notice || !self.clauses.is_empty())
+        {
+            Cause::Booking
         } else {
-            Self::Other
+            Cause::Other
         }
     }
-}
 
-impl<I: Ids> Task<I> {
+    /// A policy can give its own details any name, so only a task of the server has one.
+    fn subject(&self) -> Option<&str> {
+        let details = Some(&self.details).filter(|_| self.clauses.is_empty())?;
+        let named = || SUBJECTS.into_iter().find_map(|name| details.other.get(name)?.as_str());
+        details.subject.as_deref().or_else(named)
+    }
+
     /// Whether both are for the same work, in any status.
     pub fn is_same_as(&self, other: &Self) -> bool {
         if (self.kind, &self.code, self.case_id, self.booking_id)

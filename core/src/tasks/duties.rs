@@ -2,19 +2,14 @@
 //! opens again when that record goes.
 
 use chrono::NaiveDate;
-use serde_json::json;
 
-use super::{Cause, Closer, Plan, SERVER, Task, Verdict, Wanted};
+use super::{Cause, Closer, Plan, SERVER, Verdict, Wanted};
 use crate::calendar::Period;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
+use crate::panel::Task;
 use crate::panel::{FollowUpKind, FollowUpState};
 use crate::rulebook::{Duty, Policy, Recorded};
-
-/// The member of an action's details with the first day of its period.
-pub const PERIOD_FROM: &str = "periodFrom";
-/// The member with the last day.
-pub const PERIOD_TO: &str = "periodTo";
 
 /// The most periods of one duty that get an action at once, such as after a long pause.
 const MAX_AT_ONCE: usize = 4;
@@ -76,7 +71,7 @@ impl<'a> Records<'a> {
     }
 
     fn verdict<I: Ids>(&self, action: &Task<I>, today: NaiveDate) -> Option<Verdict<I>> {
-        let Cause::Period(from) = *action.cause() else { return None };
+        let Cause::Period(from) = action.cause() else { return None };
         match self.done_in(Period { from, to: action.due_key }) {
             Some(on) => Some(Verdict::Complete { on: on.min(today), by: SERVER.to_owned() }),
             None => (action.status == FollowUpState::Completed
@@ -98,7 +93,7 @@ impl<'a> Records<'a> {
         };
         // An upgrade or a reload can add a duty, which no one could record before.
         let begun = actions.iter().filter_map(|it| match it.cause() {
-            Cause::Period(from) => Some(*from),
+            Cause::Period(from) => Some(from),
             _ => None,
         });
         let known = self.activated_on.map_or(start, |on| begun.fold(on, Ord::min).max(start));
@@ -155,9 +150,9 @@ impl<'a> Records<'a> {
             clauses: duty.clauses.clone(),
             ..Wanted::new(FollowUpKind::Action, duty.code.clone())
         };
-        let mut action = action.with(|it| it.description = Some(Some(duty.next_step.clone())));
-        action.details.insert(PERIOD_FROM.to_owned(), json!(period.from));
-        action.details.insert(PERIOD_TO.to_owned(), json!(period.to));
-        action
+        action.with(|it| {
+            it.description = Some(duty.next_step.clone());
+            (it.period_from, it.period_to) = (Some(period.from), Some(period.to));
+        })
     }
 }

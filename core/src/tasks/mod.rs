@@ -4,14 +4,14 @@
 //! tasks, and returns the difference for the server to write.
 
 mod cause;
+mod closing;
 pub mod duties;
 pub mod of_booking;
 pub mod of_task;
 mod plan;
-mod task;
 mod wanted;
 
-pub use cause::{Cause, SUBJECT};
+pub use cause::Cause;
+pub use closing::{Closer, NO_DAY, SERVER};
 pub use plan::{Changes, NO_LONGER_NEEDED, Plan, Verdict};
-pub use task::{Closer, NO_DAY, SERVER, Task};
 pub use wanted::{A_WEEK, Returns, Wanted};

@@ -1,7 +1,8 @@
 //! The tasks and notices that the policy requires because a booking is on a sitting.
 
-use super::{Cause, Plan, Task, Verdict, Wanted};
+use super::{Cause, Plan, Verdict, Wanted};
 use crate::ids::Ids;
+use crate::panel::Task;
 use crate::panel::{Booking, FollowUpKind, Notice};
 
 /// The notices that are due for a booking.
@@ -13,7 +14,7 @@ pub fn notices<I: Ids>(
         responsible_role: notice.to,
         due_on: notice.due_on,
         clauses: notice.clauses,
-        details: notice.details,
+        details: notice.details.into(),
         ..Wanted::new(FollowUpKind::Notice, notice.code).of_booking(booking)
     };
     due.into_iter().map(wanted).collect()
@@ -36,8 +37,8 @@ pub fn follow_place<I: Ids>(plan: &mut Plan<I>, mut asked: Vec<Wanted<I>>, becau
 }
 
 fn is_dated_by_policy<I: Ids>(task: &Task<I>) -> bool {
-    *task.cause() == Cause::Booking
+    task.cause() == Cause::Booking
         && task.kind != FollowUpKind::Notice
         && task.due_on.is_some()
-        && task.details().due_set_by.is_none()
+        && task.details.due_set_by.is_none()
 }

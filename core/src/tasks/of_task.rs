@@ -2,10 +2,11 @@
 
 use chrono::NaiveDate;
 
-use super::{Cause, Task, Verdict, Wanted};
+use super::{Cause, Verdict, Wanted};
 use crate::code::Code;
 use crate::ids::Ids;
-use crate::panel::{FollowUp, FollowUpKind};
+use crate::panel::FollowUpKind;
+use crate::panel::Task;
 
 /// The code of the notice that a task is overdue.
 pub const OVERDUE: &str = "overdue";
@@ -14,7 +15,7 @@ pub const OVERDUE: &str = "overdue";
 pub const REMINDER: &str = "follow_up_reminder";
 
 /// A notice about a task, for its role and its assignee.
-pub fn notice<I: Ids>(task: &FollowUp<I>, code: Code, due_on: NaiveDate) -> Wanted<I> {
+pub fn notice<I: Ids>(task: &Task<I>, code: Code, due_on: NaiveDate) -> Wanted<I> {
     let notice = Wanted {
         responsible_role: task.responsible_role.clone(),
         assignee_id: task.assignee_id,
@@ -26,7 +27,8 @@ pub fn notice<I: Ids>(task: &FollowUp<I>, code: Code, due_on: NaiveDate) -> Want
         about.follow_up_id = Some(task.id);
         about.kind = Some(task.kind);
         about.code = Some(task.code.clone());
-        about.due_on = Some(task.due_on);
+        about.due_on = task.due_on;
+        about.show_null("dueOn");
     })
 }
 
@@ -44,8 +46,8 @@ pub fn reminder<I: Ids>(task: &Task<I>, as_of: NaiveDate) -> Option<Wanted<I>> {
 
 /// Cancels a notice that a task is overdue, if that task has since got a later date.
 pub fn outdated<I: Ids>(notice: &Task<I>, all: &[Task<I>], today: NaiveDate) -> Option<Verdict<I>> {
-    let task = all.iter().find(|it| *notice.cause() == Cause::Task(it.id))?;
-    let has_moved = task.due_key >= today && notice.details().due_on != Some(task.due_on);
+    let task = all.iter().find(|it| notice.cause() == Cause::Task(it.id))?;
+    let has_moved = task.due_key >= today && notice.details.due_on != task.due_on;
     (notice.code == *OVERDUE && task.is_open() && has_moved)
         .then(|| Verdict::cancel("due_date_moved"))
 }

@@ -2,11 +2,12 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 
-use super::{Cause, Task, Wanted};
+use super::{Cause, Wanted};
 use crate::calendar::london;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
 use crate::panel::FollowUpKind;
+use crate::panel::Task;
 
 /// Why a task was cancelled whose cause is gone.
 pub const NO_LONGER_NEEDED: &str = "no_longer_needed";
@@ -74,11 +75,11 @@ impl<I: Ids> Changes<I> {
 impl<I: Ids> Plan<I> {
     /// A plan that changes nothing yet. New tasks get the time `now`, and ids from `new_id`.
     pub fn new(
-        stored: impl IntoIterator<Item = impl Into<Task<I>>>,
+        stored: impl IntoIterator<Item = Task<I>>,
         now: DateTime<Utc>,
         new_id: fn() -> I::FollowUp,
     ) -> Self {
-        let stored: Vec<Task<I>> = stored.into_iter().map(Into::into).collect();
+        let stored: Vec<Task<I>> = stored.into_iter().collect();
         Self { tasks: stored.clone(), stored, now, new_id }
     }
 
@@ -146,7 +147,7 @@ impl<I: Ids> Plan<I> {
     pub fn end_notices(&mut self) {
         self.judge(|notice, all| {
             let Cause::Task(id) = notice.cause() else { return None };
-            let is_closed = all.iter().any(|it| it.id == *id && !it.is_open());
+            let is_closed = all.iter().any(|it| it.id == id && !it.is_open());
             (is_closed && notice.kind == FollowUpKind::Notice).then(|| Verdict::cancel(TASK_CLOSED))
         });
     }
@@ -162,12 +163,10 @@ impl<I: Ids> Plan<I> {
 }
 
 fn update<I: Ids>(open: &mut Task<I>, wanted: &Wanted<I>) {
-    open.edit(|row| {
-        row.set_details(|details| details.occasion_on = wanted.occasion_on);
-        if wanted.updates_details {
-            row.add_details(wanted.details.clone());
-        }
-    });
+    open.details.occasion_on = wanted.occasion_on.or(open.details.occasion_on);
+    if wanted.updates_details {
+        open.details.replace_with(&wanted.details);
+    }
     if wanted.updates_due_date && wanted.due_on.is_some() {
         open.apply(Verdict::DueOn(wanted.due_on));
     }

@@ -1,12 +1,12 @@
 //! A task that the records call for, and the rule on whether it comes back after it was closed.
 
 use chrono::{DateTime, Days, NaiveDate, Utc};
-use serde_json::{Map, Value};
 
-use super::{Cause, Closer, NO_DAY, Task};
+use super::{Cause, Closer, NO_DAY};
 use crate::code::{ClauseId, Code};
 use crate::ids::Ids;
-use crate::panel::{Booking, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState, SITTING_OVER};
+use crate::panel::Task;
+use crate::panel::{Booking, FollowUpKind, FollowUpState, SITTING_OVER, TaskDetails};
 
 /// The time for each of the server's own steps.
 pub const A_WEEK: Days = Days::new(7);
@@ -25,9 +25,9 @@ pub enum Returns {
     UnlessCancelled,
 }
 
-/// A task that the records call for. The fields without a comment are those of [`FollowUp`].
+/// A task that the records call for. The fields without a comment are those of [`Task`].
 #[derive(Debug, Clone, PartialEq)]
-#[expect(missing_docs, reason = "`FollowUp` explains them")]
+#[expect(missing_docs, reason = "`Task` explains them")]
 pub struct Wanted<I: Ids> {
     pub kind: FollowUpKind,
     pub code: Code,
@@ -39,7 +39,7 @@ pub struct Wanted<I: Ids> {
     pub assignee_id: Option<I::Person>,
     pub due_on: Option<NaiveDate>,
     pub clauses: Vec<ClauseId>,
-    pub details: Map<String, Value>,
+    pub details: TaskDetails<I>,
     /// The day of its [`Cause::Condition`].
     pub occasion_on: Option<NaiveDate>,
     /// Whether it comes back.
@@ -68,7 +68,7 @@ impl<I: Ids> Wanted<I> {
             assignee_id: None,
             due_on: None,
             clauses: Vec::new(),
-            details: Map::new(),
+            details: TaskDetails::default(),
             occasion_on: None,
             returns: Returns::Never,
             ended_by: None,
@@ -91,8 +91,8 @@ impl<I: Ids> Wanted<I> {
 
     /// The same for the records to which another task belongs.
     #[must_use]
-    pub fn beside(self, task: &FollowUp<I>) -> Self {
-        let FollowUp { case_id, booking_id, sitting_id, decision_id, .. } = *task;
+    pub fn beside(self, task: &Task<I>) -> Self {
+        let Task { case_id, booking_id, sitting_id, decision_id, .. } = *task;
         Self { case_id, booking_id, sitting_id, decision_id, ..self }
     }
 
@@ -102,18 +102,18 @@ impl<I: Ids> Wanted<I> {
         Self { returns, ..self }
     }
 
-    /// Adds the members that `set` gives a value to its details.
+    /// Changes its details.
     #[must_use]
-    pub fn with(mut self, set: impl FnOnce(&mut FollowUpDetails<I>)) -> Self {
-        self.details.extend(FollowUpDetails::members(set));
+    pub fn with(mut self, set: impl FnOnce(&mut TaskDetails<I>)) -> Self {
+        set(&mut self.details);
         self
     }
 
     /// A new, open task.
     pub fn into_task(self, id: I::FollowUp, now: DateTime<Utc>) -> Task<I> {
         let occasion_on = self.occasion_on;
-        let this = self.with(|details| details.occasion_on = occasion_on);
-        Task::from(FollowUp {
+        let this = self.with(|details| details.occasion_on = occasion_on.or(details.occasion_on));
+        Task {
             id,
             kind: this.kind,
             code: this.code,
@@ -130,12 +130,12 @@ impl<I: Ids> Wanted<I> {
             completed_by: None,
             status: FollowUpState::Open,
             clauses: this.clauses,
-            details: Value::Object(this.details),
+            details: this.details,
             note: None,
             version: 1,
             created_at: now,
             updated_at: now,
-        })
+        }
     }
 
     /// The due date of a new task, given the closed ones for the same work; `None` if there is to be no new task today.
@@ -167,10 +167,10 @@ impl<I: Ids> Wanted<I> {
     fn counts(&self, task: &Task<I>) -> bool {
         // The server cancels a task whose cause is gone, and a notice that would come too late.
         let has_lapsed = matches!(task.cause(), Cause::Task(_))
-            || task.details().cancelled_because.as_deref() == Some(SITTING_OVER);
+            || task.details.cancelled_because.as_deref() == Some(SITTING_OVER);
         // Work that was done after the occasion counts, so the correction of a date does not repeat it.
         let is_for_occasion = self.occasion_on.is_none_or(|on| {
-            *task.cause() == Cause::Condition(on)
+            task.cause() == Cause::Condition(on)
                 || (self.booking_id.is_none() && task.completed_on > Some(on))
         });
         (has_lapsed || !task.is_dropped())

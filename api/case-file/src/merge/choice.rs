@@ -10,7 +10,7 @@ use permanence_core::panel::{FollowUpState, SittingStatus};
 use permanence_drift::trackers::record::TrackerEntry;
 use permanence_panel::bookings::record::Booking;
 use permanence_panel::sittings::store::sitting_get;
-use permanence_service::records::FollowUp;
+use permanence_service::records::Task;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::{AnyId, Id};
 use serde_json::Value;
@@ -52,7 +52,7 @@ impl CaseFile {
         items.extend(decisions.iter().map(|it| (Item::of(it), any(it.booking_id))));
         items.extend(forms.iter().map(|it| (Item::of(it), any(it.booking_id))));
         items.extend(follow_ups.iter().map(|it| {
-            let owners = [any(it.booking_id), any(it.decision_id), any(it.details().follow_up_id)];
+            let owners = [any(it.booking_id), any(it.decision_id), any(it.details.follow_up_id)];
             (Item::of(it), owners.concat())
         }));
         items
@@ -178,10 +178,10 @@ fn is_same_entry(new: &TrackerEntry, known: &TrackerEntry) -> bool {
 }
 
 /// Whether the records of the remaining case have already started a task that is open for the duplicate.
-fn is_same_task(new: &FollowUp, known: &FollowUp) -> bool {
+fn is_same_task(new: &Task, known: &Task) -> bool {
     let [occasion, known_occasion] = [new, known].map(|task| {
         let is_alone = task.booking_id.is_none() && task.decision_id.is_none();
-        task.details().occasion_on.filter(|_| is_alone)
+        task.details.occasion_on.filter(|_| is_alone)
     });
     new.status == FollowUpState::Open
         && (new.kind, &new.code) == (known.kind, &known.code)

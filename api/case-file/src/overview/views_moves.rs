@@ -6,6 +6,7 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::{CodedValue as _, Episode, Home, PlacementGroup, TimeInCare};
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::lost_homes;
+use permanence_panel::bookings::carers_left::carers_left_on;
 use permanence_panel::bookings::lists::DatedBooking;
 use permanence_service::access::sealed::Seal;
 use uuid::Uuid;
@@ -45,7 +46,7 @@ pub struct BookingToCheck {
 impl BookingToCheck {
     pub(super) fn of(it: &DatedBooking, sheet: &Sheet<'_>, policy: &Policy) -> Option<Self> {
         let child = (sheet.child, &sheet.timeline);
-        let carers_left_on = it.booking.carers_left_on(it.held_on, child, policy.dictionary())?;
+        let carers_left_on = carers_left_on(&it.booking, it.held_on, child, policy.dictionary())?;
         Some(Self { booking_id: it.booking.id.into(), carers_left_on })
     }
 }

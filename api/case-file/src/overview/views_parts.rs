@@ -34,7 +34,7 @@ use permanence_panel::decisions::record::DecisionFilter;
 use permanence_panel::decisions::requests::RequestTypes;
 use permanence_panel::decisions::service as decisions;
 use permanence_panel::decisions::views::DecisionSummary;
-use permanence_panel::follow_ups::record::{FollowUp, FollowUpFilter};
+use permanence_panel::follow_ups::record::{FollowUpFilter, Task};
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::record::FormFilter;
 use permanence_panel::forms::service as forms;
@@ -193,7 +193,7 @@ async fn panel_part(
     let tasks = async {
         let filter = FollowUpFilter { case_id: Some(case.id), today, ..FollowUpFilter::default() };
         let (all, _) = tasks::list_as_stored(context, filter, None, MAX_ENTRIES).await?;
-        let all: Vec<FollowUp> = all.into_iter().map(|task| task.follow_up).collect();
+        let all: Vec<Task> = all.into_iter().map(|task| task.follow_up).collect();
         let people = all.iter().filter_map(|task| task.assignee_id);
         let names = Names::load(context, [], people, []).await?.with_case(case);
         let offers = TaskOffers::of_list(context, &all, |_| Some(case)).await?;

@@ -176,7 +176,7 @@ fn finding(finding: &Finding) -> Text {
 
 fn decision(policy: &Policy, decision: &Decision, care: Option<&Sheet<'_>>) -> Vec<Text> {
     let conditions = decision.conditions.iter().map(|text| ("Condition", Some(text.clone())));
-    let urgency = ("Why it could not wait", decision.details().reason.flatten());
+    let urgency = ("Why it could not wait", decision.details.reason.clone());
     let more = lines(conditions.chain([("Timescale", decision.timescale.clone()), urgency]));
     let request = decision.facts.get("requestType").and_then(Value::as_str);
     let times = care.iter().flat_map(|sheet| sheet.timeline.times_in_care());

@@ -9,8 +9,8 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::{
     DECISION_ON, FIRST_SAVED_ON, HISTORY, MINUTES_RECEIVED_ON, Record, RecordKind, day,
 };
-use permanence_core::contract::record::{DROPPED, NEEDS_PANEL, UPGRADED};
-use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, FollowUpDetails};
+use permanence_core::contract::record::{DROPPED, UPGRADED};
+use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, TaskDetails};
 use permanence_core::panel::{FollowUpState, RatificationState};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
@@ -94,14 +94,14 @@ impl Found {
                 .ratification
                 .as_ref()
                 .is_some_and(|it| it.state == RatificationState::Ratified);
-            if decision.details.0.get(NEEDS_PANEL).is_some() && !is_ratified {
+            if details.needs_panel && !is_ratified {
                 continue;
             }
             // Nothing is awaited on a booking that has left the list.
             let recommended = booking_id.filter(|id| recommends && self.placed.contains(id));
             let outside_panel = decision.kind == DecisionKind::Urgent.as_str();
             let kind = if recommends { RecordKind::Recommendation } else { RecordKind::Decision };
-            let history = decision.details.0.get(HISTORY) == Some(&Value::Bool(true));
+            let history = details.history;
             let panel = details.panel.filter(|_| history);
             let record = Record::new(kind, decided_on)
                 .with(HISTORY, history)
@@ -167,7 +167,7 @@ impl Found {
     pub(super) fn follow_ups(&mut self, follow_ups: Vec<FollowUp>) {
         for follow_up in follow_ups {
             let FollowUp { case_id, booking_id, completed_on, updated_at: at, .. } = follow_up;
-            let details: FollowUpDetails<RecordIds> = follow_up.details.read().unwrap_or_default();
+            let details: TaskDetails<RecordIds> = follow_up.details.read().unwrap_or_default();
             if follow_up.status == FollowUpState::Cancelled.as_str() {
                 // What the server has cancelled was no longer needed, which is not a person's decision.
                 if details.cancelled_by.is_some() {

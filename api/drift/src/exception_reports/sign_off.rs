@@ -12,7 +12,7 @@ use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
 use permanence_panel::offers::any_of;
 use permanence_panel::people::names::Names;
-use permanence_panel::posts::record::OnBehalf;
+use permanence_panel::posts::record::check_posts;
 use permanence_panel::posts::service::Posts;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, local, local_day, record};
@@ -166,7 +166,7 @@ fn add_signature(
         signed_at,
         recorded_by: context.caller.actor.id.clone(),
     };
-    OnBehalf::check(signature.on_behalf.as_slice(), "/role")?;
+    check_posts(signature.on_behalf.as_slice(), "/role")?;
     let is_unnamed = signature.name.as_deref().is_none_or(|name| name.trim().is_empty());
     if signature.on_behalf.is_some() && is_unnamed {
         let message = "Name the person whose signature you are recording.";

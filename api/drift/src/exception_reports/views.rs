@@ -6,7 +6,8 @@ use permanence_cases::views::ChildName;
 use permanence_core::{Code, Effect, Finding};
 use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_panel::people::names::Names;
-use permanence_panel::posts::record::OnBehalf;
+use permanence_panel::posts::record::check_posts;
+use permanence_panel::posts::record::post_warning;
 use permanence_panel::posts::service::Posts;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
@@ -159,7 +160,7 @@ fn warnings(report: &ExceptionReport) -> Vec<Finding> {
             let message = "This signature does not count: one person cannot sign for two posts.";
             Finding::new(Code::new("signature_not_counted").ok()?, Effect::Flag, message)
         } else {
-            signature.on_behalf.as_ref()?.finding()?
+            post_warning(signature.on_behalf.as_ref()?)?
         };
         finding.responsible_role = Some(signature.role.clone());
         finding.clauses.clone_from(&report.sign_off.clauses);
@@ -205,7 +206,7 @@ impl ExceptionReportView {
             let case = names.case(report.case_id);
             view.sign_as.retain(|post| {
                 let note = Code::new(post).ok().and_then(|post| posts.on_behalf(&post, case));
-                OnBehalf::check(note.as_slice(), "/role").is_ok()
+                check_posts(note.as_slice(), "/role").is_ok()
             });
         }
         view

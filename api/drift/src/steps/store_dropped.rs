@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, QueryDsl as _};
-use permanence_core::panel::{FollowUpDetails, FollowUpState};
+use permanence_core::panel::{FollowUpState, TaskDetails};
 use permanence_core::{ClauseId, Code, CouncilCode};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
@@ -61,7 +61,7 @@ pub(crate) async fn dropped_tasks(
     let cancelled = follow_ups::table.filter(dsl::status.eq(FollowUpState::Cancelled.as_str()));
     let mut rows: Vec<Row> = of_cases!(conn, council, cases, follow_ups, cancelled.select(columns));
     rows.retain(|(.., details, at)| {
-        let details = FollowUpDetails::<RecordIds>::deserialize(&details.0);
+        let details = TaskDetails::<RecordIds>::deserialize(&details.0);
         details.is_ok_and(|it| it.cancelled_by.is_some()) && local_day(at.utc()) <= as_of
     });
     let cases = distinct(rows.iter().filter_map(|(case, ..)| *case));

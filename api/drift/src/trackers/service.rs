@@ -10,7 +10,7 @@ use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
 use permanence_panel::due_work::{About, follow_change};
-use permanence_panel::posts::record::OnBehalf;
+use permanence_panel::posts::record::check_posts;
 use permanence_panel::posts::service::Posts;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
@@ -182,7 +182,7 @@ pub async fn feed_back(
     }
     let posts = Posts::of(context, feedback.given_on).await?;
     feedback.on_behalf = posts.on_behalf(&feedback.given_by, Some(&child.case));
-    OnBehalf::check(feedback.on_behalf.as_slice(), "/givenBy")?;
+    check_posts(feedback.on_behalf.as_slice(), "/givenBy")?;
     entry.feedback.push(feedback);
     entry.feedback.sort_by_key(|one| one.given_on);
     context.work().write(async move |unit| unit.update(entry, None).await).await

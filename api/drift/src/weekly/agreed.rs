@@ -6,7 +6,7 @@ use chrono::Days;
 use itertools::Itertools as _;
 use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::rulebook::Policy;
-use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
+use permanence_panel::follow_ups::record::{FollowUpState, Task};
 use permanence_panel::follow_ups::store::recent_actions_of_cases;
 use permanence_panel::people::names::Names;
 use permanence_service::codes::label;
@@ -22,7 +22,7 @@ const DONE_IS_SHOWN: Days = Days::new(35);
 
 /// The actions of each child, the earliest due date first.
 #[derive(Default)]
-pub(super) struct Agreed(HashMap<CaseId, Vec<FollowUp>>);
+pub(super) struct Agreed(HashMap<CaseId, Vec<Task>>);
 
 impl Agreed {
     /// Those on these cases. `context` has the reader's scope for the records of panels.
@@ -45,7 +45,7 @@ impl Agreed {
         self.0.values().flatten().filter_map(|it| it.assignee_id).collect()
     }
 
-    pub(super) fn of(&self, id: CaseId) -> &[FollowUp] {
+    pub(super) fn of(&self, id: CaseId) -> &[Task] {
         self.0.get(&id).map_or(&[], Vec::as_slice)
     }
 
@@ -59,14 +59,14 @@ impl Agreed {
     }
 }
 
-fn is_typed(action: &FollowUp) -> bool {
-    action.code == *OTHER_ACTION || action.details().set_by_panel == Some(true)
+fn is_typed(action: &Task) -> bool {
+    action.code == *OTHER_ACTION || action.details.set_by_panel == Some(true)
 }
 
-pub(super) fn note(action: &FollowUp, names: &Names, policy: &Policy) -> Note {
+pub(super) fn note(action: &Task, names: &Names, policy: &Policy) -> Note {
     let assignee = action.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
     let post = action.responsible_role.as_ref().map(|it| label(policy, it.as_str()));
-    let text = action.details().description.flatten();
+    let text = action.details.description.clone();
     Note {
         text: text.unwrap_or_else(|| label(policy, action.code.as_str())),
         who: assignee.or(post).unwrap_or_default(),

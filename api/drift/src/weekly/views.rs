@@ -11,7 +11,7 @@ use permanence_core::weekly::{Progress, Reason, Stage};
 use permanence_core::{Certainty, Code};
 use permanence_http::Operations;
 use permanence_http::values::texts;
-use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
+use permanence_panel::follow_ups::record::{FollowUpState, Task};
 use permanence_panel::people::names::Names;
 use permanence_service::rights::Right;
 use uuid::Uuid;
@@ -333,7 +333,7 @@ impl OverdueChild {
 }
 
 impl AgreedAction {
-    fn new(action: &FollowUp, as_of: NaiveDate, names: &Names, policy: &Policy) -> Self {
+    fn new(action: &Task, as_of: NaiveDate, names: &Names, policy: &Policy) -> Self {
         let Note { text, who, by } = note(action, names, policy);
         Self {
             follow_up_id: action.id.into(),

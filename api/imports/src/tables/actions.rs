@@ -5,8 +5,8 @@ use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::record::CaseStatus;
 use permanence_core::Code;
-use permanence_panel::follow_ups::own::{IMPORTED_ROW, OwnAction, assign, is_own};
-use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
+use permanence_panel::follow_ups::own::{OwnAction, assign, is_own};
+use permanence_panel::follow_ups::record::{FollowUpState, Task};
 use permanence_panel::follow_ups::store::NO_DAY;
 use permanence_panel::people::record::Person;
 use permanence_returns::format::Table;
@@ -14,7 +14,7 @@ use permanence_returns::report::{Action, Severity};
 use permanence_service::ServiceError;
 use permanence_store::ids::PersonId;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, json};
+use serde_json::json;
 
 use super::Plan;
 use super::decisions::listed;
@@ -78,13 +78,13 @@ impl Content {
 
 pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
     let run = child.run;
-    let with_row = |action: FollowUp| {
-        let last = Content::deserialize(action.details.get(IMPORTED_ROW)?).ok()?;
-        let is_undone = action.details().cancelled_because.as_deref() == Some(IMPORT_UNDONE);
+    let with_row = |action: Task| {
+        let last = Content::deserialize(action.details.marks.imported_row.as_ref()?).ok()?;
+        let is_undone = action.details.cancelled_because.as_deref() == Some(IMPORT_UNDONE);
         (is_own(&action) && !is_undone).then_some((action, last))
     };
     let stored = child.history.current("action")?.into_iter();
-    let mut stored: Vec<(FollowUp, Content)> = stored.filter_map(with_row).collect();
+    let mut stored: Vec<(Task, Content)> = stored.filter_map(with_row).collect();
     let mut given: Vec<(Content, Option<&Person>, &mut Row)> = Vec::new();
     for row in rows {
         let owner = row.person(OWNER, &run.staff);
@@ -104,7 +104,7 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
     stored.sort_by_key(|(action, _)| action.status != FollowUpState::Open);
     for ((mut new, owner, row), same) in given.into_iter().zip(same) {
         // With another due date, the text of a finished action is a new action.
-        let is_moved = |(_, it): &(FollowUp, Content)| {
+        let is_moved = |(_, it): &(Task, Content)| {
             it.has_same_text(&new) && (it.status == FollowUpState::Open || new.due_on.is_none())
         };
         let found = same.or_else(|| stored.iter().position(is_moved).map(|at| stored.remove(at)));
@@ -119,20 +119,20 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
                 if action == old && last.id == new.id {
                     continue;
                 }
-                FollowUp { version: old.version + 1, updated_at: run.now, ..action }
+                Task { version: old.version + 1, updated_at: run.now, ..action }
             }
             None => match created(child, &new, owner, row)? {
                 Some(action) => action,
                 None => continue,
             },
         };
-        action.add_details(Map::from_iter([(IMPORTED_ROW.to_owned(), json!(new))]));
+        action.details.marks.imported_row = Some(json!(new));
         child.records.push(Record::Action(action));
     }
     Ok(())
 }
 
-fn is_ended_by_user(child: &Plan<'_>, action: &FollowUp) -> bool {
+fn is_ended_by_user(child: &Plan<'_>, action: &Task) -> bool {
     action.status != FollowUpState::Open
         && child.history.is_set_by_user(action.id.untyped(), "/status")
 }
@@ -173,7 +173,7 @@ fn created(
     new: &Content,
     owner: Option<&Person>,
     row: &mut Row,
-) -> Result<Option<FollowUp>, ServiceError> {
+) -> Result<Option<Task>, ServiceError> {
     match (new.status, new.completed_on) {
         (FollowUpState::Open, _) if child.case.status == CaseStatus::Closed => {
             row.refuse(REFERENCE, "case_closed", "The case is closed, so it gets no new action.");
@@ -201,11 +201,11 @@ fn created(
 /// The action with each member that has changed in the table, unless a user has ended the action.
 fn changed(
     child: &Plan<'_>,
-    mut action: FollowUp,
+    mut action: Task,
     (last, new): (&Content, &Content),
     owner: Option<&Person>,
     row: &mut Row,
-) -> FollowUp {
+) -> Task {
     let is_ended = is_ended_by_user(child, &action);
     let mut follows = |column: &str, has_changed: bool, differs: bool| {
         if has_changed && differs && is_ended {
@@ -213,10 +213,10 @@ fn changed(
         }
         has_changed && differs && !is_ended
     };
-    let text = action.details().description.flatten().unwrap_or_default();
+    let text = action.details.description.clone().unwrap_or_default();
     let has_changed = last.description != new.description;
     if follows(TEXT, has_changed, text != new.description) {
-        action.set_details(|details| details.description = Some(Some(new.description.clone())));
+        action.details.description = Some(new.description.clone());
     }
     if follows(DUE, last.due_on != new.due_on, action.due_on != new.due_on) {
         (action.due_on, action.due_key) = (new.due_on, new.due_on.unwrap_or(NO_DAY));
@@ -258,11 +258,9 @@ fn at_work<'p>(
 }
 
 /// An action that was open in the last table, and is completed without a date, counts as completed today.
-fn set_status(child: &Plan<'_>, action: &mut FollowUp, new: &Content) {
+fn set_status(child: &Plan<'_>, action: &mut Task, new: &Content) {
     action.forget_completion();
-    if let Some(details) = action.details.as_object_mut() {
-        details.remove("cancelledBecause");
-    }
+    action.details.cancelled_because = None;
     action.status = new.status;
     match new.status {
         FollowUpState::Open => {}
@@ -271,7 +269,7 @@ fn set_status(child: &Plan<'_>, action: &mut FollowUp, new: &Content) {
             action.completed_by = Some(child.run.context.caller.actor.id.clone());
         }
         FollowUpState::Cancelled => {
-            action.set_details(|it| it.cancelled_because = Some("cancelled_in_table".to_owned()));
+            action.details.cancelled_because = Some("cancelled_in_table".to_owned());
         }
     }
 }

@@ -14,7 +14,7 @@ use permanence_panel::decisions::service::NewDecision;
 use permanence_returns::format::Table;
 use permanence_service::ServiceError;
 use permanence_service::fact_sheet::FactSheet;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, json};
 
 use super::kinds::{Kind, REFERENCE};
 use super::records::Record;
@@ -44,7 +44,8 @@ pub(super) const KIND: Kind = Kind {
 
 pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
     let mut stored: Vec<Decision> = child.history.current("decision")?;
-    stored.retain(|it| it.details().withdrawal.is_none_or(|why| why.reason != IMPORT_UNDONE));
+    stored
+        .retain(|it| it.details.withdrawal.as_ref().is_none_or(|why| why.reason != IMPORT_UNDONE));
     let mut given: Vec<(Decision, &mut Row)> = Vec::new();
     for row in rows {
         let Some(new) = read(child, row)? else { continue };
@@ -55,7 +56,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
             given.push((new, row));
         }
     }
-    let is_imported = |it: &Decision| is_history(it) && it.details().corrects.is_none();
+    let is_imported = |it: &Decision| is_history(it) && it.details.corrects.is_none();
     let (mut imported, entered): (Vec<_>, Vec<_>) = stored.into_iter().partition(is_imported);
     let mut take = |is_it: &dyn Fn(&Decision) -> bool| {
         imported.iter().position(is_it).map(|place| imported.remove(place))
@@ -65,7 +66,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
         // One of the two tables may lack the type of request.
         let of_that_day = |it: &Decision| {
             it.decided_on == new.decided_on
-                && (it.details().request_type.is_none() || !row.has(TYPE))
+                && (it.details.request_type.is_none() || !row.has(TYPE))
                 && (row_id(it).is_none() || row_id(&new).is_none())
         };
         match same.or_else(|| take(&of_that_day)) {
@@ -100,24 +101,24 @@ fn changed(old: &Decision, mut new: Decision, row: &Row) -> Decision {
     if !row.has(DECIDER) {
         new.decided_by.clone_from(&old.decided_by);
     }
-    let has_other_type = row.has(TYPE) && old.details.get(TYPE) != new.details.get(TYPE);
-    for (member, is_given) in [
-        (ROW_ID, row.has("id")),
-        (TYPE, row.has(TYPE)),
-        (FORUM, row.has(FORUM) || has_other_type),
-        ("facts", row.has(OPTION)),
-        (REVIEW, row.has(REVIEW)),
-    ] {
-        let kept = old.details.get(member).filter(|_| !is_given);
-        if let Some((details, value)) = new.details.as_object_mut().zip(kept) {
-            details.insert(member.to_owned(), value.clone());
-        }
-    }
+    let (kept, details) = (&old.details, &mut new.details);
+    let has_other_type = row.has(TYPE) && kept.request_type != details.request_type;
+    keep(&mut details.row_id, kept.row_id.as_ref(), row.has("id"));
+    keep(&mut details.request_type, kept.request_type.as_ref(), row.has(TYPE));
+    keep(&mut details.panel, kept.panel.as_ref(), row.has(FORUM) || has_other_type);
+    keep(&mut details.facts, kept.facts.as_ref(), row.has(OPTION));
+    keep(&mut details.review_on, kept.review_on.as_ref(), row.has(REVIEW));
     Decision { id: old.id, version: old.version + 1, created_at: old.created_at, ..new }
 }
 
-fn row_id(decision: &Decision) -> Option<&Value> {
-    decision.details.get(ROW_ID)
+fn keep<T: Clone>(new: &mut Option<T>, old: Option<&T>, is_given: bool) {
+    if !is_given && old.is_some() {
+        *new = old.cloned();
+    }
+}
+
+fn row_id(decision: &Decision) -> Option<&String> {
+    decision.details.row_id.as_ref()
 }
 
 fn is_same_row(one: &Decision, other: &Decision) -> bool {
@@ -125,7 +126,7 @@ fn is_same_row(one: &Decision, other: &Decision) -> bool {
         (Some(one), Some(other)) => one == other,
         _ => {
             one.decided_on == other.decided_on
-                && one.details().request_type == other.details().request_type
+                && one.details.request_type == other.details.request_type
         }
     }
 }
@@ -137,11 +138,11 @@ fn content(it: &Decision) -> impl PartialEq {
 
 /// Whether a decision that a user recorded is the one in a row.
 fn covers(entered: &Decision, new: &Decision) -> bool {
-    let asked = entered.details().request_type.map(|it| json!(it));
+    let asked = entered.details.request_type.as_ref().map(|it| json!(it));
     let asked = asked.or_else(|| entered.facts.get(TYPE).cloned());
     entered.withdrawn_on.is_none()
         && entered.decided_on == new.decided_on
-        && new.details().request_type.is_none_or(|it| asked == Some(json!(it)))
+        && new.details.request_type.as_ref().is_none_or(|it| asked == Some(json!(it)))
 }
 
 /// The decision in a row; `None` if the row is refused.
@@ -193,9 +194,7 @@ fn read(child: &Plan<'_>, row: &mut Row) -> Result<Option<Decision>, ServiceErro
     };
     match past(context, PastDecision { case_id: child.case.id, request_type, panel, decision }) {
         Ok(mut decision) => {
-            if let Some((details, id)) = decision.details.as_object_mut().zip(id) {
-                details.insert(ROW_ID.to_owned(), json!(id));
-            }
+            decision.details.row_id = id;
             Ok(Some(Decision { created_at: *now, updated_at: *now, ..decision }))
         }
         Err(ServiceError::Invalid(faults)) => {

@@ -11,7 +11,7 @@ use permanence_core::CouncilCode;
 use permanence_panel::decisions::record::Decision;
 use permanence_panel::decisions::store::{decision_create_in_txn, decision_update_in_txn};
 use permanence_panel::decisions::withdrawal::Withdrawal;
-use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
+use permanence_panel::follow_ups::record::{FollowUpState, Task};
 use permanence_panel::follow_ups::store::{follow_up_update_in_txn, task_create_in_txn};
 use permanence_panel::people::record::Person;
 use permanence_panel::people::store::{person_create_in_txn, person_update_in_txn};
@@ -32,7 +32,7 @@ use crate::work::changes::for_history_as;
 pub(crate) enum Record {
     Fact(CaseFact),
     Decision(Decision),
-    Action(FollowUp),
+    Action(Task),
 }
 
 impl Record {
@@ -91,7 +91,7 @@ impl Record {
                 task_create_in_txn(tx, council, &[new]).await.map(|()| true)?
             }
             Self::Action(action) => {
-                let action = FollowUp { version: action.version - 1, ..action };
+                let action = Task { version: action.version - 1, ..action };
                 follow_up_update_in_txn(tx, council, action).await?.is_some()
             }
         };
@@ -117,18 +117,18 @@ impl Record {
                 if before.is_none() && decision.withdrawn_on.is_none() {
                     let why = Withdrawal { reason: IMPORT_UNDONE.to_owned(), corrected_by: None };
                     decision.withdrawn_on = Some(today);
-                    decision.note(|details| details.withdrawal = Some(why));
+                    decision.details.withdrawal = Some(why);
                 }
                 Self::Decision(Decision { version, updated_at: at, ..decision })
             }
             "action" => {
-                let mut action: FollowUp = document(state)?;
-                if before.is_none() && action.details().cancelled_by.is_none() {
+                let mut action: Task = document(state)?;
+                if before.is_none() && action.details.cancelled_by.is_none() {
                     action.forget_completion();
                     action.status = FollowUpState::Cancelled;
-                    action.set_details(|it| it.cancelled_because = Some(IMPORT_UNDONE.to_owned()));
+                    action.details.cancelled_because = Some(IMPORT_UNDONE.to_owned());
                 }
-                Self::Action(FollowUp { version, updated_at: at, ..action })
+                Self::Action(Task { version, updated_at: at, ..action })
             }
             _ => return Ok(None),
         }))

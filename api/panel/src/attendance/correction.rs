@@ -8,7 +8,7 @@ use permanence_service::codes::postpones;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::{ALL_ROWS, CaseScope, StoreError};
 use serde::Deserialize as _;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::quorum::quorum;
 use super::record::Attendance;
@@ -106,7 +106,7 @@ pub(super) async fn correct_in_txn(
     findings.retain(|it| old.iter().all(|old| topic(old) != topic(it)));
     add_new(&mut findings, answer.findings.iter().filter(|it| is_of_rule(it)));
     decision.findings = json!(findings);
-    decision.note(|details| details.chair = Some(chair));
+    decision.details.chair = chair;
     decision.quorum = serde_json::to_value(&answer).map_err(StoreError::from)?;
     let decision = unit.update(decision, why).await?;
     let Some(is_void) = is_void else { return Ok(()) };
@@ -116,7 +116,7 @@ pub(super) async fn correct_in_txn(
         responsible_role: Code::new(PANEL_CHAIR).ok(),
         due_on: None,
         clauses: Quorum::clauses(&answer),
-        details: Map::new(),
+        details: Default::default(),
     });
     let replace = |plan: &mut Plan| {
         plan.judge(|it, _| (it.code == *CONFIRM).then(|| Verdict::cancel("attendance_corrected")));

@@ -4,7 +4,6 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel;
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
 use super::moves::{change, target};
@@ -31,12 +30,8 @@ pub async fn adjourn(
     let entry = Adjournment { on, sitting_id, reason: reason.clone(), heard };
     change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Adjourn)?;
-        booking
-            .edit_details(|details| {
-                details.adjournments.push(entry);
-                details.target = Some(target);
-            })
-            .map_err(StoreError::from)?;
+        booking.details.adjournments.push(entry);
+        booking.details.target = target;
         Ok(())
     })
     .await

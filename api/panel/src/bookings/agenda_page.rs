@@ -11,6 +11,7 @@ use super::carers_left::warning;
 use super::lists::AgendaItem;
 use super::unknown_papers::is_known;
 use crate::papers::record::Paper;
+use crate::posts::record::on_behalf_sentence;
 use crate::sittings::page::{INCOMPLETE, hours_text, opened};
 use crate::sittings::record::{Sitting, chair_role};
 
@@ -100,7 +101,10 @@ fn row(
         .collect();
     for (document, note) in &item.unconfirmed {
         let document = label(policy, document.as_str());
-        papers.push(format!("Approval not confirmed: {document}. {}", note.sentence(policy)));
+        papers.push(format!(
+            "Approval not confirmed: {document}. {}",
+            on_behalf_sentence(policy, note, None)
+        ));
     }
     let mut request = label(policy, booking.request_type.as_str());
     request.extend(booking.about().map(|it| format!("\nAbout: {}", label(policy, it.as_str()))));

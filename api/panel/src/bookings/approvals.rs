@@ -4,6 +4,7 @@ use permanence_core::Code;
 
 use crate::papers::record::Paper;
 use crate::posts::record::OnBehalf;
+use crate::posts::record::notes_in;
 
 /// Each such approval with its paper. It is settled once a holder, or a user who records for others, hands the paper in
 /// with the same approval.
@@ -30,5 +31,5 @@ pub(crate) fn is_confirmed(papers: &[Paper], document: &Code, post: &Code) -> bo
 }
 
 fn doubtful(paper: &Paper) -> Vec<OnBehalf> {
-    OnBehalf::all_in(&paper.details).into_iter().filter(|note| !note.permitted).collect()
+    notes_in(&paper.details).into_iter().filter(|note| !note.permitted).collect()
 }

@@ -49,25 +49,23 @@ impl BookedRequest<'_> {
     }
 }
 
-impl Booking {
-    /// As [`BookedRequest::carers_left_on`]; `None` for a booking that is decided, deferred or withdrawn.
-    #[must_use]
-    pub fn carers_left_on(
-        &self,
-        held_on: NaiveDate,
-        (child, timeline): (&Child, &Timeline),
-        dictionary: &Dictionary,
-    ) -> Option<NaiveDate> {
-        let about = self.about();
-        let request = BookedRequest {
-            id: self.id,
-            request_type: self.request_type.as_str(),
-            about: about.as_ref().map_or(About::Unsaid, |it| About::from_code(it.as_str())),
-            booked_on: self.booked_on,
-            held_on,
-        };
-        request.carers_left_on(child, timeline, dictionary).filter(|_| self.is_active())
-    }
+/// As [`BookedRequest::carers_left_on`]; `None` for a booking that is decided, deferred or withdrawn.
+#[must_use]
+pub fn carers_left_on(
+    booking: &Booking,
+    held_on: NaiveDate,
+    (child, timeline): (&Child, &Timeline),
+    dictionary: &Dictionary,
+) -> Option<NaiveDate> {
+    let about = booking.about();
+    let request = BookedRequest {
+        id: booking.id,
+        request_type: booking.request_type.as_str(),
+        about: about.as_ref().map_or(About::Unsaid, |it| About::from_code(it.as_str())),
+        booked_on: booking.booked_on,
+        held_on,
+    };
+    request.carers_left_on(child, timeline, dictionary).filter(|_| booking.is_active())
 }
 
 impl Item {
@@ -82,7 +80,7 @@ impl Item {
             return Ok(None);
         }
         let timeline = self.child.timeline(dictionary, as_of)?;
-        Ok(booking.carers_left_on(self.sitting.held_on, (&self.child, &timeline), dictionary))
+        Ok(carers_left_on(booking, self.sitting.held_on, (&self.child, &timeline), dictionary))
     }
 }
 

@@ -12,7 +12,7 @@ use super::judgement::Judgement;
 use super::record::{Booking, BookingStatus};
 use super::store::booking_list_of_sitting;
 use crate::follow_ups::engine::{self, of_booking_in_txn};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, Task, Verdict};
+use crate::follow_ups::record::{FollowUpKind, Task, Verdict};
 use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::follow_ups::upgraded::is_upgraded;
 use crate::sittings::waiting::fill_places_in_txn;
@@ -87,7 +87,7 @@ pub(crate) async fn carry_out_in_txn(
     unit: &mut Unit<'_>,
     mut booking: Booking,
     due: Due,
-) -> Result<(Booking, Vec<FollowUp>), ServiceError> {
+) -> Result<(Booking, Vec<Task>), ServiceError> {
     let jobs =
         Caller { request_id: unit.caller.request_id.clone(), ..Caller::of_jobs(unit.council) };
     let unit = &mut Unit::new(unit.tx, &jobs, unit.now);

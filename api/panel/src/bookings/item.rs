@@ -16,7 +16,7 @@ use permanence_store::ids::{BookingId, DecisionId};
 use super::record::{Booking, BookingStatus};
 use super::retrospective::URGENT_DECISION_ON;
 use crate::attendance::record::{Attendance, Capacity};
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::legal_advice::record::LegalAdvice;
 use crate::papers::record::Paper;
 use crate::sittings::record::{Sitting, SittingSession, chair_role};
@@ -37,9 +37,9 @@ pub struct Item {
     /// The other bookings of the sitting; while the item gets its place, only those on which that depends.
     pub others: Vec<Booking>,
     /// Notices sent about the booking.
-    pub notices: Vec<FollowUp>,
+    pub notices: Vec<Task>,
     /// The task to obtain another decision, if the policy takes the recorded one as a recommendation.
-    pub awaited: Option<FollowUp>,
+    pub awaited: Option<Task>,
 }
 
 impl Item {

@@ -18,6 +18,7 @@ use super::terms::PAPERS_DUE;
 use super::{carers_left, unknown_papers};
 use crate::papers::record::{Paper, text_version};
 use crate::posts::record::OnBehalf;
+use crate::posts::record::post_warning;
 use crate::sittings::deadlines::in_date_order;
 
 /// What the policy is asked about an item.
@@ -123,7 +124,7 @@ impl Item {
         };
         let item = self.with_all_papers(context, as_of).await?;
         let judgement = item.judgement(context, &calendar, as_of).await?;
-        let Some(day) = self.booking.noted().papers_due_as_for else { return Ok(judgement) };
+        let Some(day) = self.booking.details.papers_due_as_for else { return Ok(judgement) };
         let mut later = item.into_owned();
         later.sitting.held_on = day;
         Ok(judgement.with_deadline_of(later.judgement(context, &calendar, as_of).await?))
@@ -220,7 +221,7 @@ impl Item {
 
     /// The notes on the override of a removal and on the legal advice.
     pub(super) fn on_behalf(&self) -> Vec<OnBehalf> {
-        let mut notes = OnBehalf::all_in(&self.booking.details);
+        let mut notes = self.booking.details.on_behalf.clone();
         notes.retain(|_| self.booking.maintained_by_chair);
         notes.extend(self.advice.iter().filter_map(|advice| advice.details.on_behalf.clone()));
         notes
@@ -228,11 +229,10 @@ impl Item {
 
     /// The warnings on what was recorded with the booking by a user who does not hold the post.
     fn posts_not_held(&self, policy: &Policy) -> Vec<Finding> {
-        let mut findings: Vec<Finding> =
-            self.on_behalf().iter().filter_map(OnBehalf::finding).collect();
+        let mut findings: Vec<Finding> = self.on_behalf().iter().filter_map(post_warning).collect();
         findings.dedup();
         for (paper, note) in unconfirmed(&self.papers) {
-            let Some(mut finding) = note.finding() else { continue };
+            let Some(mut finding) = post_warning(&note) else { continue };
             let (paper, post) = (label(policy, paper.as_str()), label(policy, note.post.as_str()));
             finding.message = format!(
                 "{paper}: an approval was recorded by a user who does not hold the post ({post})."

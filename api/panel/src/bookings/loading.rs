@@ -4,9 +4,8 @@ use permanence_cases::facts::child::children_load;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
-use permanence_core::panel::{BookingDetails, Target, details};
+use permanence_core::panel::Target;
 use permanence_service::access::is_in_scope;
-use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::of_cases::distinct;
 use permanence_store::{CaseScope, Conn, StoreError};
@@ -19,7 +18,7 @@ use super::store::{booking_get, booking_list_of_sitting};
 use super::store_items::records_of_bookings;
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
-use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::follow_ups::record::{FollowUpKind, Task};
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::store::sitting_get;
 
@@ -85,8 +84,9 @@ impl OfSitting {
         for mut booking in bookings {
             let (id, decision_id) = (booking.id, decisions.remove(&booking.id));
             // Checked here and not in the row, so that one damaged booking does not stop the due work of the council.
-            details::read::<BookingDetails<RecordIds>>(&booking.details)
-                .map_err(|fault| StoreError::from(fault).in_row("bookings", id))?;
+            if booking.details.is_damaged {
+                return Err(StoreError::Corrupt("a booking's details").in_row("bookings", id));
+            }
             follow_target(conn, council, &mut booking).await?;
             let child = children.iter().find(|it| it.case.id == booking.case_id).cloned();
             let mut child = child.ok_or(StoreError::Corrupt("a booking without its case"))?;
@@ -95,9 +95,9 @@ impl OfSitting {
                 self.bookings.iter().filter(|it| it.id != id).cloned().collect();
             let (own, all) = ((&booking, &child.case), self.attendance.clone());
             let attendance = attendance_for(conn, council, own, &others, all).await?;
-            let mut notices: Vec<FollowUp> =
+            let mut notices: Vec<Task> =
                 follow_ups.extract_if(.., |it| it.booking_id == Some(id)).collect();
-            let is_awaited = |one: &&FollowUp| {
+            let is_awaited = |one: &&Task| {
                 one.code == *OBTAIN_DECISION
                     && decision_id.is_some()
                     && one.decision_id == decision_id
@@ -127,11 +127,12 @@ async fn follow_target(
     council: &CouncilCode,
     booking: &mut Booking,
 ) -> Result<(), StoreError> {
-    let Some(id) = booking.noted().target.as_ref().and_then(|it| it.sitting_id) else {
+    let Some(id) = booking.details.target.as_ref().and_then(|it| it.sitting_id) else {
         return Ok(());
     };
     let sitting = sitting_get(conn, council, id).await?;
     let sitting = sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled);
-    let target = sitting.map(|sitting| Target { on: sitting.held_on, sitting_id: Some(id) });
-    Ok(booking.edit_details(|details| details.target = Some(target))?)
+    booking.details.target =
+        sitting.map(|sitting| Target { on: sitting.held_on, sitting_id: Some(id) });
+    Ok(())
 }

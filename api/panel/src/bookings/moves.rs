@@ -14,9 +14,9 @@ use permanence_core::{Answer, Capability};
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::Tx;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::keyed::Update as _;
-use permanence_store::{StoreError, Tx};
 
 use super::additions::unchanged_in_txn;
 use super::continuation::Carried;
@@ -84,7 +84,7 @@ pub async fn defer(
     let noted = target.clone();
     let deferred = change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Defer)?;
-        booking.edit_details(|details| details.target = Some(noted)).map_err(StoreError::from)?;
+        booking.details.target = noted;
         Ok(())
     });
     Ok((deferred.await?, target))
@@ -192,7 +192,7 @@ async fn move_once(
     moved.status = status;
     // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
     moved.maintained_by_chair &= before.sitting_id == sitting.id;
-    moved.edit_details(|details| details.target = Some(None)).map_err(StoreError::from)?;
+    moved.details.target = None;
     place(context, &mut moved, &to, (&child.case, &sitting), &mut others)?;
     let today = context.services.today();
     let policy = terms::edition(context, &moved, &sitting)?;
@@ -200,7 +200,9 @@ async fn move_once(
     if before.sitting_id != sitting.id {
         kept = terms::keep_deadline(policy, &mut moved, (&item.sitting, &sitting), today);
     }
-    moved.note_parting(&siblings);
+    if !siblings.is_empty() {
+        moved.details.formerly_with = siblings;
+    }
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried, None).await?;
     let asked = asked_for(policy, &admitted.judgement.booking);

@@ -18,7 +18,6 @@ use uuid::Uuid;
 
 use super::item::Item;
 use super::kin::booked_siblings;
-use super::record::Booking;
 use super::service::unplaced;
 use crate::offers::schemas::{add_field, fixed, with};
 use crate::sittings::record::Sitting;
@@ -110,7 +109,7 @@ fn form(context: &CouncilContext, child: Child, sitting: Sitting, kind: Code) ->
     let role = Code::new(context.caller.actor.role.as_deref().unwrap_or(SOCIAL_WORKER));
     let role = role.map_err(|_| Problem::internal("a role is not a code"))?;
     let on = (today, context.services.now());
-    let mut booking = Booking::from(unplaced((child.case.id, sitting.id), kind, &role, on));
+    let mut booking = unplaced((child.case.id, sitting.id), kind, &role, on);
     booking.session = sessions.into_iter().next();
     let item = Item {
         booking,

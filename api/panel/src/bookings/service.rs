@@ -9,6 +9,7 @@ use itertools::Itertools as _;
 use permanence_cases::facts::child::Child;
 use permanence_core::care::About;
 use permanence_core::contract::Output;
+use permanence_core::panel::BookingDetails;
 use permanence_core::panel::Due;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Panel, Policy};
@@ -16,9 +17,7 @@ use permanence_core::{Answer, Code};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::calendar::Calendar;
 use permanence_service::codes::known_code;
-use permanence_service::external::record::{
-    ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
-};
+use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
@@ -31,11 +30,12 @@ use super::due::{complete_in_txn, due};
 use super::item::Item;
 use super::judgement::{CAPABILITIES, Judgement};
 use super::record::ABOUT;
-use super::record::{Booking, BookingStatus, Columns};
+use super::record::{Booking, BookingStatus};
 use super::store::booking_create_in_txn;
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::add_in_txn;
+use crate::follow_ups::household::note_household;
 use crate::follow_ups::service::{Draft, Origin};
 use crate::papers::record::{Paper, PaperDetails};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
@@ -130,10 +130,10 @@ async fn create_once(
         let insert = async |tx: &mut Tx| booking_create_in_txn(tx, council, booking).await;
         take_place_in_txn(unit, (booking, &judged.item.sitting), today, insert).await?;
         unit.audit(booking, None)?;
-        let refs = refs_in(&booking.details);
+        let refs = &booking.details.external_refs;
         if !refs.is_empty() {
             let of = (ReferredKind::Booking, booking.id.untyped());
-            claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
+            claim_in_txn(unit.tx, unit.caller, of, refs).await?;
         }
         carry_over_in_txn(unit, &judged.item).await?;
         add_in_txn(unit, Origin::from(booking), asked).await?;
@@ -176,19 +176,18 @@ async fn plan(
         return Err(ServiceError::invalid("/about", "unknown_code", message));
     }
     read_sent("/facts", &new.facts, policy.dictionary())?;
-    let mut details = json!({});
-    set_refs(&mut details, read_refs(&new.external_refs, &[]));
-    let mut booking = Booking::from(Columns {
+    let external_refs = read_refs(&new.external_refs, &[]);
+    let mut booking = Booking {
         facts: new.facts,
-        details,
+        details: BookingDetails { external_refs, ..BookingDetails::default() },
         continues_id: new.continues,
         ..unplaced((new.case_id, sitting.id), new.request_type, &new.requested_by, (today, now))
-    });
+    };
     place(context, &mut booking, &new.place, (&child.case, &sitting), &mut others)?;
     if let Some((sibling, is_same)) =
         others.iter().find(|it| Some(it.id) == new.place.with).zip(with.same_carers)
     {
-        booking.note_carers(sibling, is_same);
+        note_household(&mut booking, sibling, is_same);
     }
     let mut carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &mut booking).await?,
@@ -210,8 +209,8 @@ pub(super) fn unplaced(
     request_type: Code,
     requested_by: &Code,
     (today, now): (NaiveDate, DateTime<Utc>),
-) -> Columns {
-    Columns {
+) -> Booking {
+    Booking {
         id: BookingId::generate(),
         case_id,
         sitting_id,
@@ -226,7 +225,7 @@ pub(super) fn unplaced(
         booked_on: today,
         moved_from: None,
         facts: Map::new(),
-        details: json!({}),
+        details: BookingDetails::default(),
         version: 1,
         created_at: now,
         updated_at: now,

@@ -43,7 +43,7 @@ pub(super) async fn attendance_for(
         if let Some(id) = entry.booking_id.filter(is_gone)
             && booking_get(conn, council, id)
                 .await?
-                .is_some_and(|it| it.noted().former_siblings.contains(&booking.id))
+                .is_some_and(|it| it.details.formerly_with.contains(&booking.id))
         {
             entry.booking_id = Some(booking.id);
             if entry.capacity != Capacity::Member && entry.person_ref != case.social_worker {
@@ -84,14 +84,14 @@ impl Item {
         context: &CouncilContext,
     ) -> Result<Vec<BookingId>, ServiceError> {
         let (booking, council) = (&self.booking, &context.caller.council);
-        let mut ids = booking.noted().former_siblings.clone();
+        let mut ids = booking.details.formerly_with.clone();
         if booking.item_id.is_some() {
             ids.extend(booking.item_among(&self.others).into_iter().skip(1));
             let read = async |conn: &mut Conn| {
                 booking_list_moved_from(conn, council, booking.sitting_id).await
             };
             let gone = context.services.store.read(read).await?;
-            let parted = gone.iter().filter(|it| it.noted().former_siblings.contains(&booking.id));
+            let parted = gone.iter().filter(|it| it.details.formerly_with.contains(&booking.id));
             ids.extend(parted.map(|it| it.id));
         }
         Ok(ids.into_iter().sorted_unstable().dedup().collect())

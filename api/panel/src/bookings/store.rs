@@ -12,12 +12,12 @@ use permanence_store::{
     CaseScope, Conn, Filters as _, Row as _, StoreError, load, page_by_id, row, within_scope,
 };
 
-use super::record::{Booking, BookingFilter, BookingStatus, Columns};
+use super::record::{Booking, BookingFilter, BookingStatus};
 
 row! {
     BookingRow(Booking) in bookings {
         key { id }
-        fields of Columns {
+        fields {
             case_id, sitting_id, session, slot_starts_at, slot_ends_at, request_type, status,
             status_reason, maintained_by_chair, booked_by, booked_on, moved_from, facts, details,
             version, created_at, updated_at, item_id, continues_id,

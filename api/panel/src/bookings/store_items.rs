@@ -7,7 +7,7 @@ use permanence_store::ids::BookingId;
 use permanence_store::schema::{follow_ups, legal_advice, paperwork};
 use permanence_store::{Conn, Row as _, StoreError, among, load_together};
 
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::follow_ups::store::FollowUpRow;
 use crate::legal_advice::record::LegalAdvice;
 use crate::papers::record::Paper;
@@ -17,7 +17,7 @@ pub(super) async fn records_of_bookings(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &[BookingId],
-) -> Result<(Vec<Paper>, Vec<LegalAdvice>, Vec<FollowUp>), StoreError> {
+) -> Result<(Vec<Paper>, Vec<LegalAdvice>, Vec<Task>), StoreError> {
     macro_rules! rows {
         ($row:ident in $table:ident) => {
             $table::table

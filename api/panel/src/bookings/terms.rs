@@ -33,7 +33,7 @@ pub(crate) fn papers_due(
     sitting: &Sitting,
 ) -> Option<NamedDay> {
     let panel = edition(context, booking, sitting).ok()?.panel(Some(sitting.panel.as_str()))?;
-    panel.papers_due(booking.noted().papers_due_as_for.unwrap_or(sitting.held_on))
+    panel.papers_due(booking.details.papers_due_as_for.unwrap_or(sitting.held_on))
 }
 
 /// Keeps the deadline that was given, if that of the new day is earlier and has come. It is then the day of the sitting at the
@@ -46,18 +46,18 @@ pub(crate) fn keep_deadline(
 ) -> Option<Draft> {
     let due = |day: NaiveDate| papers_due_on(policy, after.panel.as_str(), day);
     let (mut given, new) =
-        (booking.noted().papers_due_as_for.unwrap_or(before.held_on), due(after.held_on));
+        (booking.details.papers_due_as_for.unwrap_or(before.held_on), due(after.held_on));
     let keeps = before.panel == after.panel && new < due(given) && new <= Some(today);
     while due(given) > Some(after.held_on)
         && let Some(earlier) = given.pred_opt().filter(|day| due(*day) >= Some(today))
     {
         given = earlier;
     }
-    booking.set_papers_due_as_for(keeps.then_some(given));
+    booking.details.papers_due_as_for = keeps.then_some(given);
     if !keeps {
         return None;
     }
-    let details = Map::from_iter([("paperworkDueOn".to_owned(), json!(due(given)))]);
+    let details = Map::from_iter([("paperworkDueOn".to_owned(), json!(due(given)))]).into();
     let notice = Draft::own(task::DEADLINE_KEPT, PANEL_ADMINISTRATOR, today)?;
     (due(given) >= Some(today)).then_some(Draft { kind: FollowUpKind::Notice, details, ..notice })
 }

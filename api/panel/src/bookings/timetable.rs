@@ -10,7 +10,7 @@ use permanence_store::ids::{BookingId, SittingId};
 use super::continuation::Carried;
 use super::item::Item;
 use super::moves::MOVED;
-use super::record::{Booking, columns_of};
+use super::record::Booking;
 use super::service::{admit, load, unknown_booking_at};
 use super::store::booking_list_of_sitting;
 use crate::follow_ups::creation::asked_for;
@@ -67,8 +67,7 @@ pub(crate) async fn set(
     for (index, item) in items.into_iter().enumerate() {
         let is_moved = |it: &&Booking| it.id == item.booking.id && !before.contains(it);
         let Some(moved) = after.iter().find(is_moved) else { continue };
-        let own = columns_of(std::slice::from_ref(moved));
-        if own.iter().any(|own| columns_of(&after).iter().any(|other| overlaps(own, other))) {
+        if after.iter().any(|other| overlaps(moved, other)) {
             let message = "This time overlaps another item in the same session.";
             let pointer = format!("/entries/{index}/slotStartTime");
             return Err(ServiceError::conflict_at(pointer, SLOT_TAKEN, message));

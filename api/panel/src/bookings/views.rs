@@ -151,7 +151,7 @@ pub struct BookingView {
 impl From<&Judged> for BookingView {
     fn from(judged: &Judged) -> Self {
         let (item, judgement) = (&judged.item, &judged.judgement);
-        let target = item.booking.noted().target.clone();
+        let target = item.booking.details.target.clone();
         let today = judgement.as_of;
         let (case, held_on) = (Some(&item.child.case), item.sitting.held_on);
         let listed =
@@ -176,7 +176,7 @@ impl From<&Judged> for BookingView {
                 .collect(),
             adjournments: item
                 .booking
-                .noted()
+                .details
                 .adjournments
                 .iter()
                 .map(AdjournmentView::from)

@@ -10,7 +10,7 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_http::values::time_text;
 use permanence_http::{ETag, Operations};
 use permanence_service::case_people::staff_in_role;
-use permanence_service::external::record::{ExternalRef, refs_in};
+use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
@@ -125,7 +125,7 @@ impl BookingSummary {
             child: case.map(ChildName::from),
             item_id: booking.item_id.map(Uuid::from),
             continues_id: booking.continues_id.map(Uuid::from),
-            external_refs: refs_in(&booking.details),
+            external_refs: booking.details.external_refs.clone(),
             operations: operations(booking, case, (*held_on, today), false),
             held_on: *held_on,
             etag: ETag::version(booking.version).as_str().to_owned(),

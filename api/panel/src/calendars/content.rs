@@ -18,7 +18,7 @@ use super::record::CalendarOf;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::booking_list;
 use crate::due_work::{About, Extent, catch_up};
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpStanding, TASKS};
+use crate::follow_ups::record::{FollowUpFilter, FollowUpStanding, TASKS, Task};
 use crate::follow_ups::store::follow_up_list;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
@@ -102,7 +102,7 @@ async fn of_person(
 async fn of_tasks(
     context: &CouncilContext,
     person: &Person,
-    tasks: &[FollowUp],
+    tasks: &[Task],
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids =
         cases_of(tasks.iter().filter(|task| task.due_on.is_some()).filter_map(|task| task.case_id));
@@ -136,7 +136,7 @@ async fn of_tasks(
     Ok(entries)
 }
 
-type Gathered = (Vec<PanelMember>, Vec<Booking>, Vec<FollowUp>);
+type Gathered = (Vec<PanelMember>, Vec<Booking>, Vec<Task>);
 
 async fn gather(
     conn: &mut Conn,

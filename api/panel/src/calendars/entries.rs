@@ -94,7 +94,7 @@ pub(super) fn of_booking(
     before: Option<&Sitting>,
 ) -> Vec<Entry> {
     let was_heard = |sitting: &Sitting| {
-        booking.noted().adjournments.iter().any(|one| one.sitting_id == sitting.id)
+        booking.details.adjournments.iter().any(|one| one.sitting_id == sitting.id)
     };
     let on = |sitting: &Sitting, versions: i64| {
         let whole = of_sitting(context, sitting);

@@ -18,7 +18,7 @@ use super::hearing::Hearing;
 use super::history::is_history;
 use super::record::Decision;
 use crate::panel_file::record::{PanelFile, Part};
-use crate::posts::record::{NOT_HELD, OnBehalf};
+use crate::posts::record::NOT_HELD;
 use crate::posts::service::Posts;
 
 /// The records that say whether the caller may change some decisions.
@@ -83,8 +83,12 @@ impl Authority {
         // A person who recorded the panel's decision in their own name chaired the item, even if the list does not say so.
         let has_other_chair = hearing.is_some()
             && means_the_chair(post.as_str())
-            && OnBehalf::all_in(&decision.details).is_empty()
-            && decision.details().recorded_by.is_some_and(|it| it.id != context.caller.actor.id);
+            && decision.details.on_behalf.is_empty()
+            && decision
+                .details
+                .recorded_by
+                .as_ref()
+                .is_some_and(|it| it.id != context.caller.actor.id);
         [decision.decided_on, context.services.today()].into_iter().any(|on| {
             let posts = hearing
                 .map_or_else(|| Posts::in_file(context, &self.0, on), |it| it.posts(context, on));
@@ -111,7 +115,7 @@ pub(super) async fn check_authority(
 /// is limited to their own slips elsewhere.
 fn needs_no_post(context: &CouncilContext, decision: &Decision, is_readable: bool) -> bool {
     let caller = &context.caller;
-    let is_own = decision.details().recorded_by.is_some_and(|it| it.id == caller.actor.id);
+    let is_own = decision.details.recorded_by.as_ref().is_some_and(|it| it.id == caller.actor.id);
     let is_recent = local_day(decision.created_at).checked_add_days(SEAT_LASTS)
         >= Some(context.services.today());
     !caller.rights.has(Right::PanelDecide)
@@ -126,7 +130,7 @@ pub(crate) fn is_readable(readable: &CaseScope, case: Option<&Case>) -> bool {
 
 /// The post that had the last word.
 fn post_of(decision: &Decision) -> String {
-    let sent = decision.details().facts.unwrap_or_default();
+    let sent = decision.details.facts.clone().unwrap_or_default();
     let ratifier = sent.get(&camel(fact::RATIFIED_BY)).and_then(Value::as_str);
     ratifier.unwrap_or(&decision.decided_by).to_owned()
 }

@@ -9,7 +9,6 @@ use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
 use super::judgement::Planned;
-use super::recommendation::refer;
 use super::record::{Decision, DecisionKind};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
@@ -29,7 +28,8 @@ pub(super) fn as_recommended(mut item: Item) -> Result<Item, ServiceError> {
 
 fn reopen(booking: &mut Booking, first: DecisionId) -> Result<(), ServiceError> {
     booking.status = booking.after(BookingMove::Reopen)?;
-    Ok(refer(booking, Some(first))?)
+    booking.details.recommendation_id = Some(first);
+    Ok(())
 }
 
 /// Makes room for the awaited decision, and completes the task to obtain it.
@@ -51,7 +51,7 @@ pub(super) async fn make_room_in_txn(
         let reason = "The panel's recommendation was recorded again.".to_owned();
         earlier.withdrawn_on = Some(local_day(unit.now));
         let withdrawal = Withdrawal { reason, corrected_by: Some(id) };
-        earlier.note(|details| details.withdrawal = Some(withdrawal));
+        earlier.details.withdrawal = Some(withdrawal);
         unit.update(earlier, None).await?;
     }
     let mut first = load(unit, id).await?;

@@ -50,9 +50,9 @@ pub(crate) async fn received_in_txn(
         let Some(mut made) = decision_get(unit.tx, unit.council, id).await? else { continue };
         if made.kind == DecisionKind::Recommendation
             && made.withdrawn_on.is_none()
-            && made.details().minutes_received_on.is_none_or(|first| on < first)
+            && made.details.minutes_received_on.is_none_or(|first| on < first)
         {
-            made.note(|details| details.minutes_received_on = Some(on));
+            made.details.minutes_received_on = Some(on);
             unit.update(made, None).await?;
         }
     }
@@ -89,7 +89,7 @@ pub(super) async fn decided_in_txn(
 ) -> Result<(), ServiceError> {
     let Some(id) = recommendation_of(booking) else { return Ok(()) };
     let made = decision_get(unit.tx, unit.council, id).await?;
-    if made.is_none_or(|made| made.details().minutes_received_on.is_none()) {
+    if made.is_none_or(|made| made.details.minutes_received_on.is_none()) {
         return Ok(());
     }
     let done = |it: &Task, _: &[Task]| {

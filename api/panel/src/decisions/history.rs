@@ -7,12 +7,10 @@ use permanence_core::Code;
 use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL;
 use permanence_core::contract::fact;
-use permanence_core::contract::record::HISTORY;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
-use serde_json::{Value, json};
 
 use super::judgement::not_ahead;
 use super::preparation::unjudged;
@@ -30,7 +28,7 @@ pub struct PastDecision {
 
 #[must_use]
 pub fn is_history(decision: &Decision) -> bool {
-    decision.details.get(HISTORY) == Some(&Value::Bool(true))
+    decision.details.history
 }
 
 /// Builds the record. Its codes are those of today's edition, whose rules read it.
@@ -55,14 +53,10 @@ pub fn past(context: &CouncilContext, past: PastDecision) -> Result<Decision, Se
     let by = new.decided_by.as_ref().map_or(PANEL, Code::as_str).to_owned();
     let mut decision = unjudged(context, case_id, DecisionKind::Panel, &new, on, by);
     decision.edition.clone_from(&policy.rulebook.edition.id);
-    decision.details = json!({ HISTORY: true });
-    decision.note(|details| {
-        details.request_type = request_type;
-        details.panel = panel.or_else(|| usual.map(|panel| panel.code.clone()));
-        details.facts = Some(new.facts);
-        details.review_on = new.review_on.map(Some);
-        details.on_behalf_of = new.on_behalf_of.map(Some);
-    });
+    let details = &mut decision.details;
+    (details.history, details.request_type) = (true, request_type);
+    details.panel = panel.or_else(|| usual.map(|panel| panel.code.clone()));
+    (details.review_on, details.on_behalf_of) = (new.review_on, new.on_behalf_of);
     Ok(decision)
 }
 
@@ -83,7 +77,7 @@ pub(super) fn corrected(
     }
     let today = context.services.today();
     let sent = read_sent("/facts", &new.facts, context.policy(today)?.dictionary())?;
-    let (details, panel) = (wrong.details(), sent.code(fact::PANEL).cloned());
+    let (details, panel) = (wrong.details.clone(), sent.code(fact::PANEL).cloned());
     if let Some(panel) = &panel {
         context.panel_at("/facts/panel", today, Some(panel.as_str()))?;
     }

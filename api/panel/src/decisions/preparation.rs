@@ -5,6 +5,7 @@ use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::Output;
 use permanence_core::contract::code::{PANEL, PANEL_ADMINISTRATOR};
 use permanence_core::evaluation::Severity;
+use permanence_core::panel::DecisionDetails;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Finding};
 use permanence_service::access::chairs::ChairPosts;
@@ -66,17 +67,12 @@ pub(super) async fn prepare(
     decision.sitting_id = Some(item.sitting.id);
     decision.findings = findings;
     decision.quorum = serde_json::to_value(&quorum).map_err(StoreError::from)?;
-    let recorded_by = recorder(context).await?;
-    let previous = previous(context, item).await?;
-    decision.note(|details| {
-        details.chair = Some(item.chaired_by());
-        details.results = Some(judged.answer.results);
-        details.recorded_by = Some(recorded_by);
-        details.on_behalf_of = Some(new.on_behalf_of.clone());
-        details.review_on = Some(new.review_on);
-        details.previous_decision_id = Some(previous);
-        details.recommendation_id = Some(recommendation_of(&item.booking));
-    });
+    let details = &mut decision.details;
+    (details.chair, details.results) = (item.chaired_by(), Some(judged.answer.results));
+    details.recorded_by = Some(recorder(context).await?);
+    (details.on_behalf_of, details.review_on) = (new.on_behalf_of.clone(), new.review_on);
+    details.previous_decision_id = previous(context, item).await?;
+    details.recommendation_id = recommendation_of(&item.booking);
     note_posts(context, &mut decision, &item.child.case, Some(item)).await?;
     let drafts = without_known_names(context, &decision, drafts).await?;
     Ok((decision, drafts))
@@ -135,7 +131,7 @@ pub(super) fn unjudged(
     let now = context.services.now();
     let plugin = context.council.plugin();
     let dissent = new.member_views.iter().any(|view| view.dissents);
-    let mut decision = Decision {
+    Decision {
         id: DecisionId::generate(),
         case_id,
         booking_id: None,
@@ -154,7 +150,7 @@ pub(super) fn unjudged(
         facts: json!({}),
         findings: Value::Array(Vec::new()),
         quorum: Value::Null,
-        details: json!({}),
+        details: DecisionDetails { facts: Some(new.facts.clone()), ..DecisionDetails::default() },
         edition: String::new(),
         plugin_id: plugin.id.clone(),
         plugin_version: plugin.version.clone(),
@@ -165,7 +161,5 @@ pub(super) fn unjudged(
         created_at: now,
         updated_at: now,
         withdrawn_on: None,
-    };
-    decision.note(|details| details.facts = Some(new.facts.clone()));
-    decision
+    }
 }

@@ -16,7 +16,6 @@ use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId};
-use serde_json::Map;
 
 use super::judgement::{Planned, judge_item};
 use super::record::{Decision, DecisionFilter, DecisionKind};
@@ -27,7 +26,8 @@ use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
 use crate::follow_ups::engine::of_decision_in_txn;
-use crate::follow_ups::record::{FollowUp, FollowUpState, Plan, Task, Verdict};
+use crate::follow_ups::record::TaskDetails;
+use crate::follow_ups::record::{FollowUpState, Plan, Task, Verdict};
 use crate::follow_ups::service::Draft;
 use crate::panel_file::record::{PanelFile, Part};
 pub use permanence_core::contract::code::RATIFY;
@@ -35,13 +35,10 @@ pub use permanence_core::panel::RatificationState;
 
 pub use super::record::Ratification;
 
-/// The detail of the task to ratify a decision that has its type of request.
-pub(super) const REQUEST_TYPE: &str = "requestType";
-
 /// Of the open tasks to ratify a decision: those whose request is on no agenda, and those whose sitting is still to come.
 pub(crate) async fn steps_to_ratify(
     context: &CouncilContext,
-    tasks: &[FollowUp],
+    tasks: &[Task],
 ) -> Result<(Vec<FollowUpId>, Vec<FollowUpId>), ServiceError> {
     let open = tasks.iter().filter(|it| it.code == *RATIFY && it.status == FollowUpState::Open);
     let cases: Vec<CaseId> = open.clone().filter_map(|it| it.case_id).collect();
@@ -49,13 +46,12 @@ pub(crate) async fn steps_to_ratify(
         return Ok(Default::default());
     }
     let file = PanelFile::of_cases(cases).read(context, [Part::Bookings, Part::Sittings]).await?;
-    let heard_on = |task: &FollowUp| {
+    let heard_on = |task: &Task| {
         // Tasks of earlier versions do not have the type.
-        let request = task.details.get(REQUEST_TYPE);
+        let request = task.details.request_type.as_ref();
         let bookings = task.case_id.into_iter().flat_map(|id| file.bookings(id));
-        let own = bookings.filter(|it| {
-            it.is_active() && request.is_none_or(|own| own == it.request_type.as_str())
-        });
+        let own = bookings
+            .filter(|it| it.is_active() && request.is_none_or(|own| *own == it.request_type));
         own.filter_map(|it| file.held_on(it.sitting_id)).max()
     };
     let with = |is_it: &dyn Fn(Option<NaiveDate>) -> bool| {
@@ -87,7 +83,7 @@ pub(super) async fn at_next_sitting(
 }
 
 fn awaited(mut action: Draft) -> (Ratification, Draft) {
-    action.details = Map::new();
+    action.details = TaskDetails::default();
     let action = action
         .saying("Book the case on that sitting. The panel's decision on it completes this task.");
     let ratification = Ratification {
@@ -154,7 +150,7 @@ async fn plan(
             "The date must not be before the date of the urgent decision.",
         ));
     }
-    decision.note(|details| details.ratifies = Some(id));
+    decision.details.ratifies = Some(id);
     Ok((item, decision, drafts, state))
 }
 
@@ -176,17 +172,17 @@ fn is_urgent(urgent: &Decision) -> Result<(), ServiceError> {
 
 pub(crate) fn is_on_same_request(urgent: &Decision, booking: &Booking) -> bool {
     booking.case_id == urgent.case_id
-        && urgent.details().request_type.as_ref() == Some(&booking.request_type)
+        && urgent.details.request_type.as_ref() == Some(&booking.request_type)
 }
 
 fn is_awaited(urgent: &Decision) -> bool {
-    Ratification::of(urgent).is_some_and(|it| !it.is_settled())
+    urgent.details.ratification.as_ref().is_some_and(|it| !it.is_settled())
         && urgent.allows(DecisionMove::Ratify)
 }
 
 /// If an edition has since given the request to another panel, that one ratifies.
 fn is_its_panel(hearing: &Policy, urgent: &Decision, item: &Item) -> bool {
-    let own = urgent.details().panel.and_then(|code| hearing.panel(Some(code.as_str())));
+    let own = urgent.details.panel.as_ref().and_then(|code| hearing.panel(Some(code.as_str())));
     own.is_none_or(|own| own.code == item.sitting.panel || !own.hears(&item.booking.request_type))
 }
 
@@ -204,14 +200,15 @@ pub(super) async fn note_ratified(
     let (earlier, _) = list(context, filter, true, None, 200).await?;
     let is_corrected = |urgent: &Decision| {
         item.decision_id.is_some()
-            && Ratification::of(urgent).and_then(|it| it.decision_id) == item.decision_id
+            && urgent.details.ratification.as_ref().and_then(|it| it.decision_id)
+                == item.decision_id
     };
     let urgent = earlier.iter().find(|it| {
         (is_awaited(it) || is_corrected(it))
-            && it.details().request_type.as_ref() == Some(&item.booking.request_type)
+            && it.details.request_type.as_ref() == Some(&item.booking.request_type)
             && is_its_panel(policy, it, item)
     });
-    decision.note(|details| details.ratifies = urgent.map(|it| it.id));
+    decision.details.ratifies = urgent.map(|it| it.id);
     Ok(match outcome {
         outcome if postpones(policy, outcome) => RatificationState::Awaited,
         outcome if is_favourable(policy.dictionary(), outcome) => RatificationState::Ratified,
@@ -229,16 +226,18 @@ pub(super) async fn settle_in_txn(
     panels: &Decision,
     state: RatificationState,
 ) -> Result<(), ServiceError> {
-    let Some(id) = panels.details().ratifies else { return Ok(()) };
+    let Some(id) = panels.details.ratifies else { return Ok(()) };
     let found = decision_get(unit.tx, unit.council, id).await?.filter(is_awaited);
     let mut urgent = found.ok_or(ServiceError::Stale)?;
-    let ratification = Ratification::of(&urgent).filter(|_| state != RatificationState::Awaited);
-    let Some(ratification) = ratification else { return Ok(()) };
+    let ratification = urgent.details.ratification.as_mut();
+    let Some(ratification) = ratification.filter(|_| state != RatificationState::Awaited) else {
+        return Ok(());
+    };
+    (ratification.state, ratification.decision_id) = (state, Some(panels.id));
     if state == RatificationState::Ratified {
         urgent.ratified_on = Some(panels.decided_on);
         urgent.ratified_by = Some(panels.decided_by.clone());
     }
-    Ratification { state, decision_id: Some(panels.id), ..ratification }.note_on(&mut urgent);
     unit.update(urgent, None).await?;
     let by = unit.caller.actor.id.clone();
     move_action(unit, id, Verdict::Complete { on: panels.decided_on, by }).await
@@ -250,14 +249,13 @@ pub(crate) async fn await_again_in_txn(
     mut urgent: Decision,
     withdrawn: DecisionId,
 ) -> Result<(), ServiceError> {
-    let by_this = |ratification: &Ratification| ratification.decision_id == Some(withdrawn);
+    let by_this = |it: &&mut Ratification| it.decision_id == Some(withdrawn);
     // A decision that only deferred the booking left the ratification open.
-    let Some(mut ratification) = Ratification::of(&urgent).filter(by_this) else {
+    let Some(ratification) = urgent.details.ratification.as_mut().filter(by_this) else {
         return Ok(());
     };
     ratification.state = RatificationState::Awaited;
     ratification.decision_id = None;
-    ratification.note_on(&mut urgent);
     urgent.ratified_on = None;
     urgent.ratified_by = None;
     let urgent = unit.update(urgent, None).await?;

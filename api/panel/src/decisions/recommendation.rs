@@ -4,7 +4,7 @@
 use permanence_core::contract::code::PANEL;
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::StoreError;
-use permanence_store::ids::{BookingId, DecisionId};
+use permanence_store::ids::BookingId;
 
 use super::hearing::Hearing;
 use super::judgement::{check, not_before_sitting};
@@ -51,7 +51,7 @@ pub(super) async fn write_in_txn(
 ) -> Result<Decided, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let recommendation = create_in_txn(unit, recommendation, None).await?;
-    refer(&mut booking, Some(recommendation.id))?;
+    booking.details.recommendation_id = Some(recommendation.id);
     unit.update(booking, None).await?;
     held_in_txn(unit, item.sitting.id).await?;
     add_follow_ups_in_txn(unit, recommendation, item.child.case, Vec::new()).await
@@ -80,10 +80,8 @@ pub(super) async fn corrected(
     // The head of service can correct what the panel recorded.
     item.decision_id = Some(old.id);
     let (item, mut made) = plan(context, item, new).await?;
-    made.note(|details| {
-        details.corrects = Some(old.id);
-        details.minutes_received_on = old.details().minutes_received_on;
-    });
+    made.details.corrects = Some(old.id);
+    made.details.minutes_received_on = old.details.minutes_received_on;
     Ok((item, made))
 }
 
@@ -111,12 +109,9 @@ async fn plan(
     require_among(&outcomes_of(context, &item)?, &new.outcome)?;
     made.findings = serde_json::to_value(&judged.answer.findings).map_err(StoreError::from)?;
     made.quorum = serde_json::to_value(&judged.answer).map_err(StoreError::from)?;
-    let recorded_by = recorder(context).await?;
-    made.note(|details| {
-        details.chair = Some(item.chaired_by());
-        details.recorded_by = Some(recorded_by);
-        details.on_behalf_of = Some(new.on_behalf_of.clone());
-    });
+    made.details.chair = item.chaired_by();
+    made.details.recorded_by = Some(recorder(context).await?);
+    made.details.on_behalf_of.clone_from(&new.on_behalf_of);
     note_posts(context, &mut made, &item.child.case, Some(&item)).await?;
     Ok((item, made))
 }
@@ -127,14 +122,8 @@ async fn plan(
 /// [`ServiceError::Conflict`] if it was already decided on.
 pub(super) fn forget(booking: &mut Booking) -> Result<(), ServiceError> {
     forgettable(booking)?;
-    Ok(refer(booking, None)?)
-}
-
-pub(super) fn refer(
-    booking: &mut Booking,
-    recommendation: Option<DecisionId>,
-) -> Result<(), StoreError> {
-    Ok(booking.edit_details(|details| details.recommendation_id = Some(recommendation))?)
+    booking.details.recommendation_id = None;
+    Ok(())
 }
 
 pub(crate) fn forgettable(booking: &Booking) -> Result<(), ServiceError> {

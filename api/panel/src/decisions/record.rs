@@ -48,5 +48,5 @@ pub struct DecisionPage<'a> {
 /// Name of the person who decided, if another user recorded the decision for them.
 #[must_use]
 pub fn on_behalf_of(decision: &Decision) -> Option<String> {
-    decision.details().on_behalf_of.flatten()
+    decision.details.on_behalf_of.clone()
 }

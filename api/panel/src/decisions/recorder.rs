@@ -19,6 +19,8 @@ use crate::bookings::item::Item;
 use crate::bookings::record::recommendation_of;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
+use crate::posts::record::check_posts;
+use crate::posts::record::post_warning;
 use crate::posts::service::Posts;
 
 pub use super::record::on_behalf_of;
@@ -85,7 +87,7 @@ pub(super) async fn note_posts(
         }
         _ => false,
     };
-    let sent = decision.details().facts.unwrap_or_default();
+    let sent = decision.details.facts.clone().unwrap_or_default();
     let ratifier = sent.get(&camel(fact::RATIFIED_BY)).and_then(Value::as_str);
     let ratifier = ratifier.filter(|post| *post != decision.decided_by);
     let named = [Some(decision.decided_by.as_str()), ratifier].into_iter().flatten();
@@ -109,11 +111,11 @@ pub(super) async fn note_posts(
             post if ratifier == Some(post) => "/facts/ratifiedBy",
             _ => "/decidedBy",
         };
-        OnBehalf::check(std::slice::from_ref(note), pointer)?;
+        check_posts(std::slice::from_ref(note), pointer)?;
     }
     if let Value::Array(findings) = &mut decision.findings {
-        findings.extend(notes.iter().filter_map(OnBehalf::finding).map(|finding| json!(finding)));
+        findings.extend(notes.iter().filter_map(post_warning).map(|finding| json!(finding)));
     }
-    OnBehalf::set_in(&mut decision.details, &notes);
+    decision.details.on_behalf = notes;
     Ok(())
 }

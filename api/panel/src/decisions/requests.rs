@@ -22,6 +22,6 @@ impl RequestTypes {
     /// That of the decision's booking. A decision without a booking has its own, if one was recorded.
     pub(super) fn of(&self, decision: &Decision) -> Option<String> {
         let booked = decision.booking_id.and_then(|id| self.0.get(&id).cloned());
-        booked.or_else(|| decision.details().request_type.map(String::from))
+        booked.or_else(|| decision.details.request_type.clone().map(String::from))
     }
 }

@@ -30,7 +30,7 @@ use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::engine::add_in_txn;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::SittingStatus;
@@ -69,7 +69,7 @@ pub struct NewDecision {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Decided {
     pub decision: Decision,
-    pub follow_ups: Vec<FollowUp>,
+    pub follow_ups: Vec<Task>,
     pub case: Case,
 }
 

@@ -5,12 +5,9 @@
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
-use permanence_core::panel::DecisionDetails;
-use permanence_core::panel::details::readable;
-use permanence_service::records::RecordIds;
 use permanence_store::ids::DecisionId;
 use permanence_store::schema::decisions;
-use permanence_store::{Conn, Document, Row as _, StoreError, load, row};
+use permanence_store::{Conn, Row as _, StoreError, load, row};
 
 use super::record::{Decision, DecisionKind};
 
@@ -21,17 +18,13 @@ row! {
             case_id, booking_id, sitting_id, outcome, rationale, conditions, timescale, dissent,
             consensus, decided_by, decided_on, ratified_on, ratified_by, facts, findings, quorum,
             edition, plugin_id, plugin_version, plugin_digest, operation, request_hash, version,
-            created_at, updated_at, withdrawn_on,
+            created_at, updated_at, withdrawn_on, details,
         }
         write |decision| {
             kind: stored_kind(decision.kind).as_str().to_owned(),
             recommends: decision.kind == DecisionKind::Recommendation,
-            details: Document(decision.details.clone()),
         }
-        read {
-            kind: kind_of(&kind, recommends)?,
-            details: readable::<DecisionDetails<RecordIds>>(details.0)?,
-        }
+        read { kind: kind_of(&kind, recommends)? }
     }
     create decision_create_in_txn;
     get decision_get(DecisionId);

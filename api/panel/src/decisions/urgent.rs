@@ -10,7 +10,6 @@ use permanence_cases::posts::roles_in_post;
 use permanence_cases::record::Case;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
-use permanence_core::contract::record::NEEDS_PANEL;
 use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Code, Effect, Facts, Finding};
 use permanence_service::access::chairs::means_the_chair;
@@ -20,12 +19,11 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
-use serde_json::json;
 
 use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
 use super::outcomes::refuse_unknown;
 use super::preparation::decision;
-use super::ratification::{REQUEST_TYPE, asked_for, at_next_sitting};
+use super::ratification::{asked_for, at_next_sitting};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom};
@@ -105,7 +103,7 @@ pub(super) async fn corrected(
     old: &Decision,
     mut new: NewDecision,
 ) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
-    let (details, corrupt) = (old.details(), || StoreError::Corrupt("an urgent decision"));
+    let (details, corrupt) = (old.details.clone(), || StoreError::Corrupt("an urgent decision"));
     let decided_by =
         new.decided_by.clone().or(Code::new(&old.decided_by).ok()).ok_or_else(corrupt)?;
     (new.decided_by, new.decided_on) =
@@ -118,11 +116,11 @@ pub(super) async fn corrected(
         request_type: details.request_type.ok_or_else(corrupt)?,
         panel: details.panel,
         decided_by,
-        reason: details.reason.flatten(),
+        reason: details.reason,
         decision: new,
     };
     let mut planned = plan(context, new).await?;
-    planned.0.note(|details| details.corrects = Some(old.id));
+    planned.0.details.corrects = Some(old.id);
     Ok(planned)
 }
 
@@ -181,10 +179,7 @@ async fn plan(
         }
     }
     drafts.retain(|draft| !draft.code.as_str().split('_').any(|word| word == MINUTES));
-    drafts.extend(action.map(|mut it| {
-        it.details.insert(REQUEST_TYPE.to_owned(), json!(new.request_type));
-        it
-    }));
+    drafts.extend(action.map(|it| it.with(|it| it.request_type = Some(new.request_type.clone()))));
     let (kind, by_role) = (DecisionKind::Urgent, new.decided_by.to_string());
     let mut decided = decision(context, case_id, kind, &new.decision, decided_on, by_role, &judged);
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
@@ -193,22 +188,17 @@ async fn plan(
         let message = "The policy names no post that may decide this request outside panel. The decision counts once the panel has agreed.";
         warning =
             Code::new("awaits_panel").ok().map(|code| Finding::new(code, Effect::Flag, message));
-        decided.details.as_object_mut().map(|it| it.insert(NEEDS_PANEL.to_owned(), true.into()));
+        decided.details.needs_panel = true;
     }
     let findings: Vec<_> =
         judged.answer.findings.iter().chain(&outcomes.findings).chain(&warning).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
-    let recorded_by = recorder(context).await?;
-    decided.note(|details| {
-        details.request_type = Some(new.request_type);
-        details.panel = code.cloned();
-        details.reason = Some(new.reason);
-        details.on_behalf_of = new.decision.on_behalf_of.map(Some);
-        details.results = Some(judged.answer.results);
-        details.silent = Some(judged.answer.silent);
-        details.recorded_by = Some(recorded_by);
-        details.ratification = ratification;
-    });
+    let details = &mut decided.details;
+    (details.request_type, details.panel) = (Some(new.request_type), code.cloned());
+    (details.reason, details.on_behalf_of) = (new.reason, new.decision.on_behalf_of);
+    (details.results, details.silent) = (Some(judged.answer.results), Some(judged.answer.silent));
+    details.recorded_by = Some(recorder(context).await?);
+    details.ratification = ratification;
     note_posts(context, &mut decided, &child.case, None).await?;
     Ok((decided, child.case, drafts))
 }

@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 use super::history::is_history;
 use super::ratification::ratifiable;
-use super::record::{Decision, DecisionKind, DecisionStatus, MemberView, Ratification};
+use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
 use super::requests::RequestTypes;
 use super::service::Decided;
 use super::views_note::CaseNoteView;
@@ -144,10 +144,10 @@ pub struct DecisionSummary {
     /// The posts that decided or ratified, if another user recorded it on their behalf.
     #[rule(items(0, 2))]
     #[schema(example = json!([]))]
-    #[value(OnBehalfView::all_in(&decision.details))]
+    #[value(OnBehalfView::all(&decision.details.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Status of the ratification of a decision made outside panel; null if the policy requires none.
-    #[value(Ratification::of(decision).map(|it| it.state.into()))]
+    #[value(decision.details.ratification.as_ref().map(|it| it.state.into()))]
     pub ratification_status: Option<RatificationStatus>,
     /// Status of the decision.
     #[value(decision.status())]
@@ -332,7 +332,7 @@ impl DecisionView {
 
     pub(crate) fn new(decided: &Decided, today: NaiveDate, tasks: &TaskOffers) -> Self {
         let decision = &decided.decision;
-        let details = decision.details();
+        let details = decision.details.clone();
         let follow_up = |one| {
             FollowUpView::new(one, today).about(&decided.case).checked(
                 one,
@@ -365,21 +365,25 @@ impl DecisionView {
             },
             findings: serde_json::from_value(decision.findings.clone()).unwrap_or_default(),
             facts: details.facts,
-            reason: details.reason.flatten(),
+            reason: details.reason,
             results: details.results.unwrap_or_default(),
             judged_by: decision.into(),
-            ratification: Ratification::of(decision).map(|it| RatificationView::new(&it, decision)),
+            ratification: decision
+                .details
+                .ratification
+                .as_ref()
+                .map(|it| RatificationView::new(it, decision)),
             ratifies: details.ratifies.map(Uuid::from),
             status: decision.status(),
             withdrawal: WithdrawalView::of(decision),
             corrects: details.corrects.map(Uuid::from),
-            previous_decision_id: details.previous_decision_id.flatten().map(Uuid::from),
-            recommendation_id: details.recommendation_id.flatten().map(Uuid::from),
+            previous_decision_id: details.previous_decision_id.map(Uuid::from),
+            recommendation_id: details.recommendation_id.map(Uuid::from),
             minutes_received_on: details.minutes_received_on,
-            review_on: details.review_on.flatten(),
+            review_on: details.review_on,
             recorded_by: details.recorded_by.map(RecorderView::from),
-            on_behalf_of: details.on_behalf_of.flatten(),
-            on_behalf: OnBehalfView::all_in(&decision.details),
+            on_behalf_of: details.on_behalf_of,
+            on_behalf: OnBehalfView::all(&decision.details.on_behalf),
             child: ChildName::from(&decided.case),
             etag: ETag::version(decision.version).into(),
             case_note: None,

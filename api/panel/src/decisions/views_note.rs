@@ -7,12 +7,11 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL;
 use permanence_core::rulebook::Policy;
 use permanence_service::codes::label;
-use permanence_service::external::record::{ExternalRef, refs_in};
+use permanence_service::external::record::ExternalRef;
 
 use super::ratification::RatificationState;
-use super::record::{Decision, DecisionKind, Ratification};
+use super::record::{Decision, DecisionKind};
 use super::service::Decided;
-use super::withdrawal::Withdrawal;
 use crate::bookings::record::Booking;
 use crate::minutes::record::{MinutesAction, MinutesDecision};
 use crate::minutes::{draft, facts};
@@ -113,10 +112,11 @@ impl CaseNoteView {
         booking: Option<&Booking>,
         panel: Option<Code>,
     ) -> Self {
-        let (decision, details) = (&decided.decision, decided.decision.details());
+        let (decision, details) = (&decided.decision, &decided.decision.details);
         let named = |code: &Code| label(policy, code.as_str());
-        let request_type = booking.map(|it| it.request_type.clone()).or(details.request_type);
-        let panel = panel.or(details.panel);
+        let request_type =
+            booking.map(|it| it.request_type.clone()).or(details.request_type.clone());
+        let panel = panel.or(details.panel.clone());
         let made = draft::made(policy, (decision.clone(), decided.follow_ups.clone()), None);
         let post = match (decision.decided_by == PANEL, &panel) {
             (true, Some(panel)) => named(panel),
@@ -142,7 +142,9 @@ impl CaseNoteView {
             panel: panel.map(String::from),
             decided_by_label: name.map_or_else(|| post.clone(), |name| format!("{name}, {post}")),
             case_external_refs: decided.case.external_refs(),
-            booking_external_refs: booking.map(|it| refs_in(&it.details)).unwrap_or_default(),
+            booking_external_refs: booking
+                .map(|it| it.details.external_refs.clone())
+                .unwrap_or_default(),
             actions: made.actions.iter().map(action).collect(),
         };
         note.title = note.title(decision);
@@ -179,10 +181,12 @@ impl CaseNoteView {
             lines.extend(self.panel_label.as_ref().map(|panel| format!("Heard by {panel}.")));
         }
         lines.extend(decision.ratified_on.map(|on| format!("Ratified on {}.", date_text(on))));
-        if decision.details().corrects.is_some() {
+        if decision.details.corrects.is_some() {
             lines.push("It replaces a decision that was withdrawn.".to_owned());
         }
-        if let Some((on, withdrawal)) = decision.withdrawn_on.zip(Withdrawal::of(decision)) {
+        if let Some((on, withdrawal)) =
+            decision.withdrawn_on.zip(decision.details.withdrawal.as_ref())
+        {
             let replaced = if withdrawal.corrected_by.is_some() { " and replaced" } else { "" };
             lines.push(format!("Withdrawn{replaced} on {}: {}", date_text(on), withdrawal.reason));
         }
@@ -221,8 +225,9 @@ impl CaseNoteAction {
 }
 
 fn effect(decision: &Decision) -> DecisionEffect {
-    let is_replaced = Withdrawal::of(decision).is_some_and(|it| it.corrected_by.is_some());
-    match Ratification::of(decision).map(|it| it.state) {
+    let is_replaced =
+        decision.details.withdrawal.as_ref().is_some_and(|it| it.corrected_by.is_some());
+    match decision.details.ratification.as_ref().map(|it| it.state) {
         _ if is_replaced => DecisionEffect::Corrected,
         _ if decision.withdrawn_on.is_some() => DecisionEffect::Withdrawn,
         _ if decision.kind == DecisionKind::Recommendation => DecisionEffect::Recommended,

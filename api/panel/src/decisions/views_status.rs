@@ -6,7 +6,6 @@ use uuid::Uuid;
 
 use super::ratification::RatificationState;
 use super::record::{Decision, Ratification};
-use super::withdrawal::Withdrawal;
 
 /// Status of the ratification of a decision made outside panel.
 #[dto(code)]
@@ -28,7 +27,7 @@ pub struct RatificationView {
     /// The panel that ratifies; null for a decision that was recorded without one.
     #[rule(len(1, 80))]
     #[schema(example = "permanence_panel")]
-    #[value(decision.details().panel.map(String::from))]
+    #[value(decision.details.panel.clone().map(String::from))]
     pub panel: Option<String>,
     /// Date of the sitting at which the policy requires ratification; null if it gives none, or none is called yet.
     #[schema(example = "2026-03-25")]
@@ -66,10 +65,10 @@ pub struct WithdrawalView {
 
 impl WithdrawalView {
     pub(super) fn of(decision: &Decision) -> Option<Self> {
-        let withdrawal = Withdrawal::of(decision)?;
+        let withdrawal = decision.details.withdrawal.as_ref()?;
         Some(Self {
             withdrawn_on: decision.withdrawn_on?,
-            reason: withdrawal.reason,
+            reason: withdrawal.reason.clone(),
             corrected_by: withdrawal.corrected_by.map(Uuid::from),
         })
     }

@@ -21,7 +21,7 @@ use super::history::{corrected, is_history};
 use super::judgement::{Planned, judge_item};
 use super::ratification::await_again_in_txn;
 use super::recommendation::{self, forget};
-use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, Ratification, on_behalf_of};
+use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, on_behalf_of};
 use super::recorder::recorder;
 use super::service::{
     Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, get, write_in_txn,
@@ -36,8 +36,7 @@ use crate::follow_ups::corrections::{
 };
 use crate::follow_ups::engine;
 use crate::follow_ups::judgement::is_approved;
-use crate::follow_ups::marks::Marks;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::minutes::record::MinutesItem;
@@ -101,7 +100,7 @@ pub(super) async fn correct(
                 corrected(context, &decision, new).map_err(|error| error.below("/decision"))?;
             check_authority(context, &past, &case, true).await?;
             let by = recorder(context).await?;
-            past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
+            (past.details.corrects, past.details.recorded_by) = (Some(id), Some(by));
             return Ok((decision, Replacement::Past(Box::new(past))));
         }
         refuse_for_siblings(&new).map_err(|error| error.below("/decision"))?;
@@ -129,7 +128,7 @@ pub(super) async fn correct(
         new.decided_on = new.decided_on.or(same_day);
         let mut planned =
             judge_item(context, item, &new).await.map_err(|error| error.below("/decision"))?;
-        planned.1.note(|details| details.corrects = Some(id));
+        planned.1.details.corrects = Some(id);
         Ok((decision, Replacement::Judged(Box::new(planned))))
     };
     let planned: Result<_, ServiceError> = planned.await;
@@ -159,7 +158,7 @@ pub(super) async fn correct(
         });
         let closed =
             continued.iter().map(|it| &it.old).filter(|it| it.status != FollowUpState::Open);
-        let done: Vec<FollowUp> = kept.iter().chain(closed).cloned().collect();
+        let done: Vec<Task> = kept.iter().chain(closed).cloned().collect();
         withdraw_in_txn(unit, decision, Withdrawal { reason, corrected_by }, &done).await?;
         let mut decided = match replacement {
             Replacement::Judged(mut planned) => {
@@ -200,12 +199,13 @@ pub(super) async fn is_own_slip(
     context: &CouncilContext,
     Decided { decision, follow_ups, .. }: &Decided,
 ) -> Result<bool, ServiceError> {
-    let is_own = decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id);
+    let is_own =
+        decision.details.recorded_by.as_ref().is_some_and(|it| it.id == context.caller.actor.id);
     // A letter that is opened again was issued all the same.
-    let is_known = |it: &FollowUp| {
+    let is_known = |it: &Task| {
         is_approved(it)
             || (it.kind == FollowUpKind::Letter
-                && (it.details().sent_to.is_some() || Marks::of(it).issued_sha256.is_some()))
+                && (it.details.sent_to.is_some() || it.details.marks.issued_sha256.is_some()))
     };
     let is_slip = is_own && !follow_ups.iter().any(is_known);
     let Some(id) = decision.sitting_id.filter(|_| is_slip) else {
@@ -257,13 +257,13 @@ async fn withdraw_in_txn(
     unit: &mut Unit<'_>,
     mut decision: Decision,
     withdrawal: Withdrawal,
-    kept: &[FollowUp],
+    kept: &[Task],
 ) -> Result<(), ServiceError> {
     if let Some(sitting_id) = decision.sitting_id {
         sitting_lock_in_txn(unit.tx, unit.council, sitting_id).await?;
     }
     let why = Some(withdrawal.reason.clone());
-    decision.note(|details| details.withdrawal = Some(withdrawal));
+    decision.details.withdrawal = Some(withdrawal);
     let decision = unit.update(decision, why.clone()).await?;
     let mut follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
     follow_ups.retain(|it| !kept.contains(it));
@@ -282,7 +282,7 @@ async fn withdraw_in_txn(
         }
         unit.update(booking, why).await?;
     }
-    if let Some(urgent) = decision.details().ratifies {
+    if let Some(urgent) = decision.details.ratifies {
         let found = decision_get(unit.tx, unit.council, urgent).await?;
         let urgent = found.ok_or(ServiceError::NotFound)?;
         await_again_in_txn(unit, urgent, decision.id).await?;
@@ -294,7 +294,7 @@ pub(crate) fn withdrawable(decision: &Decision) -> Result<(), ServiceError> {
     if !decision.allows(DecisionMove::Withdraw) {
         return Err(ServiceError::Conflict("The decision is already withdrawn.".into()));
     }
-    let settled = Ratification::of(decision).is_some_and(|it| it.is_settled());
+    let settled = decision.details.ratification.as_ref().is_some_and(|it| it.is_settled());
     if decision.kind == DecisionKind::Urgent && settled {
         let reason =
             "The panel has ratified or refused this decision. Withdraw the panel's decision first.";

@@ -17,7 +17,7 @@ use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::{Placed, booking_list_placed};
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::sittings::deadlines::edition_for;
 
 const LOG_TARGET: &str = "permanence_api::panel::bookings::settle";
@@ -151,7 +151,7 @@ async fn carry_out(
     context: &CouncilContext,
     seen: Booking,
     due: Due,
-) -> Result<Vec<FollowUp>, ServiceError> {
+) -> Result<Vec<Task>, ServiceError> {
     let work = context.work();
     work.write(async move |unit| {
         let booking = unchanged_in_txn(unit, &seen).await?;

@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use permanence_core::contract::code::task::APPOINT_CHAIR;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER, SUBJECT};
+use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER};
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::chairs::ChairPosts;
 use permanence_service::codes::{in_sentence, label};
@@ -94,8 +94,8 @@ fn task(
     );
     let mut draft =
         Draft::own(APPOINT_CHAIR, PANEL_ADMINISTRATOR, today.checked_add_days(A_WEEK)?)?;
-    draft.details.insert(SUBJECT.to_owned(), json!(panel));
-    draft.details.insert("role".to_owned(), json!(post));
+    draft.details.subject = Some(panel.to_string());
+    draft.details.other.insert("role".to_owned(), json!(post));
     let mut task = draft
         .saying(text)
         .done_by("appointMember")

@@ -14,15 +14,15 @@ use permanence_service::fact_sheet::{FactSheet, local_day};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
-use serde_json::{Map, json};
+use serde_json::json;
 
 use super::store::sittings_with_open_minutes;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::marks::Marks;
-use crate::follow_ups::minutes_steps::{Progress, REVISION, Step, revision_of};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, Plan, Verdict, joined};
+use crate::follow_ups::minutes_steps::{Progress, Step, revision_of};
+use crate::follow_ups::record::TaskDetails;
+use crate::follow_ups::record::{FollowUpKind, Plan, Task, Verdict, joined};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::minutes::record::MinutesStatus;
 use crate::panel_file::record::{PanelFile, Part};
@@ -122,7 +122,7 @@ fn of_children(progress: &Progress, step: Step) -> Option<Draft> {
         responsible_role: first.responsible_role.clone(),
         due_on: all.clone().filter_map(|it| it.due_on).min(),
         clauses: all.flat_map(|it| it.clauses.clone()).unique().collect(),
-        details: Map::new(),
+        details: TaskDetails::default(),
     })
 }
 
@@ -175,8 +175,8 @@ fn draft(
             let mut draft = required
                 .filter(|_| is_first)
                 .or_else(|| own(MINUTES, PANEL_ADMINISTRATOR, local_day(latest?.created_at)))?;
-            draft.details.extend(Marks::members(|it| it.met_by_approval = waits.then_some(true)));
-            draft.details.insert(Output::Addressees.name().to_owned(), json!([PANEL_CHAIR]));
+            draft.details.marks.met_by_approval = waits.then_some(true);
+            draft.details.other.insert(Output::Addressees.name().to_owned(), json!([PANEL_CHAIR]));
             (draft, "Write the minutes of the sitting, and send them to the chair.")
         }
         Step::Approve => {
@@ -206,7 +206,7 @@ fn draft(
                 MinutesStatus::Distributed => progress.missing(),
                 _ => progress.open(step).fold(earlier, |all, it| joined(all, &recipients(it))),
             };
-            draft.details.insert(Output::MissingRecipients.name().to_owned(), json!(to));
+            draft.details.other.insert(Output::MissingRecipients.name().to_owned(), json!(to));
             (
                 draft,
                 if is_again {
@@ -217,15 +217,15 @@ fn draft(
             )
         }
     };
-    draft.details.insert(REVISION.to_owned(), json!(progress.revision()));
-    draft.details.extend(
+    draft.details.revision = Some(progress.revision());
+    draft.details.other.extend(
         latest.filter(|_| step != Step::Write).map(|it| ("minutesId".to_owned(), json!(it.id))),
     );
     Some(draft.saying(description))
 }
 
 /// The kind and the day of the record by which the step of a task was taken.
-fn done(progress: &Progress, task: &FollowUp) -> Option<(RecordKind, NaiveDate)> {
+fn done(progress: &Progress, task: &Task) -> Option<(RecordKind, NaiveDate)> {
     let revision = progress.revisions.iter().find(|it| it.number == revision_of(task));
     match Step::of(task)? {
         Step::Write => Some((RecordKind::FollowUp, progress.with_chair_on()?)),

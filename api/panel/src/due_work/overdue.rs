@@ -12,7 +12,7 @@ use super::store::notices_about;
 use super::{Only, is_among};
 use crate::follow_ups::engine::{self, Lock, own_work};
 use crate::follow_ups::record::{
-    ABOUT_ACCESS, Cause, FollowUp, FollowUpFilter, FollowUpState, TASKS, Task, Wanted,
+    ABOUT_ACCESS, Cause, FollowUpFilter, FollowUpState, TASKS, Task, Wanted,
 };
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
@@ -55,7 +55,7 @@ pub(super) async fn notify(
                 let page = reviews_once(conn, caller, page).await?;
                 once(conn, caller, page).await
             });
-            let tasks = read.await?.into_iter().map(Task::from).filter(|it| is_chased(it, about));
+            let tasks = read.await?.into_iter().filter(|it| is_chased(it, about));
             made += create(context, tasks.filter_map(|it| overdue(&it, as_of)).collect(), as_of)
                 .await?;
             if after.is_none() {
@@ -90,7 +90,7 @@ async fn remind(
         });
         let page = read.await?;
         after = last_if_full(&page).map(|last| last.id);
-        let tasks = page.into_iter().filter(|it| is_among(only, it.case_id)).map(Task::from);
+        let tasks = page.into_iter().filter(|it| is_among(only, it.case_id));
         made +=
             create(context, tasks.filter_map(|it| reminder(&it, as_of)).collect(), as_of).await?;
         if after.is_none() {
@@ -107,7 +107,7 @@ pub(super) async fn notify_of_booking(
     let (today, council) = (context.services.today(), &context.caller.council);
     let read = async |conn: &mut Conn| follow_up_list_of_booking(conn, council, id).await;
     let all = context.services.store.read(read).await?;
-    let is_late = |one: &FollowUp| {
+    let is_late = |one: &Task| {
         let is_due = one.due_key < today || one.remind_on.is_some_and(|day| day <= today);
         TASKS.contains(&one.kind) && one.status == FollowUpState::Open && is_due
     };
@@ -135,6 +135,6 @@ async fn create(
     engine::settle(own_work(context), Lock::Claims(as_of), plan.changes()).await
 }
 
-fn last_if_full(page: &[FollowUp]) -> Option<&FollowUp> {
+fn last_if_full(page: &[Task]) -> Option<&Task> {
     page.last().filter(|_| i64::try_from(page.len()).is_ok_and(|count| count == PAGE))
 }

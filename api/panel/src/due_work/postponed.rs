@@ -22,7 +22,7 @@ use permanence_store::ids::{CaseId, SittingId};
 
 use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, CASE_CLOSED, recommendation_of};
 use crate::decisions::record::REVIEW;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Task};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::panel_file::record::{PanelFile, Part};
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
@@ -118,7 +118,7 @@ fn is_undecided(policy: &Policy, booking: &Booking) -> bool {
 }
 
 /// Whether a task asks to put the request of its booking on an agenda again.
-pub(super) fn brings_back(policy: &Policy, task: &FollowUp) -> bool {
+pub(super) fn brings_back(policy: &Policy, task: &Task) -> bool {
     [BOOK_AGAIN, FIND_SITTING].contains(&task.code.as_str())
         || (task.decision_id.is_some() && is_done_by_booking(policy, &task.code))
 }
@@ -194,7 +194,7 @@ impl Request<'_> {
             it.code == *REVIEW
                 || (it.status != FollowUpState::Cancelled
                     && !brings_back(self.policy, it)
-                    && it.details().due_set_by.is_none())
+                    && it.details.due_set_by.is_none())
         };
         let actions = self
             .own_tasks()
@@ -210,7 +210,7 @@ impl Request<'_> {
             brings_back(self.policy, it) && is_due_at_sitting(self.policy, &it.code, &it.clauses)
         };
         let of_task = self.own_tasks().filter(names_sitting).filter_map(|it| it.due_on).max();
-        let with_room = self.booking.noted().target.as_ref().map(|it| it.on).or(of_task);
+        let with_room = self.booking.details.target.as_ref().map(|it| it.on).or(of_task);
         let from = held_on.succ_opt().max(self.review_on()).max(with_room)?;
         self.diary.days.first_from(panel, from).or_else(|| from.checked_add_days(WITHOUT_SITTING))
     }

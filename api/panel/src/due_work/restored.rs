@@ -17,7 +17,7 @@ use permanence_store::audit::recovery::RECOVER;
 use permanence_store::audit::{AuditFilter, audit_list};
 use serde_json::json;
 
-use crate::follow_ups::engine::{self, Lock, POSITION, own_work};
+use crate::follow_ups::engine::{self, Lock, own_work};
 use crate::follow_ups::record::{CHECK_RESTORED, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::actions_with_code;
@@ -40,8 +40,7 @@ pub async fn settle(context: &CouncilContext, has_recovered: bool) -> Result<(),
     let with_status = |is_open: bool| {
         tasks.iter().filter(move |it| (it.status == FollowUpState::Open) == is_open)
     };
-    let position =
-        |is_open| with_status(is_open).filter_map(|it| it.details.get(POSITION)?.as_i64()).max();
+    let position = |is_open| with_status(is_open).filter_map(|it| it.details.position).max();
     let (checked, asked) = (position(false), position(true));
     let is_recent = |it: &AuditEvent| it.occurred_at + NEWS_FOR > now;
 
@@ -60,17 +59,16 @@ pub async fn settle(context: &CouncilContext, has_recovered: bool) -> Result<(),
     };
 
     let mut times: Vec<DateTime<Utc>> = with_status(true)
-        .filter_map(|it| it.details.get(RESTORED_TO)?.as_str()?.parse().ok())
+        .filter_map(|it| it.details.other.get(RESTORED_TO)?.as_str()?.parse().ok())
         .collect();
     for restore in &restores {
         times.push(restored_to(context, restore).await?);
     }
     let time = times.into_iter().min();
     let cases = changes.iter().filter_map(|it| it.case_id).unique().collect_vec();
-    draft
-        .details
-        .extend([(POSITION.to_owned(), json!(last)), ("caseIds".to_owned(), json!(cases))]);
-    draft.details.extend(time.map(|time| (RESTORED_TO.to_owned(), json!(time))));
+    draft.details.position = Some(last);
+    draft.details.other.insert("caseIds".to_owned(), json!(cases));
+    draft.details.other.extend(time.map(|time| (RESTORED_TO.to_owned(), json!(time))));
     let draft = draft.saying(text(time, !changes.is_empty()));
     let mut wanted = draft.wanted(Origin::default()).returning(Returns::AtOnce);
     wanted.updates_details = true;

@@ -6,12 +6,11 @@ use chrono::{Days, NaiveDate};
 use permanence_cases::protections::causes::{RestrictionCause, is_waiting};
 use permanence_cases::protections::store_causes::restricted_by_imports;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_core::tasks::{Closer, Returns, SERVER, SUBJECT};
+use permanence_core::tasks::{Closer, Returns, SERVER};
 use permanence_core::weekly::long_date;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{Conn, StoreError};
-use serde_json::json;
 
 use crate::follow_ups::engine::{self, Lock, own_work};
 use crate::follow_ups::record::{CHECK_IMPORTED, CHECK_WAITING, Verdict, Wanted};
@@ -77,7 +76,7 @@ fn by_import(cases: &[Case], today: NaiveDate) -> Vec<Wanted> {
 
 fn task(code: &str, subject: &str, text: String, today: NaiveDate) -> Option<Wanted> {
     let mut draft = Draft::own(code, Role::HeadOfService.as_str(), today)?.saying(text);
-    draft.details.insert(SUBJECT.to_owned(), json!(subject));
+    draft.details.subject = Some(subject.to_string());
     let task = draft.wanted(Origin::default());
     Some(Wanted { ended_by: Some(Closer::Server), updates_details: true, ..task })
 }

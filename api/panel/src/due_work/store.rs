@@ -18,7 +18,7 @@ use permanence_store::{
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
 use crate::follow_ups::record::{
-    FollowUp, FollowUpKind, FollowUpState, ON_MINUTES, OVERDUE, REMINDER, TASKS, Wanted,
+    FollowUpKind, FollowUpState, ON_MINUTES, OVERDUE, REMINDER, TASKS, Task, Wanted,
 };
 use crate::follow_ups::store::FollowUpRow;
 use crate::sittings::record::SittingStatus;
@@ -96,7 +96,7 @@ pub(super) async fn notices_about(
     conn: &mut Conn,
     council: &CouncilCode,
     wanted: &[Wanted],
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let cases = distinct(wanted.iter().filter_map(|it| it.case_id));
     let days = distinct(wanted.iter().filter_map(|it| it.due_on));
     let notices = follow_ups::table

@@ -45,7 +45,7 @@ fn wanted(system: &str, state: &SyncState, today: NaiveDate) -> Option<Wanted> {
         system.replace('_', " ")
     );
     let mut draft = Draft::own(RESTORE_SYNC, PANEL_ADMINISTRATOR, today)?.saying(description);
-    draft.details.insert(SYSTEM.to_owned(), json!(system));
+    draft.details.other.insert(SYSTEM.to_owned(), json!(system));
     // The weekly list goes on warning of old data, so one task for a stop is enough.
     let returns = if state.has_stopped { Returns::Never } else { Returns::AfterAWeek };
     let mut task = draft.wanted(Origin::default()).returning(returns);

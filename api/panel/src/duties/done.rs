@@ -112,7 +112,7 @@ impl Evidence {
             let began_on = first_record_day(conn, council).await?;
             let activated_on = activation_day(conn, council).await?;
             let actions = duty_action_list(conn, council, &codes, since).await?;
-            let actions = actions.into_iter().map(Task::from).collect();
+            let actions = actions.into_iter().collect();
             Ok::<_, StoreError>(Self { began_on, activated_on, actions, sittings, records, today })
         })
         .await

@@ -9,7 +9,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_store::schema::{audit_events, follow_ups};
 use permanence_store::{Conn, Moment, Row as _, StoreError, load};
 
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::store::FollowUpRow;
 
 /// Lists the actions of these duties that are open, or due on a day or later.
@@ -18,7 +18,7 @@ pub(super) async fn duty_action_list(
     council: &CouncilCode,
     duties: &[Code],
     since: NaiveDate,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let codes: Vec<&str> = duties.iter().map(Code::as_str).collect();
     let rows: Vec<FollowUpRow> = load!(
         conn,

@@ -13,7 +13,7 @@ use permanence_store::ids::FollowUpId;
 use super::engine::{add_in_txn, end_notices_in_txn};
 use super::judgement::{Known, insert, is_approved, known, load};
 use super::minutes_steps::{Progress, Step};
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::record::{FollowUpKind, FollowUpState, Task};
 use super::service::{Draft, Origin};
 use crate::posts::approver::Approving;
 
@@ -27,7 +27,7 @@ pub async fn approve(
     id: FollowUpId,
     admits: Admits,
     on: Option<NaiveDate>,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let minutes = current(Some(load(context, (FollowUpKind::Record, id)).await?), &admits)?;
     approvable(&minutes)?;
     let on = on.unwrap_or_else(|| context.services.today());
@@ -56,7 +56,7 @@ pub async fn approve(
 /// The approval of one record, with the follow-ups that the policy requires after it.
 #[derive(Debug, Clone)]
 pub(crate) struct Approval {
-    minutes: FollowUp,
+    minutes: Task,
     on: NaiveDate,
     new: Vec<Draft>,
 }
@@ -65,7 +65,7 @@ impl Approval {
     /// Asks the policy which follow-ups it requires with the approval of a record, but not without it.
     pub(crate) async fn of(
         context: &CouncilContext,
-        minutes: FollowUp,
+        minutes: Task,
         on: NaiveDate,
     ) -> Result<Self, ServiceError> {
         if on > context.services.today() {
@@ -95,12 +95,9 @@ impl Approval {
     }
 
     /// Stores the approval if the record has not changed since.
-    pub(crate) async fn store_in_txn(
-        mut self,
-        unit: &mut Unit<'_>,
-    ) -> Result<FollowUp, ServiceError> {
+    pub(crate) async fn store_in_txn(mut self, unit: &mut Unit<'_>) -> Result<Task, ServiceError> {
         let on = self.on;
-        self.minutes.set_details(|details| details.approved_by_chair_on = Some(on));
+        self.minutes.details.approved_by_chair_on = Some(on);
         // The due work completes the minutes on a child.
         if self.minutes.case_id.is_none() && self.minutes.status == FollowUpState::Open {
             self.minutes.complete_by_record(RecordKind::MinutesApproval, on);
@@ -112,7 +109,7 @@ impl Approval {
     }
 }
 
-pub(crate) fn approvable(minutes: &FollowUp) -> Result<(), ServiceError> {
+pub(crate) fn approvable(minutes: &Task) -> Result<(), ServiceError> {
     let reason = if minutes.code != *MINUTES {
         "Only minutes are approved by the chair."
     } else if minutes.status == FollowUpState::Cancelled {

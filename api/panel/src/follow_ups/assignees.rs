@@ -10,7 +10,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::own::is_own;
 use super::owner::{List, Owner};
-use super::record::FollowUp;
+use super::record::Task;
 use super::staff::Staff;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::people::record::Person;
@@ -52,7 +52,7 @@ pub(super) async fn colleagues(
 /// A warning if the records do not show that the assignee of a task can see its child. It says who has the task instead.
 pub(super) async fn warnings(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
     case: Option<&Case>,
 ) -> Result<Vec<RecordWarning>, ServiceError> {
     let Some((id, case)) = task.assignee_id.zip(case) else { return Ok(Vec::new()) };
@@ -105,7 +105,7 @@ fn sees(staff: Staff<'_>, person: &Person, roles: &[Role], case: &Case) -> bool 
 }
 
 /// Who else has a task on their own list, as a sentence.
-fn keepers(list: &List<'_>, task: &FollowUp, case: &Case) -> String {
+fn keepers(list: &List<'_>, task: &Task, case: &Case) -> String {
     let List { policy, staff, .. } = *list;
     let others = staff.accounts.people.iter().filter(|me| {
         me.record.as_ref().is_some_and(|it| {

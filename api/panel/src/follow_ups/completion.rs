@@ -9,7 +9,6 @@ use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::codes::known_code;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
-use serde_json::{Map, Value};
 
 use super::distribution::Sending;
 use super::engine::end_notices_in_txn;
@@ -17,7 +16,7 @@ use super::for_post::check_change;
 use super::judgement::{load, refuse_forbidden};
 use super::minutes_steps::{Step, pass_to_children_in_txn};
 use super::of_council::is_of_council;
-use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
+use super::record::{Disclosure, FollowUpKind, FollowUpState, Task, TaskDetails};
 use super::service::visible;
 use super::siblings::{complete_twins_in_txn, was_done_with_sibling};
 use super::store::follow_up_get;
@@ -28,8 +27,8 @@ pub struct Completion {
     /// Date of completion. Default: today.
     pub on: Option<NaiveDate>,
     pub note: Option<String>,
-    /// Further details, by their API names.
-    pub details: Map<String, Value>,
+    /// What it adds to the details of the task.
+    pub details: TaskDetails,
 }
 
 impl Completion {
@@ -46,7 +45,7 @@ impl Completion {
         for (index, role) in roles.iter().enumerate() {
             known_code(policy, "roles", &format!("/sentTo/{index}"), role)?;
         }
-        self.details.extend(FollowUpDetails::members(|it| it.sent_to = Some(roles.to_vec())));
+        self.details.sent_to = Some(roles.to_vec());
         Ok(())
     }
 
@@ -57,9 +56,9 @@ impl Completion {
     pub(crate) async fn store_in_txn(
         self,
         unit: &mut Unit<'_>,
-        mut follow_up: FollowUp,
+        mut follow_up: Task,
         today: NaiveDate,
-    ) -> Result<FollowUp, ServiceError> {
+    ) -> Result<Task, ServiceError> {
         apply_move(&mut follow_up, FollowUpMove::Complete)?;
         let on = self.on.unwrap_or(today);
         if on > today {
@@ -69,7 +68,7 @@ impl Completion {
         follow_up.completed_on = Some(on);
         follow_up.completed_by = Some(unit.caller.actor.id.clone());
         follow_up.note = self.note;
-        follow_up.add_details(self.details);
+        follow_up.details.replace_with(&self.details);
         store_change_in_txn(unit, follow_up, None).await
     }
 
@@ -77,11 +76,11 @@ impl Completion {
     pub(crate) async fn store_partial_in_txn(
         self,
         unit: &mut Unit<'_>,
-        mut follow_up: FollowUp,
-    ) -> Result<FollowUp, ServiceError> {
+        mut follow_up: Task,
+    ) -> Result<Task, ServiceError> {
         apply_move(&mut follow_up, FollowUpMove::Edit)?;
         follow_up.note = self.note;
-        follow_up.add_details(self.details);
+        follow_up.details.replace_with(&self.details);
         store_change_in_txn(unit, follow_up, None).await
     }
 }
@@ -91,7 +90,7 @@ pub async fn complete_action(
     id: FollowUpId,
     admits: Admits,
     done: Completion,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     complete_allowed(context, (FollowUpKind::Action, id), admits, done).await
 }
 
@@ -102,8 +101,8 @@ pub async fn complete_record(
     admits: Admits,
     mut done: Completion,
     reference: Option<String>,
-) -> Result<FollowUp, ServiceError> {
-    done.details.extend(FollowUpDetails::members(|it| it.reference = reference));
+) -> Result<Task, ServiceError> {
+    done.details.reference = reference;
     complete_allowed(context, (FollowUpKind::Record, id), admits, done).await
 }
 
@@ -118,13 +117,13 @@ pub async fn complete_distribution(
     admits: Admits,
     mut done: Completion,
     sent_to: Vec<Code>,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     done.sent_to(context, &sent_to)?;
     let (one, today) = ((FollowUpKind::Distribution, id), context.services.today());
     let (follow_up, on) = (load(context, one).await?, done.on.unwrap_or(today));
     let is_due = admits(follow_up.version) && follow_up.status == FollowUpState::Open;
     let is_minutes = follow_up.code == *MINUTES;
-    let is_checked = is_minutes || follow_up.details().occasion_on.is_some();
+    let is_checked = is_minutes || follow_up.details.occasion_on.is_some();
     if !is_checked || !is_due || on > today {
         return complete_allowed(context, one, admits, done).await;
     }
@@ -155,7 +154,7 @@ pub async fn complete_notice(
     admits: Admits,
     mut done: Completion,
     sent_to: Vec<Code>,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let notice = load(context, (FollowUpKind::Notice, id)).await?;
     check_change(context, &notice).await?;
     let sent_to = match notice.responsible_role {
@@ -176,7 +175,7 @@ async fn complete_allowed(
     (kind, id): (FollowUpKind, FollowUpId),
     admits: Admits,
     done: Completion,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let today = context.services.today();
     let follow_up = load(context, (kind, id)).await?;
     let on = done.on.unwrap_or(today);
@@ -199,7 +198,7 @@ async fn complete(
     id: FollowUpId,
     admits: Admits,
     done: Completion,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let found = match visible(unit.tx, unit.caller, id).await {
@@ -221,11 +220,11 @@ pub(crate) async fn load_in_txn(
     unit: &mut Unit<'_>,
     id: FollowUpId,
     admits: &Admits,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     admitted(visible(unit.tx, unit.caller, id).await?, admits)
 }
 
-fn admitted(found: FollowUp, admits: &Admits) -> Result<FollowUp, ServiceError> {
+fn admitted(found: Task, admits: &Admits) -> Result<Task, ServiceError> {
     // A client that completes each follow-up itself does not expect a record to have been faster.
     if found.is_completed_by_record() && admits(found.version - 1) {
         return Ok(found);
@@ -237,10 +236,7 @@ fn admitted(found: FollowUp, admits: &Admits) -> Result<FollowUp, ServiceError> 
 ///
 /// # Errors
 /// [`ServiceError::Conflict`] if the move is not possible.
-pub(crate) fn apply_move(
-    follow_up: &mut FollowUp,
-    wanted: FollowUpMove,
-) -> Result<(), ServiceError> {
+pub(crate) fn apply_move(follow_up: &mut Task, wanted: FollowUpMove) -> Result<(), ServiceError> {
     // What a user says about a completion replaces what followed from a record.
     // A client that drafts and issues a letter for each sibling does not expect the first one to have been for all.
     let is_redone = wanted == FollowUpMove::Edit
@@ -255,7 +251,7 @@ pub(crate) fn apply_move(
 }
 
 pub(super) fn status_after(
-    follow_up: &FollowUp,
+    follow_up: &Task,
     wanted: FollowUpMove,
 ) -> Result<FollowUpState, ServiceError> {
     let reason = match wanted {
@@ -268,9 +264,9 @@ pub(super) fn status_after(
 /// Stores a follow-up after [`apply_move`]. Closing it also ends its notices, and completing it completes those of siblings.
 pub(crate) async fn store_change_in_txn(
     unit: &mut Unit<'_>,
-    follow_up: FollowUp,
+    follow_up: Task,
     why: Option<String>,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let follow_up = unit.update(follow_up, why).await?;
     pass_to_children_in_txn(unit, &follow_up).await?;
     if follow_up.status != FollowUpState::Open {
@@ -280,7 +276,7 @@ pub(crate) async fn store_change_in_txn(
     Ok(follow_up)
 }
 
-fn refuse_approval(follow_up: &FollowUp) -> Result<(), ServiceError> {
+fn refuse_approval(follow_up: &Task) -> Result<(), ServiceError> {
     if Step::of(follow_up) == Some(Step::Approve) {
         return Err(ServiceError::Conflict(
             "The chair's approval completes this. Use approveSittingMinutes.".into(),

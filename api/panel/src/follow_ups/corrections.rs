@@ -8,11 +8,11 @@ use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
 use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::engine::{add_in_txn, apply_in_txn};
 use super::judgement::is_approved;
-use super::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
+use super::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use super::service::{Draft, Origin};
 use super::store::follow_up_list_of_sittings;
 use crate::decisions::record::Decision;
@@ -25,38 +25,37 @@ pub(crate) fn due_after(today: NaiveDate) -> NaiveDate {
 }
 
 /// Whether a user has closed an action, and the corrected decision asks for the same one.
-pub(crate) fn is_closed_as(old: &FollowUp, new: &FollowUp) -> bool {
+pub(crate) fn is_closed_as(old: &Task, new: &Task) -> bool {
     let is_closed = (old.completed_on.is_some() && !old.is_completed_by_record())
-        || old.details().cancelled_by.is_some();
+        || old.details.cancelled_by.is_some();
     is_closed
         && old.status != FollowUpState::Open
         && [old.kind, new.kind] == [FollowUpKind::Action; 2]
-        && (&old.code, old.details().description) == (&new.code, new.details().description)
+        && (&old.code, &old.details.description) == (&new.code, &new.details.description)
 }
 
 /// Closes the new action in the same way.
 pub(crate) async fn close_as_in_txn(
     unit: &mut Unit<'_>,
-    old: &FollowUp,
-    new: FollowUp,
-) -> Result<FollowUp, ServiceError> {
-    let FollowUp { status, completed_on, completed_by, note, details, .. } = old.clone();
-    unit.update(FollowUp { status, completed_on, completed_by, note, details, ..new }, None).await
+    old: &Task,
+    new: Task,
+) -> Result<Task, ServiceError> {
+    let Task { status, completed_on, completed_by, note, details, .. } = old.clone();
+    unit.update(Task { status, completed_on, completed_by, note, details, ..new }, None).await
 }
 
 /// Gives the action of a corrected decision all that was done on the one that it continues. An open action for another post begins again.
 pub(crate) async fn hand_over_in_txn(
     unit: &mut Unit<'_>,
-    old: FollowUp,
-    new: FollowUp,
-) -> Result<FollowUp, ServiceError> {
+    old: Task,
+    new: Task,
+) -> Result<Task, ServiceError> {
     if old.status == FollowUpState::Open && old.responsible_role != new.responsible_role {
         return Ok(new);
     }
-    let FollowUp {
-        status, completed_on, completed_by, note, details, assignee_id, remind_on, ..
-    } = old;
-    let mut next = FollowUp {
+    let Task { status, completed_on, completed_by, note, details, assignee_id, remind_on, .. } =
+        old;
+    let mut next = Task {
         status,
         completed_on,
         completed_by,
@@ -66,11 +65,8 @@ pub(crate) async fn hand_over_in_txn(
         remind_on,
         ..new.clone()
     };
-    if let Value::Object(details) = &mut next.details {
-        for typed in ["description", "assignedTo"] {
-            details.insert(typed.to_owned(), new.details.get(typed).cloned().unwrap_or_default());
-        }
-    }
+    next.details.description.clone_from(&new.details.description);
+    next.details.assigned_to.clone_from(&new.details.assigned_to);
     if next == new { Ok(new) } else { unit.update(next, None).await }
 }
 
@@ -79,29 +75,30 @@ pub(crate) async fn hand_over_in_txn(
 pub(crate) async fn put_right_in_txn(
     unit: &mut Unit<'_>,
     decision: &Decision,
-    follow_ups: &[FollowUp],
+    follow_ups: &[Task],
 ) -> Result<(), ServiceError> {
     let today = local_day(unit.now);
     let due_on = due_after(today);
     let own = |code: &str| {
         let mut draft = Draft::own(code, PANEL_ADMINISTRATOR, due_on)?;
-        draft.details.insert("withdrawnDecisionId".to_owned(), json!(decision.id));
+        draft.details.other.insert("withdrawnDecisionId".to_owned(), json!(decision.id));
         Some(draft)
     };
-    let by_user = |one: &&FollowUp| one.completed_on.is_some() && !one.is_completed_by_record();
+    let by_user = |one: &&Task| one.completed_on.is_some() && !one.is_completed_by_record();
     let done = || follow_ups.iter().filter(by_user);
     let is_sent =
-        |one: &&FollowUp| matches!(one.kind, FollowUpKind::Letter | FollowUpKind::Distribution);
+        |one: &&Task| matches!(one.kind, FollowUpKind::Letter | FollowUpKind::Distribution);
     let mut drafts = Vec::new();
     if done().any(|one| is_sent(&one)) {
-        let told = done().filter(is_sent).flat_map(|one| one.details().sent_to.unwrap_or_default());
+        let told =
+            done().filter(is_sent).flat_map(|one| one.details.sent_to.clone().unwrap_or_default());
         let told: Vec<Code> = told.sorted().dedup().collect();
         drafts.extend(own(task::TELL_OF_WITHDRAWAL).map(|mut draft| {
-            draft.details.insert("recipients".to_owned(), json!(told));
+            draft.details.recipients = Some(told);
             draft
         }));
     }
-    let is_step = |one: &FollowUp| matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record);
+    let is_step = |one: &Task| matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record);
     if done().any(|one| is_step(one) && one.code != *MINUTES) {
         drafts.extend(own(task::REVIEW_ACTIONS));
     }

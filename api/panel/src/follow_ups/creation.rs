@@ -11,10 +11,10 @@ use permanence_core::rulebook::Policy;
 use permanence_core::tasks::A_WEEK;
 use permanence_core::{Answer, Capability, Code, Effect, Facts};
 use permanence_service::{CouncilContext, ServiceError};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::judgement::add_decided;
-use super::record::{FollowUpDetails, FollowUpKind};
+use super::record::{FollowUpKind, TaskDetails};
 use super::service::{Draft, notices};
 use super::siblings::marked;
 
@@ -65,19 +65,23 @@ pub async fn arising(
 fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
     let said = Output::Responsible.code(policy, answer).known();
     let clauses = said.iter().flat_map(|_| Output::Responsible.clauses(policy, answer)).collect();
-    let mut details = FollowUpDetails::members(|details| {
-        details.set_by_panel = Some(true);
-        details.description = Some(action.description.clone());
-        details.assigned_to = Some(action.assigned_to.clone());
-    });
+    let mut reported = Map::new();
     for output in [Output::ReportedTo, Output::ReportedAt] {
         let value = match output.value(policy, answer) {
             Reading::Known(value) => value,
             Reading::Unknown => Value::Null,
             Reading::Conflicting | Reading::NoRule => continue,
         };
-        details.insert(output.name().into(), value);
+        reported.insert(output.name().into(), value);
     }
+    let mut details = TaskDetails {
+        set_by_panel: Some(true),
+        description: action.description.clone(),
+        assigned_to: action.assigned_to.clone(),
+        ..reported.into()
+    };
+    details.show_null("description");
+    details.show_null("assignedTo");
     let of_typed = action.description.as_ref().and_then(|_| Code::new(SOCIAL_WORKER).ok());
     Draft {
         kind: FollowUpKind::Action,
@@ -148,7 +152,7 @@ impl From<&FollowUp> for Draft {
             responsible_role: one.responsible_role.clone(),
             due_on: one.due_on,
             clauses: one.clauses.clone(),
-            details: one.details.clone(),
+            details: one.details.clone().into(),
         }
     }
 }
@@ -163,8 +167,6 @@ impl Draft {
                 self.clauses.push(clause);
             }
         }
-        for (name, value) in other.details {
-            self.details.entry(name).or_insert(value);
-        }
+        self.details.fill_from(&other.details);
     }
 }

@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::child_of;
-use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::rulebook::{Part, Policy};
@@ -10,29 +9,26 @@ use permanence_core::{Capability, Code};
 use permanence_service::fact_sheet::{FactSheet, code_list, sentence};
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
 use permanence_store::ids::SittingId;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::completion::Completion;
 use super::judgement::{Known, known};
-use super::marks::Marks;
 use super::minutes_steps::pass_to_minutes_in_txn;
-use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, joined};
+use super::record::{Disclosure, FollowUpKind, Task, TaskDetails, joined};
 use crate::sittings::record::chair_role;
 use crate::sittings::service::get as sitting;
 
 impl Disclosure {
     /// Reads it from the details of a completion.
     pub(crate) fn of(done: &Completion) -> Self {
-        let stated = |name: &str| done.details.get(&camel(name)).and_then(Value::as_bool);
-        Self {
-            legal_advice_taken: stated(fact::LEGAL_ADVICE_TAKEN),
-            chair_consent: stated(fact::CHAIR_CONSENT),
-        }
+        let TaskDetails { legal_advice_taken, chair_consent, .. } = done.details;
+        Self { legal_advice_taken, chair_consent }
     }
 
     /// What was stated, as details of a completion.
-    pub(crate) fn details(self) -> Map<String, Value> {
-        json!(self).as_object().cloned().unwrap_or_default()
+    pub(crate) fn details(self) -> TaskDetails {
+        let Self { legal_advice_taken, chair_consent } = self;
+        TaskDetails { legal_advice_taken, chair_consent, ..TaskDetails::default() }
     }
 
     /// Refuses the recipients to whom the policy does not let minutes be disclosed, with its clauses.
@@ -96,7 +92,7 @@ fn is_of_panel(policy: &Policy, panel: Option<&Code>, role: &Code) -> bool {
 /// One sending for a distribution. It completes the follow-up once all required recipients have the document.
 #[derive(Debug, Clone)]
 pub(crate) struct Sending {
-    follow_up: FollowUp,
+    follow_up: Task,
     done: Completion,
     sent_to: Vec<Code>,
     is_complete: bool,
@@ -106,21 +102,23 @@ impl Sending {
     /// Adds the recipients to those of earlier sendings, and asks the policy who is missing.
     pub(crate) async fn of(
         context: &CouncilContext,
-        follow_up: FollowUp,
+        follow_up: Task,
         mut done: Completion,
         sent_to: &[Code],
     ) -> Result<Self, ServiceError> {
         let on = done.on.unwrap_or_else(|| context.services.today());
-        let all = joined(follow_up.details().sent_to.unwrap_or_default(), sent_to);
+        let all = joined(follow_up.details.sent_to.clone().unwrap_or_default(), sent_to);
         let missing = ask_missing(context, &follow_up, on, &all).await?;
         let is_complete = missing.is_empty();
-        done.details.extend(FollowUpDetails::members(|details| details.sent_to = Some(all)));
-        done.details.insert(Output::MissingRecipients.name().to_owned(), Value::Array(missing));
-        done.details.insert("lastSentOn".to_owned(), json!(on));
+        done.details.sent_to = Some(all);
+        done.details
+            .other
+            .insert(Output::MissingRecipients.name().to_owned(), Value::Array(missing));
+        done.details.other.insert("lastSentOn".to_owned(), json!(on));
         // The policy's answer on the day of the decision was that they may not go out yet. It has now allowed this sending.
-        if follow_up.details.get("accepted") == Some(&Value::Bool(false)) {
-            done.details.insert("accepted".to_owned(), Value::Bool(true));
-            done.details.insert("error".to_owned(), Value::Null);
+        if follow_up.details.other.get("accepted") == Some(&Value::Bool(false)) {
+            done.details.other.insert("accepted".to_owned(), Value::Bool(true));
+            done.details.other.insert("error".to_owned(), Value::Null);
         }
         done.note = done.note.or_else(|| follow_up.note.clone());
         Ok(Self { follow_up, done, sent_to: sent_to.to_vec(), is_complete })
@@ -131,12 +129,12 @@ impl Sending {
         self,
         unit: &mut Unit<'_>,
         today: NaiveDate,
-    ) -> Result<FollowUp, ServiceError> {
+    ) -> Result<Task, ServiceError> {
         let Self { follow_up, mut done, sent_to, is_complete } = self;
         if is_complete {
             let sent = (done.on.unwrap_or(today), sent_to.as_slice(), Disclosure::of(&done));
             let version = pass_to_minutes_in_txn(unit, &follow_up, sent).await?;
-            done.details.extend(Marks::members(|it| it.minutes_version = version));
+            done.details.marks.minutes_version = version;
             return done.store_in_txn(unit, follow_up, today).await;
         }
         done.store_partial_in_txn(unit, follow_up).await
@@ -144,12 +142,11 @@ impl Sending {
 }
 
 /// The roles to which the policy sends a letter, a document or a notice.
-pub(crate) fn recipients(task: &FollowUp) -> Vec<Code> {
+pub(crate) fn recipients(task: &Task) -> Vec<Code> {
     if task.kind == FollowUpKind::Notice {
         return task.responsible_role.iter().cloned().collect();
     }
-    let named = task.details.get("recipients").and_then(Value::as_array).into_iter().flatten();
-    let mut roles: Vec<Code> = named.filter_map(|role| Code::new(role.as_str()?).ok()).collect();
+    let mut roles = task.details.recipients.clone().unwrap_or_default();
     for output in [Output::Addressees, Output::Copies, Output::MissingRecipients] {
         roles = joined(roles, &roles_in(&task.details, output));
     }
@@ -157,20 +154,20 @@ pub(crate) fn recipients(task: &FollowUp) -> Vec<Code> {
 }
 
 /// The roles that a result of the policy lists in the details of a follow-up.
-pub(crate) fn roles_in(details: &Value, output: Output) -> Vec<Code> {
-    let listed = details.get(output.name()).and_then(Value::as_array).into_iter().flatten();
+pub(crate) fn roles_in(details: &TaskDetails, output: Output) -> Vec<Code> {
+    let listed = details.other.get(output.name()).and_then(Value::as_array).into_iter().flatten();
     listed.filter_map(|role| Code::new(role.as_str()?).ok()).collect()
 }
 
 async fn ask_missing(
     context: &CouncilContext,
-    follow_up: &FollowUp,
+    follow_up: &Task,
     on: NaiveDate,
     sent_to: &[Code],
 ) -> Result<Vec<Value>, ServiceError> {
     let facts = match (known(context, follow_up).await?, follow_up.case_id) {
         (Some(Known { facts, .. }), _) => facts,
-        (None, Some(case)) if follow_up.details().occasion_on.is_some() => {
+        (None, Some(case)) if follow_up.details.occasion_on.is_some() => {
             let today = context.services.today();
             child_of(context, case).await?.facts(context.policy(today)?.dictionary(), today)?
         }

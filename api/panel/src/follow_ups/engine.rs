@@ -13,13 +13,13 @@ use permanence_service::records::RecordIds;
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit, Work};
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use permanence_store::{ALL_ROWS, CaseScope};
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::marks::Marks;
 use super::minutes_steps::Progress;
+use super::record::note_mention;
 use super::record::{
-    ABOUT_TASKS, Cause, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, JobRun, OVERDUE,
-    Plan, Task, Verdict,
+    ABOUT_TASKS, Cause, FollowUpFilter, FollowUpKind, FollowUpStanding, JobRun, OVERDUE, Plan,
+    Task, Verdict,
 };
 use super::service::{Draft, Origin};
 use super::siblings::complete_twins_in_txn;
@@ -30,9 +30,6 @@ use super::store::{
 use super::store_job_runs::job_run_claim_in_txn;
 use crate::bookings::record::Booking;
 use crate::sittings::store::sitting_lock_in_txn;
-
-/// The field of a task's details with the position of the last audit event that it is about.
-pub(crate) const POSITION: &str = "position";
 
 pub(crate) type Changes = permanence_core::tasks::Changes<RecordIds>;
 
@@ -49,7 +46,7 @@ pub(crate) enum Lock {
     Mail,
 }
 
-pub(crate) fn plan(stored: impl IntoIterator<Item = impl Into<Task>>, now: DateTime<Utc>) -> Plan {
+pub(crate) fn plan(stored: impl IntoIterator<Item = Task>, now: DateTime<Utc>) -> Plan {
     Plan::new(stored, now, FollowUpId::generate)
 }
 
@@ -84,7 +81,7 @@ pub(crate) async fn settle_in_txn(
         Lock::Case(id) => {
             case_lock_in_txn(unit.tx, unit.council, *id).await?;
             let stored = follow_up_list_of_cases(unit.tx, unit.council, &[*id]).await?;
-            stored.iter().eq(changes.stored.iter().map(|it| &**it))
+            stored == changes.stored
         }
         Lock::Minutes(id, seen) => {
             sitting_lock_in_txn(unit.tx, unit.council, *id).await?;
@@ -122,8 +119,8 @@ pub(crate) async fn add_in_txn(
     unit: &mut Unit<'_>,
     origin: Origin,
     drafts: impl IntoIterator<Item = Draft>,
-) -> Result<Vec<FollowUp>, ServiceError> {
-    let mut plan = plan(Vec::<Task>::new(), unit.now);
+) -> Result<Vec<Task>, ServiceError> {
+    let mut plan = plan([], unit.now);
     plan.add(drafts.into_iter().map(|it| it.wanted(origin)));
     store_in_txn(unit, plan, None).await
 }
@@ -133,7 +130,7 @@ pub(crate) async fn of_booking_in_txn(
     unit: &mut Unit<'_>,
     id: BookingId,
     decide: impl FnOnce(&mut Plan),
-) -> Result<Vec<FollowUp>, ServiceError> {
+) -> Result<Vec<Task>, ServiceError> {
     let mut plan = plan(follow_up_list_of_booking(unit.tx, unit.council, id).await?, unit.now);
     decide(&mut plan);
     store_in_txn(unit, plan, None).await
@@ -164,7 +161,7 @@ pub(crate) async fn of_decision_in_txn(
 /// Applies a verdict to some tasks. `why` is the reason in their history.
 pub(crate) async fn apply_in_txn(
     unit: &mut Unit<'_>,
-    tasks: impl IntoIterator<Item = FollowUp>,
+    tasks: impl IntoIterator<Item = Task>,
     verdict: Verdict,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
@@ -184,14 +181,14 @@ pub(crate) async fn store_in_txn(
     unit: &mut Unit<'_>,
     plan: Plan,
     why: Option<String>,
-) -> Result<Vec<FollowUp>, ServiceError> {
+) -> Result<Vec<Task>, ServiceError> {
     write_in_txn(unit, plan.changes(), why).await
 }
 
 /// Cancels the notices that a closed task is due, overdue or escalated.
 pub(crate) async fn end_notices_in_txn(
     unit: &mut Unit<'_>,
-    closed: &FollowUp,
+    closed: &Task,
 ) -> Result<(), ServiceError> {
     if closed.kind == FollowUpKind::Notice && closed.remind_on.is_none() {
         return Ok(());
@@ -216,16 +213,14 @@ async fn write_in_txn(
     unit: &mut Unit<'_>,
     changes: Changes,
     why: Option<String>,
-) -> Result<Vec<FollowUp>, ServiceError> {
+) -> Result<Vec<Task>, ServiceError> {
     for (task, _) in changes.changed {
-        unit.update(task.into_row(), why.clone()).await?;
+        unit.update(task, why.clone()).await?;
     }
     let at = unit.now;
-    let dated = |task: Task| FollowUp { created_at: at, updated_at: at, ..task.into_row() };
-    let mut new: Vec<FollowUp> = changes.new.into_iter().map(dated).collect();
-    for task in &mut new {
-        task.add_details(Marks::of_new(task));
-    }
+    let dated = |task: Task| Task { created_at: at, updated_at: at, ..task };
+    let mut new: Vec<Task> = changes.new.into_iter().map(dated).collect();
+    new.iter_mut().for_each(note_mention);
     task_create_in_txn(unit.tx, unit.council, &new).await?;
     for task in &new {
         unit.audit(task, None)?;
@@ -240,23 +235,21 @@ fn closed_by(changes: &Changes) -> Vec<Task> {
 
 /// Stored claims have this job, subject and day. With other keys, notices would repeat after an upgrade.
 fn claim(task: &Task, as_of: NaiveDate, ran_at: DateTime<Utc>) -> JobRun {
-    let (code, about) = (task.code.to_string(), task.details());
+    let (code, about) = (task.code.to_string(), &task.details);
     let run = |job: &str, subject: String, due_on: NaiveDate| {
         let job = job.to_owned();
         JobRun { job, subject, due_on, as_of, ran_at, outcome: "done", details: json!({}) }
     };
     match task.cause() {
         Cause::Task(id) => {
-            let late_on = about.due_on.flatten().filter(|_| task.code == *OVERDUE);
+            let late_on = about.due_on.filter(|_| task.code == *OVERDUE);
             let subject = format!("{}:{id}", about.kind.map_or("", FollowUpKind::as_str));
             let details = json!({ "followUpId": id });
             JobRun { details, ..run(&code, subject, late_on.unwrap_or(task.due_key)) }
         }
         Cause::Period(_) => run("duty", code, task.due_key),
-        Cause::Subject(subject) => run(&code, subject.clone(), as_of),
+        Cause::Subject(subject) => run(&code, subject, as_of),
         // A second restore on one day needs its own task.
-        _ => {
-            run(&code, task.details.get(POSITION).map_or_else(String::new, Value::to_string), as_of)
-        }
+        _ => run(&code, about.position.map_or_else(String::new, |it| it.to_string()), as_of),
     }
 }

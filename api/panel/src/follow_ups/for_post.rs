@@ -12,9 +12,8 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::completion::Completion;
 use super::owner::Owner;
-use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUp, FollowUpKind};
+use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUpKind, Task};
 use crate::panel_file::record::{PanelFile, Part};
-use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 
 /// An action with one of these words in its code stands for a signature, even if its rulebook does not put it in that group.
@@ -26,7 +25,7 @@ impl Completion {
     pub(crate) async fn for_post(
         mut self,
         context: &CouncilContext,
-        task: &FollowUp,
+        task: &Task,
     ) -> Result<Self, ServiceError> {
         let on = self.on.unwrap_or_else(|| context.services.today());
         let (case, file) = closing(context, task, on, task.responsible_role.is_some()).await?;
@@ -34,20 +33,20 @@ impl Completion {
         let posts = Posts::in_file(context, &file, on)?;
         let assignee = file.people.iter().find(|it| Some(it.id) == task.assignee_id);
         let assignee = assignee.and_then(|it| it.reference.as_ref());
-        let assigned_to = task.details().assigned_to.flatten();
+        let assigned_to = task.details.assigned_to.clone();
         let is_assigned = assigned_to.is_some_and(|post| posts.holds(post.as_str(), case.as_ref()))
             || (!is_signature(context, task)
                 && assignee.is_some_and(|it| posts.acts_for(it, case.as_ref())));
         if !is_assigned {
             let note = posts.on_behalf(post, case.as_ref());
-            self.details.extend(OnBehalf::as_members(note.as_slice()));
+            self.details.on_behalf.extend(note);
         }
         Ok(self)
     }
 }
 
 /// The permission without which no one closes or changes a task.
-pub(super) fn right_to_change(task: &FollowUp) -> Right {
+pub(super) fn right_to_change(task: &Task) -> Right {
     let code = task.code.as_str();
     match code == SEAL_CASE || ABOUT_ACCESS.contains(&code) || ABOUT_RESTRICTIONS.contains(&code) {
         true => Right::AccessManage,
@@ -58,7 +57,7 @@ pub(super) fn right_to_change(task: &FollowUp) -> Right {
 /// Checks that the caller may change a task, and returns its case.
 pub(super) async fn check_change(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
 ) -> Result<Option<Case>, ServiceError> {
     check(context, task, |case, is_own| may_change(context, task, case, is_own)).await
 }
@@ -66,7 +65,7 @@ pub(super) async fn check_change(
 /// The same for completing or cancelling it on a day.
 pub(super) async fn check_closing(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
     closing(context, task, on, signing_post(context, task).is_some()).await.map(drop)
@@ -75,7 +74,7 @@ pub(super) async fn check_closing(
 /// Returns the case, and with `for_posts` a file with the caller's posts.
 async fn closing(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
     on: NaiveDate,
     for_posts: bool,
 ) -> Result<(Option<Case>, PanelFile), ServiceError> {
@@ -89,7 +88,7 @@ async fn closing(
 /// Loads the case for a rule, and the owner of the task only if the rule refuses others.
 async fn check(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
     rule: impl Fn(Option<&Case>, bool) -> Result<(), ServiceError>,
 ) -> Result<Option<Case>, ServiceError> {
     let case = match task.case_id {
@@ -104,7 +103,7 @@ async fn check(
 
 pub(crate) fn may_change(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
     case: Option<&Case>,
     is_own: bool,
 ) -> Result<(), ServiceError> {
@@ -127,7 +126,7 @@ pub(crate) fn may_change(
 pub(crate) fn may_close(
     context: &CouncilContext,
     (file, on): (&PanelFile, NaiveDate),
-    task: &FollowUp,
+    task: &Task,
     case: Option<&Case>,
     is_own: bool,
 ) -> Result<(), ServiceError> {
@@ -144,11 +143,11 @@ pub(crate) fn may_close(
 }
 
 /// The post whose signature a task stands for.
-pub(crate) fn signing_post<'a>(context: &CouncilContext, task: &'a FollowUp) -> Option<&'a Code> {
+pub(crate) fn signing_post<'a>(context: &CouncilContext, task: &'a Task) -> Option<&'a Code> {
     task.responsible_role.as_ref().filter(|_| is_signature(context, task))
 }
 
-fn is_signature(context: &CouncilContext, task: &FollowUp) -> bool {
+fn is_signature(context: &CouncilContext, task: &Task) -> bool {
     let mut editions = context.council.policy().editions().iter();
     task.kind == FollowUpKind::Action
         && (task.code.as_str().split('_').any(|it| SIGNING.contains(&it))
@@ -156,8 +155,8 @@ fn is_signature(context: &CouncilContext, task: &FollowUp) -> bool {
 }
 
 /// The permission for the operation that one of the server's own tasks asks for.
-pub(crate) fn right_for_work(task: &FollowUp) -> Option<Right> {
-    Some(match task.details().operation?.as_str() {
+pub(crate) fn right_for_work(task: &Task) -> Option<Right> {
+    Some(match task.details.operation.as_deref()? {
         "updateCase" => Right::CasesWrite,
         "recordLegalAdvice" => Right::LegalAdvice,
         "signOffExceptionReport" => Right::ExceptionsWrite,

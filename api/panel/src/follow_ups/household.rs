@@ -5,10 +5,13 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::CouncilCode;
+use permanence_core::panel::SiblingCarers;
 use permanence_service::case_people;
 use permanence_service::signs::moves::Moves;
 use permanence_service::signs::store::signs_of_cases;
+use permanence_store::ids::BookingId;
 use permanence_store::{Conn, StoreError};
+use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 use crate::bookings::record::Booking;
@@ -77,12 +80,33 @@ pub(crate) async fn household(
 
 /// What one booking says about another.
 fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
-    let (own, theirs) = (&booking.noted().carers, &other.noted().carers);
-    let is_other = |id: &Uuid| *id == other.alias() || theirs.same_as.contains(id);
-    match own.other_than.iter().any(is_other) {
+    let own = booking.details.sibling_carers.as_ref()?;
+    let theirs = other.details.sibling_carers.as_ref();
+    let is_other = |id: &BookingId| {
+        *id == alias(other) || theirs.is_some_and(|it| it.same_as_ids.contains(id))
+    };
+    match own.other_than_ids.iter().any(is_other) {
         true => Some(false),
-        false => own.same_as.iter().any(is_other).then_some(true),
+        false => own.same_as_ids.iter().any(is_other).then_some(true),
     }
+}
+
+/// Notes in a new booking whether it has the carers of a sibling, and so of those who have that sibling's.
+pub(crate) fn note_household(booking: &mut Booking, sibling: &Booking, is_same: bool) {
+    let none = || SiblingCarers { same_as_ids: Vec::new(), other_than_ids: Vec::new() };
+    let mut own = sibling.details.sibling_carers.clone().unwrap_or_else(none);
+    own.same_as_ids.push(alias(sibling));
+    if !is_same {
+        own = SiblingCarers { other_than_ids: own.same_as_ids, ..none() };
+    }
+    booking.details.sibling_carers = Some(own);
+}
+
+/// The digest by which a sibling's booking names this one.
+fn alias(booking: &Booking) -> BookingId {
+    let digest = Sha256::digest(booking.id.to_string());
+    let number = digest.iter().take(16).fold(0, |all, byte| (all << 8) | u128::from(*byte));
+    Uuid::from_u128(number).into()
 }
 
 /// The reference and the name of each present carer.

@@ -2,11 +2,10 @@
 
 use permanence_core::contract::code::{MINUTES, REMOVED_FROM_LIST};
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::duties::PERIOD_FROM;
 use permanence_service::codes::{in_sentence, label};
 
 use super::minutes_steps::revision_of;
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{FollowUpKind, Task};
 
 /// A name that begins with one of these words is already an instruction.
 const VERBS: [&str; 22] = [
@@ -45,7 +44,7 @@ const OF_SHARED_CODES: [(&str, &str); 6] = [
 ];
 
 /// The instruction, without a full stop, such as "Send the decision letter".
-pub(crate) fn instruction(policy: &Policy, task: &FollowUp) -> String {
+pub(crate) fn instruction(policy: &Policy, task: &Task) -> String {
     if let Some(text) = of_duty(task) {
         return text.trim_end_matches('.').to_owned();
     }
@@ -75,12 +74,12 @@ pub(crate) fn instruction(policy: &Policy, task: &FollowUp) -> String {
 }
 
 /// The next step that the rulebook gives a repeating duty.
-fn of_duty(task: &FollowUp) -> Option<String> {
-    task.details.get(PERIOD_FROM).filter(|_| task.case_id.is_none())?;
-    task.details().description.flatten()
+fn of_duty(task: &Task) -> Option<String> {
+    task.details.period_from.filter(|_| task.case_id.is_none())?;
+    task.details.description.clone()
 }
 
-fn has_label(policy: &Policy, task: &FollowUp) -> bool {
+fn has_label(policy: &Policy, task: &Task) -> bool {
     let actions = policy.dictionary().vocabulary().lists().get("actions");
     actions.and_then(|it| it.codes.get(&task.code)).is_some_and(|it| !it.label.is_empty())
 }

@@ -12,7 +12,7 @@ use permanence_store::ids::FollowUpId;
 use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{FollowUpKind, Task};
 use super::service::{or_by_post, visible};
 use super::store::{follow_up_list_of_decision, follow_up_list_of_decisions};
 use crate::decisions::record::Decision;
@@ -22,7 +22,7 @@ use crate::decisions::store::{decision_get, decision_list_by_ids};
 pub(crate) struct Known {
     pub(crate) decision: Decision,
     /// All follow-ups of the decision.
-    pub(crate) follow_ups: Vec<FollowUp>,
+    pub(crate) follow_ups: Vec<Task>,
     /// The facts of the decision, with those that its follow-ups record.
     pub(crate) facts: Facts,
 }
@@ -31,7 +31,7 @@ pub(crate) struct Known {
 pub(crate) async fn load_any(
     context: &CouncilContext,
     id: FollowUpId,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let read = async |conn: &mut Conn| visible(conn, &context.caller, id).await;
     or_by_post(context, id, context.services.store.read(read).await).await
 }
@@ -39,7 +39,7 @@ pub(crate) async fn load_any(
 pub(crate) async fn load(
     context: &CouncilContext,
     (kind, id): (FollowUpKind, FollowUpId),
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let found = load_any(context, id).await?;
     if found.kind == kind { Ok(found) } else { Err(ServiceError::NotFound) }
 }
@@ -47,7 +47,7 @@ pub(crate) async fn load(
 /// Returns what is known about the decision that requires a follow-up; `None` if it belongs to no decision.
 pub(crate) async fn known(
     context: &CouncilContext,
-    follow_up: &FollowUp,
+    follow_up: &Task,
 ) -> Result<Option<Known>, ServiceError> {
     let Some(decision_id) = follow_up.decision_id else {
         return Ok(None);
@@ -67,14 +67,14 @@ pub(crate) async fn known(
 fn facts_of(
     context: &CouncilContext,
     decision: &Decision,
-    follow_ups: &[FollowUp],
+    follow_ups: &[Task],
 ) -> Result<Facts, ServiceError> {
     let dictionary = context.policy(decision.decided_on)?.dictionary();
     let members = decision.facts.as_object().cloned().unwrap_or_default();
     // The decision also stores what the server knows and this council's rules do not read.
     let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
     let mut own = follow_ups.iter().filter(|one| one.decision_id == Some(decision.id));
-    let approved = own.find_map(|one| one.details().approved_by_chair_on);
+    let approved = own.find_map(|one| one.details.approved_by_chair_on);
     add_decided(&mut facts, decision.decided_on, approved);
     Ok(facts)
 }
@@ -93,7 +93,7 @@ pub(crate) fn insert(facts: &mut Facts, name: &str, value: FactValue) {
 }
 
 /// Keeps only the findings of the clauses that require a follow-up: the answer also covers all others.
-pub(crate) fn only_about(follow_up: &FollowUp, answer: &mut Answer) {
+pub(crate) fn only_about(follow_up: &Task, answer: &mut Answer) {
     let own = &follow_up.clauses;
     answer.findings.retain(|finding| finding.clauses.iter().any(|id| own.contains(id)));
 }
@@ -101,7 +101,7 @@ pub(crate) fn only_about(follow_up: &FollowUp, answer: &mut Answer) {
 /// Returns an error with the clauses if the policy does not allow that a follow-up is completed on this day.
 pub(crate) async fn refuse_forbidden(
     context: &CouncilContext,
-    follow_up: &FollowUp,
+    follow_up: &Task,
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
     forbidden(context, &[follow_up], on).await?.pop().map_or(Ok(()), |(_, error)| Err(error))
@@ -110,7 +110,7 @@ pub(crate) async fn refuse_forbidden(
 /// The same for several, with one question to the policy. Returns those that it does not allow.
 pub(crate) async fn forbidden(
     context: &CouncilContext,
-    tasks: &[&FollowUp],
+    tasks: &[&Task],
     on: NaiveDate,
 ) -> Result<Vec<(FollowUpId, ServiceError)>, ServiceError> {
     let ids = distinct(tasks.iter().filter_map(|it| it.decision_id));
@@ -124,8 +124,7 @@ pub(crate) async fn forbidden(
         ))
     });
     let (decisions, follow_ups) = read.await?;
-    let tasks: Vec<&FollowUp> =
-        tasks.iter().copied().filter(|it| it.decision_id.is_some()).collect();
+    let tasks: Vec<&Task> = tasks.iter().copied().filter(|it| it.decision_id.is_some()).collect();
     let mut questions = Vec::new();
     for task in &tasks {
         let decision = decisions.iter().find(|it| Some(it.id) == task.decision_id);
@@ -137,7 +136,7 @@ pub(crate) async fn forbidden(
         questions.push(facts);
     }
     let answers = context.ask_each(Capability::FollowUp, on, questions).await?;
-    let refusal = |(task, mut answer): (&FollowUp, Answer)| {
+    let refusal = |(task, mut answer): (&Task, Answer)| {
         only_about(task, &mut answer);
         Some((task.id, refuse_blocked([&answer], "/completedOn").err()?))
     };
@@ -145,6 +144,6 @@ pub(crate) async fn forbidden(
 }
 
 /// Whether the chair has approved a record.
-pub(crate) fn is_approved(record: &FollowUp) -> bool {
-    record.details().approved_by_chair_on.is_some()
+pub(crate) fn is_approved(record: &Task) -> bool {
+    record.details.approved_by_chair_on.is_some()
 }

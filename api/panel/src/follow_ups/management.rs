@@ -18,9 +18,8 @@ use super::engine;
 use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
-use super::record::{ESCALATED, FollowUp, FollowUpKind, ON_MINUTES};
+use super::record::{ESCALATED, FollowUpKind, ON_MINUTES, Task};
 use super::stand_ins::LetterActions;
-use super::store::NO_DAY;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
 
@@ -40,8 +39,8 @@ pub struct FollowUpChanges {
 }
 
 /// Whether the policy gave the due date, and not the panel, a user or the server.
-fn has_date_of_policy(one: &FollowUp) -> bool {
-    let details = one.details();
+fn has_date_of_policy(one: &Task) -> bool {
+    let details = &one.details;
     one.due_on.is_some()
         && (!one.clauses.is_empty()
             || [SUBMIT_PAPERS, APPROVE_PAPER, SIGN_REPORT].contains(&one.code.as_str()))
@@ -49,7 +48,7 @@ fn has_date_of_policy(one: &FollowUp) -> bool {
         && details.due_set_by.is_none()
 }
 
-fn only_own(one: &FollowUp, pointer: &str) -> Result<(), ServiceError> {
+fn only_own(one: &Task, pointer: &str) -> Result<(), ServiceError> {
     let message = "This can be changed only for a task from `createAction` or an import.";
     if is_own(one) { Ok(()) } else { Err(ServiceError::invalid(pointer, "not_allowed", message)) }
 }
@@ -76,7 +75,7 @@ pub async fn update(
     id: FollowUpId,
     admits: Admits,
     changes: FollowUpChanges,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     check_change(context, &load_any(context, id).await?).await?;
     let assignee = match changes.assignee {
         Some(Some(named)) => Some(Some(assignee(context, named).await?)),
@@ -104,7 +103,7 @@ pub async fn update(
                 let message = "The council's policy sets the due date of this task.";
                 return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
             }
-            follow_up.set_details(|details| details.due_set_by = Some(by));
+            follow_up.details.due_set_by = Some(by);
         }
         if let Some(named) = &assignee {
             if let Some((person, pointer)) = named
@@ -115,17 +114,16 @@ pub async fn update(
             }
             assign(&mut follow_up, named.as_ref().map(|(person, _)| person), case.as_ref());
         }
-        if description.is_some() && description != follow_up.details().description.flatten() {
+        if description.is_some() && description != follow_up.details.description {
             only_own(&follow_up, "/description")?;
-            follow_up.set_details(|details| details.description = Some(description));
+            follow_up.details.description = description;
         }
         if role.is_some() && role != follow_up.responsible_role {
             only_own(&follow_up, "/responsibleRole")?;
             follow_up.responsible_role = role;
         }
         follow_up.remind_on = remind_on.unwrap_or(follow_up.remind_on);
-        follow_up.due_on = due_on.unwrap_or(follow_up.due_on);
-        follow_up.due_key = follow_up.due_on.unwrap_or(NO_DAY);
+        follow_up.set_due_on(due_on.unwrap_or(follow_up.due_on));
         store_change_in_txn(unit, follow_up, None).await
     })
     .await
@@ -141,7 +139,7 @@ pub async fn cancel(
     id: FollowUpId,
     admits: Admits,
     reason: String,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let today = context.services.today();
     check_closing(context, &load_any(context, id).await?, today).await?;
     let (work, letters) = (context.work(), LetterActions::of(context.policy(today)?));
@@ -151,10 +149,8 @@ pub async fn cancel(
         may_cancel(unit.caller, &follow_up)?;
         let (why, by) = (Some(reason.clone()), unit.caller.actor.id.clone());
         apply_move(&mut follow_up, FollowUpMove::Cancel)?;
-        follow_up.set_details(|details| {
-            details.cancelled_because = Some(reason);
-            details.cancelled_by = Some(by);
-        });
+        follow_up.details.cancelled_because = Some(reason);
+        follow_up.details.cancelled_by = Some(by);
         letters.follow_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, why).await
     })
@@ -172,7 +168,7 @@ pub async fn escalate(
     admits: Admits,
     to: Option<Code>,
     reason: String,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let today = context.services.today();
     let found = load_any(context, id).await?;
     let Some(to) = to.or_else(|| reported_to(&found)) else {
@@ -188,9 +184,7 @@ pub async fn escalate(
         let by = unit.caller.actor.id.clone();
         let entry = Escalation { on: today, to: to.clone(), by, reason: reason.clone() };
         apply_move(&mut follow_up, FollowUpMove::Edit)?;
-        let mut all = follow_up.details().escalations.unwrap_or_default();
-        all.push(entry);
-        follow_up.set_details(|details| details.escalations = Some(all));
+        follow_up.details.escalations.get_or_insert_default().push(entry);
         let why = Some(reason.clone());
         let follow_up = store_change_in_txn(unit, follow_up, why).await?;
         let mut notice = notice(&follow_up, code, today).with(|it| it.reason = Some(reason));
@@ -204,14 +198,14 @@ pub async fn escalate(
 }
 
 /// The role to which the policy reports a follow-up.
-fn reported_to(follow_up: &FollowUp) -> Option<Code> {
-    let said = follow_up.details().reported_to?;
+fn reported_to(follow_up: &Task) -> Option<Code> {
+    let said = follow_up.details.reported_to.as_ref()?;
     let text = said.as_str().or_else(|| said.as_array()?.first()?.as_str())?;
     Code::new(text).ok()
 }
 
 /// A panel's own records are always needed.
-pub(super) fn cancellable(follow_up: &FollowUp) -> Result<(), ServiceError> {
+pub(super) fn cancellable(follow_up: &Task) -> Result<(), ServiceError> {
     let reason = match follow_up.kind {
         _ if follow_up.code == *RATIFY => {
             "The decision requires this. Withdraw the decision instead."
@@ -227,7 +221,7 @@ pub(super) fn cancellable(follow_up: &FollowUp) -> Result<(), ServiceError> {
 }
 
 /// What the policy wants sent or filed can be dropped only by the head of service.
-pub(crate) fn may_cancel(caller: &Caller, follow_up: &FollowUp) -> Result<(), ServiceError> {
+pub(crate) fn may_cancel(caller: &Caller, follow_up: &Task) -> Result<(), ServiceError> {
     if matches!(follow_up.kind, FollowUpKind::Action | FollowUpKind::Notice)
         || caller.rights.has_role(Role::HeadOfService)
     {
@@ -237,7 +231,7 @@ pub(crate) fn may_cancel(caller: &Caller, follow_up: &FollowUp) -> Result<(), Se
     Err(ServiceError::Conflict(reason.into()))
 }
 
-pub(super) fn escalatable(follow_up: &FollowUp) -> Result<(), ServiceError> {
+pub(super) fn escalatable(follow_up: &Task) -> Result<(), ServiceError> {
     if follow_up.kind == FollowUpKind::Notice {
         return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
     }

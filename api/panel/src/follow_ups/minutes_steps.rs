@@ -10,19 +10,14 @@ use permanence_core::{Code, CouncilCode};
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::SittingId;
 use permanence_store::{Conn, StoreError};
-use serde_json::Value;
 
 use super::distribution::{recipients, roles_in};
 use super::engine::apply_in_txn;
-use super::marks::Marks;
-use super::record::{Disclosure, FollowUp, FollowUpKind, ON_MINUTES, Task, Verdict, joined};
+use super::record::{Disclosure, FollowUpKind, ON_MINUTES, Task, Verdict, joined};
 use super::service::visible;
 use crate::minutes::record::{MinutesStatus, Revision};
 use crate::minutes::store::minutes_get;
 use crate::panel_file::record::{PanelFile, Part};
-
-/// The detail of a sitting's task with the revision that it is about. Without it, that is the first.
-pub(crate) const REVISION: &str = "revision";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
@@ -40,7 +35,7 @@ pub(crate) struct Progress {
 
 impl Step {
     /// The step that a sitting's own task is for.
-    pub(crate) fn of(task: &FollowUp) -> Option<Self> {
+    pub(crate) fn of(task: &Task) -> Option<Self> {
         let is_own = task.case_id.is_none()
             && task.sitting_id.is_some()
             && ON_MINUTES.contains(&task.code.as_str());
@@ -112,9 +107,8 @@ impl Progress {
         let own = self.task(Step::Write);
         let each = self
             .of_children(Step::Write)
-            .map(|it| it.completed_on.or(it.details().approved_by_chair_on));
-        let counts =
-            self.revision() == 1 && own.is_none_or(|it| it.details().reopened_on.is_none());
+            .map(|it| it.completed_on.or(it.details.approved_by_chair_on));
+        let counts = self.revision() == 1 && own.is_none_or(|it| it.details.reopened_on.is_none());
         let of_all = each
             .collect::<Option<Vec<_>>>()
             .filter(|_| counts)
@@ -137,7 +131,7 @@ impl Progress {
 
     /// The required recipients who lack the latest revision after a sending.
     pub(crate) fn missing(&self) -> Vec<Code> {
-        let begun = self.open(Step::Distribute).filter(|it| it.details().sent_to.is_some());
+        let begun = self.open(Step::Distribute).filter(|it| it.details.sent_to.is_some());
         let mut roles = begun.fold(self.missing_again(), |all, it| {
             joined(all, &roles_in(&it.details, Output::MissingRecipients))
         });
@@ -159,29 +153,29 @@ impl Progress {
     }
 }
 
-pub(crate) fn revision_of(task: &FollowUp) -> i64 {
-    task.details.get(REVISION).and_then(Value::as_i64).unwrap_or(1)
+pub(crate) fn revision_of(task: &Task) -> i64 {
+    task.details.revision.unwrap_or(1)
 }
 
 /// Passes the completion of a sitting's task to write the minutes, or its reopening, on to the children whom the caller sees.
 pub(super) async fn pass_to_children_in_txn(
     unit: &mut Unit<'_>,
-    task: &FollowUp,
+    task: &Task,
 ) -> Result<(), ServiceError> {
     let Some(id) = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Write)) else {
         return Ok(());
     };
     let progress = Progress::load(unit.tx, unit.council, id).await?;
-    if Marks::of(task).met_by_approval.is_some() && !progress.revisions.is_empty() {
+    if task.details.marks.met_by_approval.is_some() && !progress.revisions.is_empty() {
         return Ok(());
     }
-    let is_undone = revision_of(task) == 1 && task.details().reopened_on.is_some();
+    let is_undone = revision_of(task) == 1 && task.details.reopened_on.is_some();
     for id in progress.of_children(Step::Write).map(|it| it.id).collect::<Vec<_>>() {
         let own = match visible(unit.tx, unit.caller, id).await {
             Err(ServiceError::NotFound) => continue,
             other => other?,
         };
-        let is_passed_on = own.details().completed_by_record == Some(RecordKind::FollowUp);
+        let is_passed_on = own.details.completed_by_record == Some(RecordKind::FollowUp);
         let verdict = match task.completed_on {
             Some(on) if own.completed_on.is_none() => Verdict::DoneBy(RecordKind::FollowUp, on),
             None if is_undone && is_passed_on => Verdict::Reopen,
@@ -195,7 +189,7 @@ pub(super) async fn pass_to_children_in_txn(
 /// Marks approved minutes as distributed if this sending completes the last child's distribution. Returns their new version.
 pub(super) async fn pass_to_minutes_in_txn(
     unit: &mut Unit<'_>,
-    task: &FollowUp,
+    task: &Task,
     (on, roles, stated): (NaiveDate, &[Code], Disclosure),
 ) -> Result<Option<i64>, ServiceError> {
     let Some(id) = task.sitting_id.filter(|_| ON_MINUTES.contains(&task.code.as_str())) else {
@@ -221,7 +215,5 @@ pub(super) async fn pass_to_minutes_in_txn(
 }
 
 fn sent_to<'a>(tasks: impl Iterator<Item = &'a Task>) -> Vec<Code> {
-    tasks.fold(Vec::new(), |all, it| {
-        joined(all, it.details().sent_to.as_deref().unwrap_or_default())
-    })
+    tasks.fold(Vec::new(), |all, it| joined(all, it.details.sent_to.as_deref().unwrap_or_default()))
 }

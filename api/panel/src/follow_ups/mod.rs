@@ -12,7 +12,6 @@ pub(crate) mod household;
 pub(crate) mod instruction;
 pub(crate) mod judgement;
 pub mod management;
-pub(crate) mod marks;
 pub(crate) mod minutes_steps;
 pub(crate) mod of_council;
 pub mod own;

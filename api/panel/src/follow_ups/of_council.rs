@@ -8,7 +8,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::PersonId;
 
 use super::owner::posts_of;
-use super::record::{CHECK_RESTORED, FollowUp};
+use super::record::{CHECK_RESTORED, Task};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Setting};
@@ -48,7 +48,7 @@ impl PostHolder {
     }
 
     /// Whether it is such a task, and is assigned to the caller, or is unassigned and for one of their posts.
-    pub(crate) fn has(&self, task: &FollowUp) -> bool {
+    pub(crate) fn has(&self, task: &Task) -> bool {
         is_of_council(task)
             && match task.assignee_id {
                 Some(id) => self.person == Some(id),
@@ -58,10 +58,10 @@ impl PostHolder {
 }
 
 /// The task about restored protections has the ids of restricted cases, so it is not one of these.
-pub(crate) fn is_of_council(task: &FollowUp) -> bool {
+pub(crate) fn is_of_council(task: &Task) -> bool {
     let is_about = |code: &Code| *code == *CHECK_RESTORED;
     task.case_id.is_none()
         && task.sitting_id.is_none()
         && !is_about(&task.code)
-        && !task.details().code.as_ref().is_some_and(is_about)
+        && !task.details.code.as_ref().is_some_and(is_about)
 }

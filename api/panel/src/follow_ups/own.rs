@@ -7,17 +7,14 @@ use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_WORKER};
 use permanence_service::codes::known_code;
-use permanence_service::external::record::{
-    ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
-};
+use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
-use serde_json::Map;
 
-use super::marks::Marks;
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{FollowUpKind, Task};
+use super::record::{TaskDetails, note_mention};
 use super::service::{Draft, Origin};
 use super::store::task_create_in_txn;
 use crate::people::record::Person;
@@ -37,21 +34,21 @@ pub struct OwnAction {
 /// An action with the records that its view names.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CreatedAction {
-    pub action: FollowUp,
+    pub action: Task,
     pub case: Option<Case>,
 }
 
 #[must_use]
-pub fn is_own(one: &FollowUp) -> bool {
+pub fn is_own(one: &Task) -> bool {
     one.code == *OTHER_ACTION && one.booking_id.is_none() && one.decision_id.is_none()
 }
 
 /// Gives a follow-up to a person. What is given to the child's social worker passes to the next one.
-pub fn assign(one: &mut FollowUp, person: Option<&Person>, case: Option<&Case>) {
+pub fn assign(one: &mut Task, person: Option<&Person>, case: Option<&Case>) {
     let worker = case.and_then(|case| case.social_worker.as_ref());
     let is_worker = worker.is_some() && person.is_some_and(|it| it.reference.as_ref() == worker);
     one.assignee_id = person.map(|person| person.id);
-    one.set_details(|details| details.follows_worker = Some(is_worker));
+    one.details.follows_worker = Some(is_worker);
 }
 
 /// Rejects a person who has left. `pointer` is the member that names them.
@@ -80,7 +77,7 @@ impl OwnAction {
         self,
         case: Option<&Case>,
         now: DateTime<Utc>,
-    ) -> Result<FollowUp, StoreError> {
+    ) -> Result<Task, StoreError> {
         let usual = if case.is_some() { SOCIAL_WORKER } else { PANEL_ADMINISTRATOR };
         let draft = Draft {
             kind: FollowUpKind::Action,
@@ -88,9 +85,9 @@ impl OwnAction {
             responsible_role: self.responsible_role.or(Code::new(usual).ok()),
             due_on: self.due_on,
             clauses: Vec::new(),
-            details: Map::new(),
+            details: TaskDetails::default(),
         };
-        let draft = draft.with(|details| details.description = Some(Some(self.description)));
+        let draft = draft.saying(self.description);
         let origin = Origin { case_id: case.map(|case| case.id), ..Origin::default() };
         let mut action = draft.into_follow_up(origin, now);
         assign(&mut action, self.assignee.as_ref(), case);
@@ -130,10 +127,10 @@ pub async fn create(
             refuse_closed_in_txn(unit.tx, unit.council, id).await?;
         }
         let mut action = new.into_follow_up(case.as_ref(), unit.now)?;
-        action.add_details(Marks::of_new(&action));
-        set_refs(&mut action.details, read_refs(&refs, &[]));
+        note_mention(&mut action);
+        action.details.external_refs = read_refs(&refs, &[]);
         let of = (ReferredKind::Action, action.id.untyped());
-        claim_in_txn(unit.tx, unit.caller, of, &refs_in(&action.details)).await?;
+        claim_in_txn(unit.tx, unit.caller, of, &action.details.external_refs).await?;
         task_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&action)).await?;
         unit.audit(&action, None)?;
         Ok(CreatedAction { action, case })

@@ -19,7 +19,7 @@ use super::for_post::right_to_change;
 use super::minutes_steps::Step;
 use super::of_council::{PostHolder, is_of_council};
 use super::own::is_own;
-use super::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
+use super::record::{ABOUT_TASKS, FollowUpKind, Task};
 use super::staff::{Accounts, Staff};
 use super::store::{cases_with_personal_tasks, sittings_with_tasks_for};
 use crate::panel_file::record::{PanelFile, Part};
@@ -54,7 +54,7 @@ impl<'a> Owner<'a> {
     /// Loads only what decides on these tasks.
     pub(crate) async fn for_tasks(
         context: &'a CouncilContext,
-        tasks: &[&FollowUp],
+        tasks: &[&Task],
     ) -> Result<Self, ServiceError> {
         let file = PanelFile::of_cases(tasks.iter().filter_map(|it| it.case_id));
         let of_chair =
@@ -77,14 +77,14 @@ impl<'a> Owner<'a> {
     /// Whether one task is the caller's.
     pub(crate) async fn is_of(
         context: &'a CouncilContext,
-        task: &FollowUp,
+        task: &Task,
         case: Option<&Case>,
     ) -> Result<bool, ServiceError> {
         Ok(Self::for_tasks(context, &[task]).await?.has(task, case))
     }
 
     /// Whether a task is on the caller's own list.
-    pub(crate) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+    pub(crate) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
         self.list().has(task, case)
     }
 
@@ -178,12 +178,12 @@ impl<'a> Owner<'a> {
 }
 
 impl List<'_> {
-    pub(super) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+    pub(super) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
         self.has_by_post(task, case) || (self.is_administrator() && self.is_stranded(task, case))
     }
 
     /// Whether a task is the person's by its assignment or its post.
-    pub(crate) fn has_by_post(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+    pub(crate) fn has_by_post(&self, task: &Task, case: Option<&Case>) -> bool {
         let me = self.staff.file.person(&self.me.reference).map(|person| person.id);
         let covers = self.cover_of_assignee(task, case).is_some_and(|it| it == self.me.reference);
         if covers || (task.assignee_id.is_some() && task.assignee_id == me) {
@@ -210,7 +210,7 @@ impl List<'_> {
 
     /// The people whom a case names in a post, or who chaired the item, have its tasks. Without any who can see it, all holders do, and the
     /// administrator if no token has the post and no holder is known to see the task.
-    fn acts_as(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
+    fn acts_as(&self, post: &Code, task: &Task, case: Option<&Case>) -> bool {
         let Holders { named, found } = self.holders(post, task, case, [self.me]);
         let can = |person: &String| match means_the_chair(post.as_str()) {
             true => self.staff.can_chair(person, task, case),
@@ -235,7 +235,7 @@ impl List<'_> {
     }
 
     /// Whether a recorded holder of a post is certain to have a task on their own list.
-    fn has_known_owner(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
+    fn has_known_owner(&self, post: &Code, task: &Task, case: Option<&Case>) -> bool {
         let (staff, Holders { found, .. }) =
             (self.staff, self.holders(post, task, case, &self.staff.accounts.people));
         let mut holders =
@@ -250,7 +250,7 @@ impl List<'_> {
     }
 
     /// Whether the records show that none of those who are responsible for a task can do it.
-    pub(super) fn is_stranded(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+    pub(super) fn is_stranded(&self, task: &Task, case: Option<&Case>) -> bool {
         let staff = self.staff;
         // An administrator cannot decide who has access.
         if right_to_change(task) == Right::AccessManage {
@@ -282,7 +282,7 @@ impl List<'_> {
         })
     }
 
-    fn has_lost_assignee(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+    fn has_lost_assignee(&self, task: &Task, case: Option<&Case>) -> bool {
         task.assignee_id.zip(case).is_some_and(|(id, case)| self.staff.has_lost(id, case))
     }
 
@@ -297,7 +297,7 @@ impl List<'_> {
     fn holders<'p>(
         &self,
         post: &Code,
-        task: &FollowUp,
+        task: &Task,
         case: Option<&Case>,
         people: impl IntoIterator<Item = &'p Candidate>,
     ) -> Holders<'p> {
@@ -321,7 +321,7 @@ impl List<'_> {
     }
 
     /// The user id of the colleague who covers for the assignee of a task.
-    fn cover_of_assignee(&self, task: &FollowUp, case: Option<&Case>) -> Option<String> {
+    fn cover_of_assignee(&self, task: &Task, case: Option<&Case>) -> Option<String> {
         let id = task.assignee_id?;
         let assignee = self.staff.file.people.iter().find(|it| it.id == id)?;
         let chair = Chair::default();
@@ -330,6 +330,6 @@ impl List<'_> {
 }
 
 /// The post that is responsible for a task, and the one that carries it out.
-pub(super) fn posts_of(task: &FollowUp) -> impl Iterator<Item = Code> {
-    task.responsible_role.clone().into_iter().chain(task.details().assigned_to.flatten())
+pub(super) fn posts_of(task: &Task) -> impl Iterator<Item = Code> {
+    task.responsible_role.clone().into_iter().chain(task.details.assigned_to.clone())
 }

@@ -1,28 +1,31 @@
 //! The follow-up record: an action, a letter, a record, a distribution or a notice.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::{DateTime, Days, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::contract::code::task::{APPROVE_MINUTES, GIVE_ACCESS};
 use permanence_core::contract::code::{MINUTES, SOCIAL_WORKER};
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
 pub(crate) use permanence_core::tasks::of_task::{OVERDUE, REMINDER};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
 use serde::{Deserialize, Serialize};
 
-pub use permanence_service::records::FollowUp;
+pub use permanence_service::records::Task;
 
-pub(crate) type Task = permanence_core::tasks::Task<RecordIds>;
 pub(crate) type Cause = permanence_core::tasks::Cause<RecordIds>;
 pub(crate) type Wanted = permanence_core::tasks::Wanted<RecordIds>;
 pub(crate) type Verdict = permanence_core::tasks::Verdict<RecordIds>;
 pub(crate) type Plan = permanence_core::tasks::Plan<RecordIds>;
-pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<RecordIds>;
+pub type TaskDetails = permanence_core::panel::TaskDetails<RecordIds>;
 
 /// The kinds of follow-up that a person has to do, and that can be overdue.
 pub(crate) const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
+
+/// A task without a date is mentioned in a message this long after it arose.
+const MENTION_AFTER: Days = Days::new(14);
 
 /// Code of the notice about an escalated follow-up.
 pub(crate) const ESCALATED: &str = "escalated";
@@ -161,6 +164,13 @@ pub(crate) fn joined(mut earlier: Vec<Code>, more: &[Code]) -> Vec<Code> {
     earlier
 }
 
-pub(crate) fn is_for_worker(task: &FollowUp) -> bool {
+pub(crate) fn is_for_worker(task: &Task) -> bool {
     task.responsible_role.as_ref().is_some_and(|role| *role == *SOCIAL_WORKER)
+}
+
+/// Notes on a new task without a date when a message mentions it.
+pub(super) fn note_mention(task: &mut Task) {
+    if task.due_on.is_none() && TASKS.contains(&task.kind) {
+        task.details.marks.mention_on = local_day(task.created_at).checked_add_days(MENTION_AFTER);
+    }
 }

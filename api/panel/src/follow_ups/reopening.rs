@@ -9,7 +9,7 @@ use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::for_post::check_change;
 use super::judgement::load_any;
 use super::minutes_steps::Step;
-use super::record::{FollowUp, FollowUpState};
+use super::record::{FollowUpState, Task};
 use super::stand_ins::LetterActions;
 use crate::decisions::store::decision_get;
 
@@ -23,7 +23,7 @@ pub async fn reopen(
     id: FollowUpId,
     admits: Admits,
     reason: String,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let found = load_any(context, id).await?;
     check_change(context, &found).await?;
     refuse_if_withdrawn(context, &found).await?;
@@ -34,10 +34,8 @@ pub async fn reopen(
         reopenable(&follow_up)?;
         apply_move(&mut follow_up, FollowUpMove::Reopen)?;
         follow_up.forget_completion();
-        if let Some(details) = follow_up.details.as_object_mut() {
-            details.retain(|name, _| !["cancelledBy", "cancelledBecause"].contains(&name.as_str()));
-        }
-        follow_up.set_details(|details| details.reopened_on = Some(today));
+        (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
+        follow_up.details.reopened_on = Some(today);
         letters.follow_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, Some(reason)).await
     })
@@ -47,7 +45,7 @@ pub async fn reopen(
 /// The withdrawal of a decision cancels only its open tasks, so one that was dropped before would come back.
 pub(crate) async fn refuse_if_withdrawn(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
 ) -> Result<(), ServiceError> {
     let Some(id) = task.decision_id.filter(|_| task.status == FollowUpState::Cancelled) else {
         return Ok(());
@@ -61,8 +59,8 @@ pub(crate) async fn refuse_if_withdrawn(
     Ok(())
 }
 
-pub(super) fn reopenable(follow_up: &FollowUp) -> Result<(), ServiceError> {
-    if follow_up.status == FollowUpState::Cancelled && follow_up.details().cancelled_by.is_none() {
+pub(super) fn reopenable(follow_up: &Task) -> Result<(), ServiceError> {
+    if follow_up.status == FollowUpState::Cancelled && follow_up.details.cancelled_by.is_none() {
         let reason = "The records show that this is no longer needed, so the server cancelled it.";
         return Err(ServiceError::Conflict(reason.into()));
     }

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::approval::approve;
-use super::record::FollowUp;
+use super::record::Task;
 use super::reopening::reopen;
 use super::service;
 use super::views::FollowUpView;
@@ -156,10 +156,7 @@ async fn draft_letter(
     shown(&context, &letter).await
 }
 
-pub(crate) async fn shown(
-    context: &CouncilContext,
-    done: &FollowUp,
-) -> Reply<Tagged<FollowUpView>> {
+pub(crate) async fn shown(context: &CouncilContext, done: &Task) -> Reply<Tagged<FollowUpView>> {
     let names = names(context, std::slice::from_ref(done)).await?;
     let offers =
         Box::pin(TaskOffers::of_one(context, done, done.case_id.and_then(|id| names.case(id))))
@@ -169,7 +166,7 @@ pub(crate) async fn shown(
     Ok(Tagged::computed(view, done.version))
 }
 
-pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names> {
+pub async fn names(context: &CouncilContext, found: &[Task]) -> Reply<Names> {
     let cases = found.iter().filter_map(|one| one.case_id);
     let people = found.iter().filter_map(|one| one.assignee_id);
     Ok(Names::load(context, cases, people, []).await?)

@@ -12,7 +12,7 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use serde_json::{Map, Value, json};
 
 use super::of_council::{PostHolder, is_of_council};
-use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, Wanted};
+use super::record::{FollowUpFilter, FollowUpKind, Task, TaskDetails, Wanted};
 use super::store::{follow_up_get, follow_up_get_within};
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
@@ -26,8 +26,8 @@ pub struct Origin {
     pub decision_id: Option<DecisionId>,
 }
 
-impl From<&FollowUp> for Origin {
-    fn from(one: &FollowUp) -> Self {
+impl From<&Task> for Origin {
+    fn from(one: &Task) -> Self {
         Self {
             case_id: one.case_id,
             booking_id: one.booking_id,
@@ -71,8 +71,7 @@ pub struct Draft {
     pub due_on: Option<NaiveDate>,
     /// Clauses that require it.
     pub clauses: Vec<ClauseId>,
-    /// Further details from the policy.
-    pub details: Map<String, Value>,
+    pub details: TaskDetails,
 }
 
 impl Draft {
@@ -84,7 +83,7 @@ impl Draft {
             responsible_role: Code::new(role).ok(),
             due_on: Some(due_on),
             clauses: Vec::new(),
-            details: Map::new(),
+            details: TaskDetails::default(),
         })
     }
 
@@ -97,19 +96,19 @@ impl Draft {
     /// Says what is to be done.
     #[must_use]
     pub(crate) fn saying(self, description: impl Into<String>) -> Self {
-        self.with(|details| details.description = Some(Some(description.into())))
+        self.with(|details| details.description = Some(description.into()))
     }
 
-    /// Adds the members that `set` gives a value to its details.
+    /// Changes its details.
     #[must_use]
-    pub(crate) fn with(mut self, set: impl FnOnce(&mut FollowUpDetails)) -> Self {
-        self.details.extend(FollowUpDetails::members(set));
+    pub(crate) fn with(mut self, set: impl FnOnce(&mut TaskDetails)) -> Self {
+        set(&mut self.details);
         self
     }
 
     #[must_use]
-    pub fn into_follow_up(self, origin: Origin, now: chrono::DateTime<chrono::Utc>) -> FollowUp {
-        self.wanted(origin).into_task(FollowUpId::generate(), now).into_row()
+    pub fn into_follow_up(self, origin: Origin, now: chrono::DateTime<chrono::Utc>) -> Task {
+        self.wanted(origin).into_task(FollowUpId::generate(), now)
     }
 
     /// As a task that never comes back.
@@ -132,10 +131,7 @@ impl Draft {
 }
 
 /// A follow-up within the scope, after the due work.
-pub(crate) async fn get(
-    context: &CouncilContext,
-    id: FollowUpId,
-) -> Result<FollowUp, ServiceError> {
+pub(crate) async fn get(context: &CouncilContext, id: FollowUpId) -> Result<Task, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let read = async |conn: &mut Conn| match follow_up_get_within(conn, council, scope, id).await? {
         None if context.caller.access.chairing.is_some() => {
@@ -144,7 +140,7 @@ pub(crate) async fn get(
         found => found.ok_or(ServiceError::NotFound),
     };
     let load = async || or_by_post(context, id, context.services.store.read(read).await).await;
-    let FollowUp { case_id, sitting_id, .. } = load().await?;
+    let Task { case_id, sitting_id, .. } = load().await?;
     let filter = FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() };
     catch_up(context, About::FollowUps(&filter), Extent::All).await?;
     load().await
@@ -154,8 +150,8 @@ pub(crate) async fn get(
 pub(super) async fn or_by_post(
     context: &CouncilContext,
     id: FollowUpId,
-    in_scope: Result<FollowUp, ServiceError>,
-) -> Result<FollowUp, ServiceError> {
+    in_scope: Result<Task, ServiceError>,
+) -> Result<Task, ServiceError> {
     if context.caller.scope.all || !matches!(in_scope, Err(ServiceError::NotFound)) {
         return in_scope;
     }
@@ -171,7 +167,7 @@ pub(super) async fn visible(
     conn: &mut Conn,
     caller: &Caller,
     id: FollowUpId,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let found = follow_up_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
     let seen = match found.case_id {
         Some(case_id) => case_get(conn, &caller.council, &caller.scope, case_id).await?.is_some(),
@@ -204,5 +200,12 @@ pub fn notice(
         Value::Object(members) => members,
         other => Map::from_iter([("about".to_owned(), json!(other))]),
     };
-    Draft { kind: FollowUpKind::Notice, code, responsible_role: to, due_on, clauses, details }
+    Draft {
+        kind: FollowUpKind::Notice,
+        code,
+        responsible_role: to,
+        due_on,
+        clauses,
+        details: details.into(),
+    }
 }

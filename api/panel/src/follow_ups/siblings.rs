@@ -10,38 +10,33 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::{Conn, StoreError};
-use serde_json::{Map, Value};
 
 use super::engine::end_notices_in_txn;
 use super::household::{Household, household};
-use super::marks::Marks;
-use super::record::{FollowUp, FollowUpState};
+use super::record::{FollowUpState, Task};
 use super::service::Draft;
 use super::store::follow_up_list_of_booking;
 use crate::bookings::store::{booking_get, booking_list_of_sitting};
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
 
-/// The member of a follow-up's details which says that a sibling's has completed it.
-const WITH_SIBLING: &str = "completedWithSibling";
-
 pub(super) fn marked(policy: &Policy, mut drafts: Vec<Draft>) -> Vec<Draft> {
     for draft in &mut drafts {
         if is_about_carers(policy.dictionary().vocabulary(), draft.code.as_str()) {
-            draft.details.extend(Marks::members(|it| it.about_carers = Some(true)));
+            draft.details.marks.about_carers = Some(true);
         }
     }
     drafts
 }
 
-pub(crate) fn was_done_with_sibling(one: &FollowUp) -> bool {
-    one.is_completed_by_record() && one.details.get(WITH_SIBLING).is_some()
+pub(crate) fn was_done_with_sibling(one: &Task) -> bool {
+    one.is_completed_by_record() && one.details.completed_with_sibling.is_some()
 }
 
 /// The same follow-up for a sibling.
 #[derive(Clone)]
 pub(crate) struct Twin {
-    pub(crate) follow_up: FollowUp,
+    pub(crate) follow_up: Task,
     pub(crate) case: Case,
     pub(crate) decision: Option<Decision>,
 }
@@ -50,9 +45,9 @@ pub(crate) struct Twin {
 pub(crate) async fn twins(
     conn: &mut Conn,
     caller: &Caller,
-    one: &FollowUp,
+    one: &Task,
 ) -> Result<Vec<Twin>, StoreError> {
-    let Some(id) = one.booking_id.filter(|_| Marks::of(one).about_carers.is_some()) else {
+    let Some(id) = one.booking_id.filter(|_| one.details.marks.about_carers.is_some()) else {
         return Ok(Vec::new());
     };
     let council = &caller.council;
@@ -60,7 +55,7 @@ pub(crate) async fn twins(
     let Some(booking) = booking else { return Ok(Vec::new()) };
     let Some(own) = twin(conn, caller, one.clone()).await? else { return Ok(Vec::new()) };
     let outcome = |it: &Twin| it.decision.as_ref().map(|it| it.outcome.clone());
-    let is_alike = |it: &FollowUp| {
+    let is_alike = |it: &Task| {
         (it.kind, &it.code, it.assignee_id) == (one.kind, &one.code, one.assignee_id)
             && it.status != FollowUpState::Cancelled
     };
@@ -72,11 +67,15 @@ pub(crate) async fn twins(
         {
             let Some(other) = twin(conn, caller, other).await? else { continue };
             // A letter that was issued for both stays one letter.
-            let digest =
-                Marks::of(one).joint_sha256.filter(|_| one.status == FollowUpState::Completed);
+            let digest = one
+                .details
+                .marks
+                .joint_sha256
+                .as_ref()
+                .filter(|_| one.status == FollowUpState::Completed);
             let was_joint = digest.is_some()
                 && other.follow_up.status == FollowUpState::Completed
-                && digest == Marks::of(&other.follow_up).joint_sha256;
+                && digest == other.follow_up.details.marks.joint_sha256.as_ref();
             let both = [(&own.case, &booking), (&other.case, sibling)];
             if outcome(&other) == outcome(&own)
                 && (was_joint || household(conn, council, both).await? == Household::Same)
@@ -100,7 +99,7 @@ pub(crate) async fn twins(
 async fn twin(
     conn: &mut Conn,
     caller: &Caller,
-    follow_up: FollowUp,
+    follow_up: Task,
 ) -> Result<Option<Twin>, StoreError> {
     let (mut case, mut decision) = (None, None);
     if let Some(id) = follow_up.case_id {
@@ -118,8 +117,8 @@ async fn twin(
 pub(crate) async fn once(
     conn: &mut Conn,
     caller: &Caller,
-    all: Vec<FollowUp>,
-) -> Result<Vec<FollowUp>, StoreError> {
+    all: Vec<Task>,
+) -> Result<Vec<Task>, StoreError> {
     let mut kept = Vec::with_capacity(all.len());
     for one in all {
         let stands_for = |it: &Twin| {
@@ -136,12 +135,12 @@ pub(crate) async fn once(
 /// Completes the open twins of a follow-up that was completed.
 pub(crate) async fn complete_twins_in_txn(
     unit: &mut Unit<'_>,
-    done: &FollowUp,
+    done: &Task,
 ) -> Result<(), ServiceError> {
     let Some(on) = done.completed_on else { return Ok(()) };
     for Twin { follow_up, .. } in twins(unit.tx, unit.caller, done).await? {
         if follow_up.status == FollowUpState::Open {
-            complete_twin_in_txn(unit, follow_up, on, done.details().sent_to).await?;
+            complete_twin_in_txn(unit, follow_up, on, done.details.sent_to.clone()).await?;
         }
     }
     Ok(())
@@ -150,15 +149,15 @@ pub(crate) async fn complete_twins_in_txn(
 /// The note and the evidence stay with the child for whom they were typed.
 pub(crate) async fn complete_twin_in_txn(
     unit: &mut Unit<'_>,
-    mut twin: FollowUp,
+    mut twin: Task,
     on: NaiveDate,
     sent_to: Option<Vec<Code>>,
 ) -> Result<(), ServiceError> {
     twin.complete_by_record(RecordKind::FollowUp, on);
     twin.completed_by = Some(unit.caller.actor.id.clone());
     twin.note = Some("Completed together with the same task for a brother or sister.".to_owned());
-    twin.set_details(|details| details.sent_to = sent_to);
-    twin.add_details(Map::from_iter([(WITH_SIBLING.to_owned(), Value::Bool(true))]));
+    twin.details.sent_to = sent_to.or(twin.details.sent_to);
+    twin.details.completed_with_sibling = Some(true);
     let twin = unit.update(twin, None).await?;
     end_notices_in_txn(unit, &twin).await
 }

@@ -11,7 +11,7 @@ use permanence_service::rights::{Right, Role, reach};
 use permanence_store::ids::PersonId;
 
 use super::minutes_steps::Step;
-use super::record::FollowUp;
+use super::record::Task;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::PersonKind;
 use crate::posts::holders::Candidate;
@@ -89,20 +89,20 @@ impl Staff<'_> {
             && self.is_admitted(chair, case)
     }
 
-    pub(super) fn can_chair(&self, person: &str, task: &FollowUp, case: Option<&Case>) -> bool {
+    pub(super) fn can_chair(&self, person: &str, task: &Task, case: Option<&Case>) -> bool {
         self.accounts.chairs.contains(person)
             && self.is_available(person, case)
             && (self.accounts.heads.contains(person) || self.is_business(Some(person), task))
     }
 
     /// Whether the role `panel_chair` shows a task to this person; without one, to anyone.
-    pub(super) fn is_business(&self, person: Option<&str>, task: &FollowUp) -> bool {
+    pub(super) fn is_business(&self, person: Option<&str>, task: &Task) -> bool {
         self.accounts.business.has(person, task.case_id, task.sitting_id)
             && !self.lacks_closed_case(task)
     }
 
     /// Whether a task is to approve minutes with a closed case that the role `panel_chair` no longer shows.
-    pub(super) fn lacks_closed_case(&self, task: &FollowUp) -> bool {
+    pub(super) fn lacks_closed_case(&self, task: &Task) -> bool {
         let sitting = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Approve));
         sitting.is_some_and(|id| self.accounts.business.incomplete.contains(&id))
     }
@@ -116,7 +116,7 @@ impl Staff<'_> {
     }
 
     /// Whether a task is among the records up to an adoption that a person may not read.
-    pub(crate) fn is_sealed_for(&self, person: &str, task: &FollowUp) -> bool {
+    pub(crate) fn is_sealed_for(&self, person: &str, task: &Task) -> bool {
         let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
         let access = guard.map(|it| it.access(person, Ways::LASTING));
         matches!(access, Some(Access::Without(it)) if it.covers(task.id.untyped()))

@@ -16,7 +16,7 @@ use serde_json::Value;
 use super::engine::apply_in_txn;
 use super::minutes_steps::{Step, revision_of};
 use super::record::FollowUpKind;
-use super::record::{FollowUp, FollowUpState, ON_MINUTES, Verdict};
+use super::record::{FollowUpState, ON_MINUTES, Task, Verdict};
 use super::store::{
     follow_up_list_of_booking, follow_up_list_of_decision, follow_up_list_of_sittings,
 };
@@ -33,10 +33,10 @@ pub(crate) enum MinutesOf {
 pub(crate) async fn minutes_once(
     conn: &mut Conn,
     (caller, chairing): (&Caller, Option<&Chairing>),
-    mut all: Vec<FollowUp>,
+    mut all: Vec<Task>,
     shown: MinutesOf,
-) -> Result<Vec<FollowUp>, StoreError> {
-    let may_yield = |it: &FollowUp| match shown {
+) -> Result<Vec<Task>, StoreError> {
+    let may_yield = |it: &Task| match shown {
         // Only its chair and a caller with all cases see the sitting's task.
         MinutesOf::Sitting => {
             (caller.scope.all || chairing.is_some_and(|own| own.has(it.sitting_id)))
@@ -57,7 +57,7 @@ pub(crate) async fn minutes_once(
         &[&ON_MINUTES[..], &[CORRECT_MINUTES]].concat(),
     )
     .await?;
-    let stands_for = |other: &FollowUp, one: &FollowUp| match shown {
+    let stands_for = |other: &Task, one: &Task| match shown {
         MinutesOf::Sitting if other.code == *CORRECT_MINUTES => {
             other.status == FollowUpState::Open
                 && one.code == *MINUTES
@@ -86,15 +86,15 @@ pub(crate) async fn minutes_once(
 pub(crate) async fn reviews_once(
     conn: &mut Conn,
     caller: &Caller,
-    all: Vec<FollowUp>,
-) -> Result<Vec<FollowUp>, StoreError> {
+    all: Vec<Task>,
+) -> Result<Vec<Task>, StoreError> {
     let mut kept = Vec::with_capacity(all.len());
     for one in all {
         let others = match one.booking_id.filter(|_| one.code == *REVIEW) {
             Some(id) => follow_up_list_of_booking(conn, &caller.council, id).await?,
             None => Vec::new(),
         };
-        let stands_for = |it: &FollowUp| {
+        let stands_for = |it: &Task| {
             it.code == *BOOK_AGAIN
                 && it.status == FollowUpState::Open
                 && (&it.responsible_role, it.assignee_id)
@@ -125,7 +125,7 @@ impl LetterActions {
     pub(super) async fn follow_in_txn(
         &self,
         unit: &mut Unit<'_>,
-        letter: &FollowUp,
+        letter: &Task,
     ) -> Result<(), ServiceError> {
         let Some(id) = letter.decision_id.filter(|_| letter.kind == FollowUpKind::Letter) else {
             return Ok(());
@@ -137,7 +137,7 @@ impl LetterActions {
         let verdict = match letter.status {
             FollowUpState::Cancelled => Verdict::cancel(LETTER_DROPPED),
             _ => {
-                all.retain(|it| it.details().cancelled_because.as_deref() == Some(LETTER_DROPPED));
+                all.retain(|it| it.details.cancelled_because.as_deref() == Some(LETTER_DROPPED));
                 Verdict::Reopen
             }
         };
@@ -152,9 +152,9 @@ const LETTER_DROPPED: &str = "letter_dropped";
 pub(crate) async fn letters_once(
     conn: &mut Conn,
     caller: &Caller,
-    all: Vec<FollowUp>,
+    all: Vec<Task>,
     LetterActions(actions): &LetterActions,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let mut kept = Vec::with_capacity(all.len());
     for one in all {
         let twin = actions.iter().find(|(action, _)| *action == one.code).zip(one.decision_id);
@@ -162,7 +162,7 @@ pub(crate) async fn letters_once(
             kept.push(one);
             continue;
         };
-        let stands_for = |it: &FollowUp| {
+        let stands_for = |it: &Task| {
             (it.kind, it.status, it.due_key <= one.due_key)
                 == (FollowUpKind::Letter, one.status, true)
                 && (&it.responsible_role, it.assignee_id)
@@ -179,7 +179,7 @@ pub(crate) async fn letters_once(
 /// The open tasks to write the minutes of a sitting that has none yet.
 pub(crate) async fn without_minutes(
     context: &CouncilContext,
-    tasks: &[FollowUp],
+    tasks: &[Task],
 ) -> Result<Vec<FollowUpId>, ServiceError> {
     let to_write = tasks.iter().filter(|it| {
         it.status == FollowUpState::Open
@@ -195,6 +195,6 @@ pub(crate) async fn without_minutes(
         revisions_of_sittings(conn, &caller.council, &sittings).await
     });
     let begun = read.await?;
-    let lacks = |task: &&FollowUp| begun.iter().all(|it| Some(it.sitting_id) != task.sitting_id);
+    let lacks = |task: &&Task| begun.iter().all(|it| Some(it.sitting_id) != task.sitting_id);
     Ok(to_write.filter(lacks).map(|it| it.id).collect())
 }

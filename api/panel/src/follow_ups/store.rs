@@ -18,13 +18,13 @@ use permanence_store::{
 };
 
 use super::record::{
-    ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState, TASKS,
+    ABOUT_TASKS, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState, TASKS, Task,
 };
 
 pub use permanence_core::tasks::NO_DAY;
 
 row! {
-    FollowUpRow(FollowUp) in follow_ups {
+    FollowUpRow(Task) in follow_ups {
         key { id }
         fields {
             kind, code, case_id, booking_id, sitting_id, decision_id, responsible_role, due_on,
@@ -45,7 +45,7 @@ pub(super) async fn follow_up_get_within(
     council: &CouncilCode,
     scope: &CaseScope,
     id: FollowUpId,
-) -> Result<Option<FollowUp>, StoreError> {
+) -> Result<Option<Task>, StoreError> {
     use follow_ups::dsl;
     let rows: Vec<FollowUpRow> = load!(conn, {
         let mut query = dsl::follow_ups
@@ -65,7 +65,7 @@ pub(crate) async fn follow_up_list_of_sittings(
     council: &CouncilCode,
     sittings: &[SittingId],
     codes: &[&str],
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let rows: Vec<FollowUpRow> = load!(
         conn,
         follow_ups::table
@@ -80,7 +80,7 @@ pub(crate) async fn follow_up_list_of_sittings(
 pub async fn task_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    follow_ups: &[FollowUp],
+    follow_ups: &[Task],
 ) -> Result<(), StoreError> {
     let rows: Vec<_> = follow_ups
         .iter()
@@ -101,7 +101,7 @@ pub async fn follow_up_list(
     kind: FollowUpKind,
     filter: &FollowUpFilter,
     page: (Option<&(NaiveDate, FollowUpId)>, i64),
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     follow_up_list_of_kinds(conn, council, scope, &[kind], filter, page).await
 }
 
@@ -112,7 +112,7 @@ pub(crate) async fn follow_up_list_of_kinds(
     kinds: &[FollowUpKind],
     filter: &FollowUpFilter,
     page: (Option<&(NaiveDate, FollowUpId)>, i64),
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     follow_up_list_within(conn, council, Some(scope), kinds, filter, page).await
 }
 
@@ -124,7 +124,7 @@ pub(crate) async fn follow_up_list_within(
     kinds: &[FollowUpKind],
     filter: &FollowUpFilter,
     page: (Option<&(NaiveDate, FollowUpId)>, i64),
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     use follow_ups::dsl;
     let kinds: Vec<&str> = kinds.iter().map(|kind| kind.as_str()).collect();
     let wanted = |standing: FollowUpStanding, state: FollowUpState| {
@@ -216,7 +216,7 @@ pub async fn recent_actions_of_cases(
     scope: &CaseScope,
     ids: &[CaseId],
     completed_from: NaiveDate,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     use follow_ups::dsl;
     let mut all = Vec::new();
     for ids in ids.chunks(CASES) {
@@ -247,7 +247,7 @@ pub(crate) async fn actions_with_code(
     conn: &mut Conn,
     council: &CouncilCode,
     code: &str,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let code = Code::new(code).into_iter().collect();
     let (filter, all) = (FollowUpFilter { code, ..FollowUpFilter::default() }, CaseScope::all());
     follow_up_list(conn, council, &all, FollowUpKind::Action, &filter, (None, ALL_ROWS)).await
@@ -261,7 +261,7 @@ pub async fn follow_up_list_to_remind(
     as_of: NaiveDate,
     last: Option<FollowUpId>,
     limit: i64,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let rows: Vec<FollowUpRow> = load!(
         conn,
         page_by_id!(follow_ups, FollowUpRow, council, last, limit)
@@ -282,7 +282,7 @@ pub(crate) async fn follow_up_list_first_versions(
     kind: FollowUpKind,
     note: &str,
     limit: i64,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let rows: Vec<FollowUpRow> = load!(
         conn,
         follow_ups::table
@@ -336,7 +336,7 @@ pub(crate) async fn follow_up_list_of_decisions(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &[DecisionId],
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let of_council = follow_ups::table.filter(follow_ups::council.eq(council.as_str()));
     let named = of_council.filter(follow_ups::decision_id.eq_any(ids));
     load!(conn, named.select(FollowUpRow::as_select())).map(FollowUpRow::records)
@@ -346,7 +346,7 @@ pub(crate) async fn follow_up_list_by_ids(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &[FollowUpId],
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let of_council = follow_ups::table.filter(follow_ups::council.eq(council.as_str()));
     let named = of_council.filter(follow_ups::id.eq_any(ids));
     load!(conn, named.select(FollowUpRow::as_select())).map(FollowUpRow::records)
@@ -356,7 +356,7 @@ pub(crate) async fn follow_up_list_by_ids(
 pub(crate) async fn follow_up_list_undated(
     conn: &mut Conn,
     council: &CouncilCode,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     use follow_ups::dsl;
     let open = dsl::follow_ups
         .filter(dsl::council.eq(council.as_str()))

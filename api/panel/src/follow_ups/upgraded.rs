@@ -9,7 +9,7 @@ use permanence_store::audit::audit_councils;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
 use super::engine::apply_in_txn;
-use super::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
+use super::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use super::store::{follow_up_list_first_versions, follow_up_update_in_txn};
 use crate::bookings::store::booking_get;
 
@@ -20,7 +20,7 @@ const NOTE: &str = "It is not on record whether this notice was sent.";
 const PAGE: i64 = 200;
 
 /// Whether the migration has changed this notice.
-pub(crate) fn is_upgraded(notice: &FollowUp) -> bool {
+pub(crate) fn is_upgraded(notice: &Task) -> bool {
     notice.note.as_deref() == Some(NOTE)
 }
 
@@ -56,7 +56,7 @@ pub async fn record_all(store: &Store, now: DateTime<Utc>) -> Result<usize, Serv
     Ok(count)
 }
 
-async fn record_in_txn(unit: &mut Unit<'_>, mut notice: FollowUp) -> Result<(), ServiceError> {
+async fn record_in_txn(unit: &mut Unit<'_>, mut notice: Task) -> Result<(), ServiceError> {
     notice.updated_at = unit.now;
     // Another process may have been faster.
     let Some(notice) = follow_up_update_in_txn(unit.tx, unit.council, notice).await? else {

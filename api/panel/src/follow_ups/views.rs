@@ -15,18 +15,16 @@ use super::approval::approvable;
 use super::completion::status_after;
 use super::for_post::right_to_change;
 use super::management::{cancellable, escalatable};
-use super::marks::Marks;
 use super::minutes_steps::Step;
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::record::{FollowUpKind, FollowUpState, Task};
 use super::reopening::reopenable;
 use crate::offers::tasks::{COMPLETE, TaskOffers};
 use crate::people::names::Names;
-use crate::posts::record::OnBehalf;
 use crate::posts::views::OnBehalfView;
 pub use permanence_core::panel::FollowUpStatus;
 
 /// A task: one that follows a decision, one from `createAction`, or a notice.
-#[dto(from(follow_up: &FollowUp, today: NaiveDate))]
+#[dto(from(follow_up: &Task, today: NaiveDate))]
 pub struct FollowUpView {
     /// Unique id.
     pub id: Uuid,
@@ -63,7 +61,7 @@ pub struct FollowUpView {
     /// The responsible post, if a user who does not hold it completed the task.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
-    #[value(OnBehalfView::all_in(&follow_up.details))]
+    #[value(OnBehalfView::all(&follow_up.details.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Clauses that require it.
     #[rule(items(0, 50))]
@@ -89,7 +87,7 @@ pub struct FollowUpView {
     pub operations: Operations,
     /// Further details from the policy, such as recipients or a form.
     #[schema(value_type = Object, example = json!({"recipients": ["social_worker"]}))]
-    #[value(public_details(follow_up))]
+    #[value(follow_up.details.shown().into())]
     pub details: Value,
     /// Note added at completion.
     #[rule(len(1, 2000))]
@@ -134,7 +132,7 @@ impl FollowUpView {
 
     /// Adds the names of the child and of the person who does it.
     #[must_use]
-    pub fn naming(mut self, follow_up: &FollowUp, names: &Names) -> Self {
+    pub fn naming(mut self, follow_up: &Task, names: &Names) -> Self {
         let case = follow_up.case_id.and_then(|id| names.case(id));
         self.child = case.map(ChildName::from);
         self.operations = self.operations.on(case);
@@ -145,12 +143,7 @@ impl FollowUpView {
 
     /// Keeps the operations whose checks of the caller and the policy pass.
     #[must_use]
-    pub fn checked(
-        mut self,
-        follow_up: &FollowUp,
-        case: Option<&Case>,
-        offers: &TaskOffers,
-    ) -> Self {
+    pub fn checked(mut self, follow_up: &Task, case: Option<&Case>, offers: &TaskOffers) -> Self {
         if offers.is_own(follow_up)
             && follow_up.status == FollowUpState::Open
             && Step::of(follow_up) != Some(Step::Approve)
@@ -163,18 +156,13 @@ impl FollowUpView {
 
     /// A follow-up in a list, with its names and the caller's operations.
     #[must_use]
-    pub fn listed(
-        follow_up: &FollowUp,
-        today: NaiveDate,
-        names: &Names,
-        offers: &TaskOffers,
-    ) -> Self {
+    pub fn listed(follow_up: &Task, today: NaiveDate, names: &Names, offers: &TaskOffers) -> Self {
         let case = follow_up.case_id.and_then(|id| names.case(id));
         Self::new(follow_up, today).naming(follow_up, names).checked(follow_up, case, offers)
     }
 }
 
-fn operations(one: &FollowUp) -> Operations {
+fn operations(one: &Task) -> Operations {
     let can = |wanted| status_after(one, wanted).map(drop);
     let (write, is_approval) = (right_to_change(one), Step::of(one) == Some(Step::Approve));
     // A task that a record has completed accepts a second completion, but does not offer it.
@@ -198,13 +186,4 @@ fn operations(one: &FollowUp) -> Operations {
     .without_if(is_done, COMPLETE)
     .without_if(is_done, "updateFollowUp")
     .without_if(is_done, "escalateFollowUp")
-}
-
-/// The details without the members that only the server reads.
-fn public_details(follow_up: &FollowUp) -> Value {
-    let mut details = OnBehalf::left_out_of(&follow_up.details);
-    if let Some(members) = details.as_object_mut() {
-        Marks::remove_from(members);
-    }
-    details
 }

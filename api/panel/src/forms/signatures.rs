@@ -7,7 +7,7 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 
-use crate::posts::record::OnBehalf;
+use crate::posts::record::check_posts;
 use crate::posts::service::Posts;
 
 /// Each post with the field for its signature.
@@ -50,7 +50,7 @@ pub(super) async fn check_signatures(
     for (post, field) in fields() {
         if after.get(&field).is_some_and(|it| !it.is_null() && before.get(&field) != Some(it)) {
             let note = Posts::of(context, context.services.today()).await?.on_behalf(&post, case);
-            OnBehalf::check(note.as_slice(), &format!("/content/{field}"))?;
+            check_posts(note.as_slice(), &format!("/content/{field}"))?;
         }
     }
     Ok(())

@@ -14,7 +14,7 @@ use crate::bookings::views_forms::recommendation;
 use crate::decisions::outcomes::outcomes_of;
 use crate::decisions::record::{DecisionKind, REVIEW, on_behalf_of};
 use crate::decisions::service::Decided;
-use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::record::{FollowUpState, Task};
 use crate::offers::forms::outcomes_for_caller;
 use crate::offers::schemas::add_field;
 
@@ -51,7 +51,7 @@ pub(super) async fn outcomes(
                 add_facts(
                     &mut outcome.schema,
                     policy,
-                    &decided.decision.details().facts.unwrap_or_default(),
+                    &decided.decision.details.facts.clone().unwrap_or_default(),
                 );
             }
         }
@@ -92,21 +92,19 @@ fn add_facts(form: &mut Value, policy: &Policy, sent: &Map<String, Value>) {
 
 /// The body with which the decision would be recorded again. The policy's own tasks are not in it.
 pub(super) fn recorded(item: &Item, Decided { decision, follow_ups, .. }: &Decided) -> Value {
-    // A rule can also mark its action as the panel's. Only one from the form has a description, which may be null.
-    let is_typed = |it: &&FollowUp| {
-        it.details().set_by_panel == Some(true)
-            && it.details.get("description").is_some()
+    let is_typed = |it: &&Task| {
+        it.details.is_typed_at_panel()
             && it.code != *REVIEW
             && it.status != FollowUpState::Cancelled
     };
-    let action = |it: &FollowUp| {
-        let details = it.details();
+    let action = |it: &Task| {
+        let details = &it.details;
         json!({
-            "continuesId": it.id, "action": it.code, "description": details.description.flatten(),
-            "responsibleRole": it.responsible_role, "assignedTo": details.assigned_to.flatten(), "dueOn": it.due_on,
+            "continuesId": it.id, "action": it.code, "description": details.description,
+            "responsibleRole": it.responsible_role, "assignedTo": details.assigned_to, "dueOn": it.due_on,
         })
     };
-    let (details, judged) = (decision.details(), &decision.facts);
+    let (details, judged) = (&decision.details, &decision.facts);
     let was_sent = |name: &str| judged.get(permanence_core::code::camel(name)).cloned();
     let consensus = decision.consensus.map(|agreed| if agreed { "reached" } else { "not_reached" });
     let mut body = json!({
@@ -115,10 +113,10 @@ pub(super) fn recorded(item: &Item, Decided { decision, follow_ups, .. }: &Decid
         "chairDecision": was_sent(fact::CHAIR_DECISION), "decidedBy": was_sent(fact::DECIDED_BY),
         "decidedOn": Some(decision.decided_on).filter(|on| *on != item.sitting.held_on),
         "actions": follow_ups.iter().filter(is_typed).map(action).collect_vec(),
-        "onBehalfOf": on_behalf_of(decision), "reviewOn": details.review_on.flatten(),
+        "onBehalfOf": on_behalf_of(decision), "reviewOn": details.review_on,
     });
     remove_nulls(&mut body);
-    if let (Value::Object(members), Some(facts)) = (&mut body, details.facts) {
+    if let (Value::Object(members), Some(facts)) = (&mut body, details.facts.clone()) {
         members.insert("facts".to_owned(), facts.into());
     }
     body

@@ -20,7 +20,8 @@ use crate::bookings::record::Booking;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
 use crate::minutes::service::Shown;
-use crate::posts::record::OnBehalf;
+use crate::posts::record::check_posts;
+use crate::posts::record::on_behalf_sentence;
 use crate::posts::service::Posts;
 use crate::sittings::page::date_text;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -150,8 +151,11 @@ pub(crate) async fn add_to_minutes(
         }
         let written = given.iter().filter_map(|one| {
             let (by, on) = (label(policy, one.given_by.as_str()), date_text(one.given_on));
-            let note =
-                one.details.on_behalf.as_ref().map(|it| format!("\n{}", it.sentence(policy)));
+            let note = one
+                .details
+                .on_behalf
+                .as_ref()
+                .map(|it| format!("\n{}", on_behalf_sentence(policy, it, None)));
             let text = one.advice.as_ref()?;
             Some(format!("Legal advice ({by}, {on}): {text}{}", note.unwrap_or_default()))
         });
@@ -181,7 +185,7 @@ async fn plan(
     }
     let on_behalf =
         Posts::of(context, given_on).await?.on_behalf(&new.given_by, Some(&item.child.case));
-    OnBehalf::check(on_behalf.as_slice(), "/givenBy")?;
+    check_posts(on_behalf.as_slice(), "/givenBy")?;
     let advice = LegalAdvice {
         id: LegalAdviceId::generate(),
         case_id: item.booking.case_id,

@@ -28,8 +28,7 @@ use crate::follow_ups::corrections::due_after;
 use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::engine::add_in_txn;
 use crate::follow_ups::judgement::{Known, known, load, only_about};
-use crate::follow_ups::marks::Marks;
-use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, joined};
+use crate::follow_ups::record::{FollowUpKind, Task, joined};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::siblings::complete_twin_in_txn;
 
@@ -50,14 +49,14 @@ pub async fn draft(
     id: FollowUpId,
     admits: Admits,
     draft: LetterDraft,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     let kept = drafted(context, &letter, draft).await?;
     let work = context.work();
     work.write(async move |unit| {
         let mut letter = load_in_txn(unit, id, &admits).await?;
         apply_move(&mut letter, FollowUpMove::Edit)?;
-        letter.set_details(|details| details.draft = Some(kept));
+        letter.details.draft = Some(kept);
         store_change_in_txn(unit, letter, None).await
     })
     .await
@@ -65,7 +64,7 @@ pub async fn draft(
 
 async fn drafted(
     context: &CouncilContext,
-    letter: &FollowUp,
+    letter: &Task,
     draft: LetterDraft,
 ) -> Result<DraftedLetter, ServiceError> {
     let missing = ask(context, letter, &draft.facts).await?.map(|(_, missing)| missing);
@@ -90,14 +89,14 @@ pub(crate) async fn issue(
     admits: Admits,
     (mut done, sent_to): (Completion, Vec<Code>),
     mut draft: Option<LetterDraft>,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<Task, ServiceError> {
     let mut letter = load(context, (FollowUpKind::Letter, id)).await?;
     done.sent_to(context, &sent_to)?;
     let mut done = done.for_post(context, &letter).await?;
     let mut theirs = None;
-    if draft.is_none() && letter.details().draft.is_none() {
+    if draft.is_none() && letter.details.draft.is_none() {
         let siblings = text::siblings(context, &letter).await?;
-        theirs = siblings.iter().find_map(|it| it.follow_up.details().draft);
+        theirs = siblings.iter().find_map(|it| it.follow_up.details.draft.clone());
         draft = theirs
             .clone()
             .map(for_sibling)
@@ -105,12 +104,12 @@ pub(crate) async fn issue(
     }
     if let Some(draft) = draft {
         let kept = drafted(context, &letter, draft).await?;
-        done.details.extend(FollowUpDetails::members(|details| details.draft = Some(kept)));
-        letter.add_details(done.details.clone());
+        done.details.draft = Some(kept);
+        letter.details.replace_with(&done.details);
     }
     // The letter that goes out has what was typed for the sibling.
     let whole = with_draft(&letter, theirs);
-    let facts = whole.details().draft.unwrap_or_default().facts;
+    let facts = whole.details.draft.clone().unwrap_or_default().facts;
     if let Some((answer, lacking)) = ask(context, &letter, &facts).await? {
         refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
     }
@@ -119,15 +118,15 @@ pub(crate) async fn issue(
     let (joint, twins) = for_siblings(context, &whole).await?;
     work.write(async move |unit| {
         let mut letter = load_in_txn(unit, id, &admits).await?;
-        let sent_to = joined(letter.details().sent_to.unwrap_or_default(), &sent_to);
+        let sent_to = joined(letter.details.sent_to.clone().unwrap_or_default(), &sent_to);
         let [lacking, without_copy] = [Output::Addressees, Output::Copies].map(|output| {
             let mut roles = roles_in(&letter.details, output);
             roles.retain(|role| !sent_to.iter().any(|to| is_same_post(to.as_str(), role.as_str())));
             roles
         });
         let (mut done, on) = (done.clone(), done.on.unwrap_or(today));
-        done.details.extend(FollowUpDetails::members(|it| it.sent_to = Some(sent_to.clone())));
-        done.details.insert(Output::MissingRecipients.name().to_owned(), json!(lacking));
+        done.details.sent_to = Some(sent_to.clone());
+        done.details.other.insert(Output::MissingRecipients.name().to_owned(), json!(lacking));
         if !lacking.is_empty() && on <= today {
             return done.store_partial_in_txn(unit, letter).await;
         }
@@ -147,15 +146,15 @@ pub(crate) async fn issue(
 /// The task to send the copies of an issued letter to these roles.
 fn copies_to(roles: &[Code], today: NaiveDate) -> Option<Draft> {
     let mut draft = Draft::own(SEND_COPIES, PANEL_ADMINISTRATOR, due_after(today))?;
-    draft.details.insert("recipients".to_owned(), json!(roles));
+    draft.details.recipients = Some(roles.to_vec());
     (!roles.is_empty()).then_some(draft)
 }
 
 /// The digest of a letter that is about siblings too, and their letters, each with the text for that child's file.
 async fn for_siblings(
     context: &CouncilContext,
-    letter: &FollowUp,
-) -> Result<(Option<String>, Vec<(FollowUp, Document)>), ServiceError> {
+    letter: &Task,
+) -> Result<(Option<String>, Vec<(Task, Document)>), ServiceError> {
     let (siblings, today) = (text::siblings(context, letter).await?, context.services.today());
     if siblings.is_empty() {
         return Ok((None, Vec::new()));
@@ -163,14 +162,14 @@ async fn for_siblings(
     let joint = text::letter(context, letter, &siblings, today).await?;
     let mut copies = Vec::new();
     for twin in siblings.into_iter().map(|it| it.follow_up) {
-        let mut own = FollowUp { details: letter.details.clone(), ..twin.clone() };
-        if let Some(draft) = letter.details().draft {
+        let mut own = Task { details: letter.details.clone(), ..twin.clone() };
+        if let Some(draft) = letter.details.draft.clone() {
             let text = draft.text.clone();
             let mut draft = for_sibling(draft);
-            if twin.details().draft.is_some_and(|it| it.text == text) {
+            if twin.details.draft.as_ref().is_some_and(|it| it.text == text) {
                 draft.text = text;
             }
-            own.set_details(|details| details.draft = Some(draft));
+            own.details.draft = Some(draft);
         }
         copies.push((twin, text::letter(context, &own, &[], today).await?));
     }
@@ -178,9 +177,9 @@ async fn for_siblings(
 }
 
 /// A copy of a letter with another draft, if there is one.
-pub(super) fn with_draft(letter: &FollowUp, draft: Option<DraftedLetter>) -> FollowUp {
+pub(super) fn with_draft(letter: &Task, draft: Option<DraftedLetter>) -> Task {
     let mut copy = letter.clone();
-    copy.set_details(|details| details.draft = draft);
+    copy.details.draft = draft.or(copy.details.draft);
     copy
 }
 
@@ -194,7 +193,7 @@ fn for_sibling(mut draft: DraftedLetter) -> DraftedLetter {
 /// Stores the text for a child's file, and notes its digest and that of a `joint` letter.
 async fn keep_text_in_txn(
     unit: &mut Unit<'_>,
-    letter: &mut FollowUp,
+    letter: &mut Task,
     content: Document,
     joint: Option<&str>,
 ) -> Result<(), ServiceError> {
@@ -205,10 +204,9 @@ async fn keep_text_in_txn(
         issued_at: unit.now,
     };
     let digest = issued.digest().map_err(StoreError::from)?;
-
-    letter.add_details(Marks::members(|it| {
-        (it.issued_sha256, it.joint_sha256) = (Some(digest), joint.map(str::to_owned))
-    }));
+    let marks = &mut letter.details.marks;
+    marks.issued_sha256 = Some(digest);
+    marks.joint_sha256 = joint.map(str::to_owned).or(marks.joint_sha256.take());
     Ok(issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?)
 }
 
@@ -216,7 +214,7 @@ async fn keep_text_in_txn(
 /// Returns `None` if the letter does not belong to a decision.
 async fn ask(
     context: &CouncilContext,
-    letter: &FollowUp,
+    letter: &Task,
     facts: &Map<String, Value>,
 ) -> Result<Option<(Answer, Vec<Value>)>, ServiceError> {
     let Some(Known { decision, facts: asked, .. }) = known(context, letter).await? else {

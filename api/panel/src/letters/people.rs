@@ -23,7 +23,7 @@ use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::decisions::record::{Decision, on_behalf_of};
 use crate::follow_ups::distribution::roles_in;
-use crate::follow_ups::record::FollowUpKind;
+use crate::follow_ups::record::{FollowUpKind, TaskDetails};
 use crate::follow_ups::service::Draft;
 use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
@@ -44,7 +44,7 @@ impl People {
         context: &CouncilContext,
         decision: &Decision,
         code: &Code,
-        details: &Value,
+        details: &TaskDetails,
     ) -> Result<Self, ServiceError> {
         let (policy, today) = (context.policy(decision.decided_on)?, context.services.today());
         let all = CaseScope::all();
@@ -122,7 +122,7 @@ impl People {
             (case.given_name.is_some() || case.family_name.is_some()).then(|| case.full_name());
         people.chair = people.chair.take().or_else(|| chair_who_decided(decision));
         people.fill_gaps(&facts);
-        people.state(&decision.details().facts.unwrap_or_default());
+        people.state(&decision.details.facts.clone().unwrap_or_default());
         Ok(people)
     }
 
@@ -194,9 +194,10 @@ pub(crate) async fn without_known_names(
         if draft.kind != FollowUpKind::Letter {
             continue;
         }
-        let details = Value::Object(draft.details.clone());
-        let known = People::load(context, decision, &draft.code, &details).await?.facts();
-        if let Some(Value::Array(missing)) = draft.details.get_mut(Output::MissingContent.name()) {
+        let known = People::load(context, decision, &draft.code, &draft.details).await?.facts();
+        if let Some(Value::Array(missing)) =
+            draft.details.other.get_mut(Output::MissingContent.name())
+        {
             missing.retain(|name| !name.as_str().is_some_and(|it| known.contains_key(&camel(it))));
         }
     }
@@ -216,7 +217,7 @@ pub(super) fn with_printable_names(facts: &Map<String, Value>) -> Map<String, Va
 
 /// The person for whom a decision was recorded, or the chair who recorded it.
 fn chair_who_decided(decision: &Decision) -> Option<String> {
-    let recorder = decision.details().recorded_by;
+    let recorder = decision.details.recorded_by.clone();
     let chair = recorder.filter(|it| it.role.as_deref() == Some(PANEL_CHAIR));
     on_behalf_of(decision).or_else(|| chair?.name)
 }

@@ -16,8 +16,7 @@ use super::store::{
 use super::text;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::judgement::load;
-use crate::follow_ups::marks::Marks;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::siblings::was_done_with_sibling;
 use crate::sittings::page::date_text;
 
@@ -122,7 +121,7 @@ pub(crate) async fn page(
 /// if its digest proves that it is what was issued.
 async fn as_written(
     context: &CouncilContext,
-    letter: &FollowUp,
+    letter: &Task,
 ) -> Result<(Vec<CaseId>, Document), ServiceError> {
     let (own, siblings) = (Vec::from_iter(letter.case_id), text::siblings(context, letter).await?);
     let all = siblings.iter().map(|it| it.case.id).chain(letter.case_id).collect();
@@ -140,16 +139,16 @@ async fn as_written(
     };
     // The letter that went out can have what was typed for any of the children.
     let typed_for = [lead].into_iter().chain(others.iter().map(|it| &it.follow_up));
-    for draft in typed_for.map(|it| it.details().draft).filter(|_| !others.is_empty()) {
+    for draft in typed_for.map(|it| it.details.draft.clone()).filter(|_| !others.is_empty()) {
         let lead = with_draft(lead, draft);
         if let Ok(joint) = text::letter(context, &lead, &others, local_day(issued.issued_at)).await
-            && digest_of(&joint).ok() == Marks::of(letter).joint_sha256
+            && digest_of(&joint).ok() == letter.details.marks.joint_sha256
         {
             return Ok((all, joint));
         }
     }
     let mut page = issued.content;
-    if Marks::of(letter).joint_sha256.is_some() {
+    if letter.details.marks.joint_sha256.is_some() {
         let note = "Extract for this child's file. The letter that was sent was about a brother or sister too.";
         page.blocks.insert(0, Block::Paragraph(Text::bold(note)));
     }

@@ -18,8 +18,7 @@ use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
-use crate::follow_ups::marks::Marks;
-use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::record::{FollowUpState, Task};
 use crate::follow_ups::siblings::{Twin, twins};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
@@ -80,14 +79,14 @@ impl About {
 /// The siblings whom a letter is about too: those whose letters are open like it, or were issued with it.
 pub(crate) async fn siblings(
     context: &CouncilContext,
-    letter: &FollowUp,
+    letter: &Task,
 ) -> Result<Vec<Twin>, ServiceError> {
     let read = async |conn: &mut Conn| twins(conn, &context.caller, letter).await;
     let mut twins = context.services.store.read(read).await?;
-    let joint = Marks::of(letter).joint_sha256;
+    let joint = &letter.details.marks.joint_sha256;
     twins.retain(|Twin { follow_up: it, .. }| match letter.status {
         FollowUpState::Open => it.status == FollowUpState::Open,
-        _ => joint.is_some() && Marks::of(it).joint_sha256 == joint,
+        _ => joint.is_some() && it.details.marks.joint_sha256 == *joint,
     });
     Ok(twins)
 }
@@ -98,7 +97,7 @@ pub(crate) async fn siblings(
 /// [`ServiceError::Conflict`] if the council's template does not fit this letter, or any store error.
 pub(crate) async fn letter(
     context: &CouncilContext,
-    letter: &FollowUp,
+    letter: &Task,
     siblings: &[Twin],
     today: NaiveDate,
 ) -> Result<Document, ServiceError> {
@@ -142,7 +141,7 @@ pub(super) fn error_text(error: &TemplateError) -> String {
     }
 }
 
-async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, ServiceError> {
+async fn about(context: &CouncilContext, letter: &Task) -> Result<About, ServiceError> {
     let (id, case_id, code) = (letter.decision_id, letter.case_id, letter.code.clone());
     let work = context.work();
     work.list(async move |conn, caller| {
@@ -163,7 +162,7 @@ async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, Ser
             Some(id) => case_get(conn, council, &CaseScope::all(), id).await?,
             None => None,
         };
-        let asked = decision.as_ref().and_then(|decision| decision.details().request_type);
+        let asked = decision.as_ref().and_then(|decision| decision.details.request_type.clone());
         let template = letter_template_get(conn, council, &code).await?;
         let request_type = booking.map(|booking| booking.request_type.clone()).or(asked);
         Ok::<_, StoreError>(About { decision, case, sitting, request_type, template })
@@ -174,12 +173,12 @@ async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, Ser
 fn values(
     context: &CouncilContext,
     policy: &Policy,
-    (letter, today): (&FollowUp, NaiveDate),
+    (letter, today): (&Task, NaiveDate),
     about: &About,
     mut people: People,
 ) -> Value {
     let text = |code: &str| label(policy, code);
-    let draft = letter.details().draft.unwrap_or_default();
+    let draft = letter.details.draft.clone().unwrap_or_default();
     let mut facts = no_facts(policy);
     people.state(&draft.facts);
     facts.extend(people.facts());
@@ -214,7 +213,7 @@ fn values(
             "rationale": decision.map(|decision| decision.rationale.clone()),
             "conditions": decision.map(|it| it.conditions.clone()).unwrap_or_default(),
             "timescale": timescale.as_deref().and_then(in_words).or(timescale),
-            "reviewOn": decision.and_then(|decision| decision.details().review_on),
+            "reviewOn": decision.and_then(|decision| decision.details.review_on),
             "chair": chair,
             "chairName": people.chair,
             "chairPost": post,

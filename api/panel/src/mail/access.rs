@@ -12,7 +12,7 @@ use super::news::{FRESH, News, Topic};
 use super::recipients::{Place, Recipient};
 use super::state::State;
 use crate::follow_ups::instruction::instruction;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, OVERSEE_CHILD};
+use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, OVERSEE_CHILD, Task};
 use crate::follow_ups::store::follow_up_list;
 
 /// The tasks that have lately become overdue.
@@ -20,7 +20,7 @@ pub(super) async fn load(
     conn: &mut Conn,
     council: &CouncilCode,
     today: NaiveDate,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let code = [GIVE_ACCESS, OVERSEE_CHILD].into_iter().filter_map(|it| Code::new(it).ok());
     let late = FollowUpFilter {
         code: code.collect(),
@@ -33,7 +33,7 @@ pub(super) async fn load(
     Ok(found)
 }
 
-pub(super) fn news<'a>(state: &'a State<'_>, task: &FollowUp) -> Vec<News<'a>> {
+pub(super) fn news<'a>(state: &'a State<'_>, task: &Task) -> Vec<News<'a>> {
     let guard = task.case_id.and_then(|id| state.file.guards.get(&id));
     let is_excluded = |person: &Recipient| {
         guard.is_some_and(|it| it.current().any(|it| it.excluded && it.person == person.key))

@@ -32,7 +32,7 @@ impl Tasks {
         let list = context.work().list(async move |conn, caller| {
             actions_with_code(conn, &caller.council, CORRECT_ADDRESS).await
         });
-        let all = list.await?.into_iter().map(Task::from).collect();
+        let all = list.await?.into_iter().collect();
         Ok(Self { all, today: context.services.today() })
     }
 
@@ -45,8 +45,8 @@ impl Tasks {
                 && task.changed_on().checked_add_days(A_WEEK) > Some(self.today)
         };
         let blocks = |task: &Task| {
-            person_of(task) == Some(&to.key)
-                && task.details.get(REFUSED).and_then(Value::as_str) == to.email.as_deref()
+            person_of(task).as_ref() == Some(&to.key)
+                && task.details.other.get(REFUSED).and_then(Value::as_str) == to.email.as_deref()
                 && (task.is_open() || is_put_off(task))
         };
         to.email.is_some() && !self.all.iter().any(blocks)
@@ -62,7 +62,7 @@ impl Tasks {
         let wanted: Vec<Wanted> =
             each.filter_map(|to| self.wanted(to, state.lacks_reference(to))).collect();
         let mut plan = engine::plan(self.all.iter().cloned(), state.context.services.now());
-        plan.want(&wanted, |task| match state.person(person_of(task)) {
+        plan.want(&wanted, |task| match state.person(person_of(task).as_ref()) {
             Some(to) => self
                 .can_reach(to)
                 .then(|| Verdict::Complete { on: self.today, by: SERVER.to_owned() }),
@@ -117,14 +117,14 @@ impl Tasks {
         let mut draft = draft.saying(description).done_by(operation);
         let more =
             [(RECIPIENT, json!(to.key)), ("personId", json!(to.id)), (REFUSED, json!(to.email))];
-        draft.details.extend(more.map(|(name, value)| (name.to_owned(), value)));
+        draft.details.other.extend(more.map(|(name, value)| (name.to_owned(), value)));
         let mut task = draft.wanted(Origin::default()).returning(Returns::AfterAWeek);
         task.ended_by = Some(Closer::Server);
         Some(task)
     }
 }
 
-fn person_of(task: &Task) -> Option<&String> {
+fn person_of(task: &Task) -> Option<String> {
     match task.cause() {
         Cause::Subject(key) => Some(key),
         _ => None,

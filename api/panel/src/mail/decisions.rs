@@ -21,7 +21,7 @@ pub(super) async fn load(
         DecisionFilter { from: today.checked_sub_days(FRESH), ..DecisionFilter::default() };
     let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
     let mut found = decision_list(conn, council, &CaseScope::all(), &recent, page).await?;
-    found.retain(|it| it.details().recommendation_id.flatten().is_some());
+    found.retain(|it| it.details.recommendation_id.is_some());
     Ok(found)
 }
 

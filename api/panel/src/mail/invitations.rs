@@ -21,7 +21,7 @@ use super::{Invitation, Sender, text};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::calendars::entries::of_sitting;
 use crate::calendars::entry::{Entry, invitation};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 
 /// Members are invited this long before a sitting, so that a year's sittings do not arrive at once.
 const NOTICE_FOR_MEMBERS: Days = Days::new(28);
@@ -168,9 +168,9 @@ fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
 }
 
 /// If a follow-up invites for this item: whether its people are to get a calendar entry that they do not have yet.
-fn invites(one: &FollowUp, day: &Day, booking: &Booking) -> Option<bool> {
+fn invites(one: &Task, day: &Day, booking: &Booking) -> Option<bool> {
     if one.kind == FollowUpKind::Action && one.code == *INVITE_TO_PANEL {
-        let details = one.details();
+        let details = &one.details;
         let is_about_it = details.occasion_on?.checked_add_days(INVITED_FOR)? >= booking.booked_on;
         return (is_about_it && details.cancelled_by.is_none()).then_some(true);
     }

@@ -23,7 +23,7 @@ use crate::bookings::terms;
 use crate::follow_ups::instruction::instruction;
 use crate::follow_ups::minutes_steps::{Progress, Step};
 use crate::follow_ups::of_council::is_of_council;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, OVERDUE, REMINDER};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, OVERDUE, REMINDER, Task};
 use crate::minutes::record::{Minutes, MinutesStatus};
 
 /// A policy's notice that invites to a sitting.
@@ -66,16 +66,16 @@ pub(super) enum Topic {
     /// A recommendation of this sitting has been decided on.
     Decided(SittingId),
     CaseToPresent(FollowUpId),
-    Escalated(Task),
-    Overdue(Task),
-    Reminder(Task),
+    Escalated(DueTask),
+    Overdue(DueTask),
+    Reminder(DueTask),
     Notice(String, FollowUpId),
     /// A task without a date, by the day on which it arose and its label.
     Undated(NaiveDate, String),
 }
 
 /// A task by its due date and its label.
-pub(super) type Task = (Option<NaiveDate>, String);
+pub(super) type DueTask = (Option<NaiveDate>, String);
 
 #[derive(Clone)]
 pub(super) struct News<'a> {
@@ -85,7 +85,7 @@ pub(super) struct News<'a> {
     pub(super) topic: Topic,
     pub(super) day: Option<&'a Day>,
     /// The follow-up that is complete once all its recipients have this.
-    pub(super) completes: Option<&'a FollowUp>,
+    pub(super) completes: Option<&'a Task>,
     /// The change to the person's calendar entry, or to their items.
     pub(super) offer: Option<Offer>,
     /// It asks for the papers of this booking.
@@ -126,17 +126,17 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
 }
 
 /// The roles to which a follow-up goes.
-pub(super) fn roles_of(one: &FollowUp) -> Vec<&str> {
+pub(super) fn roles_of(one: &Task) -> Vec<&str> {
     if one.kind == FollowUpKind::Notice {
         return one.responsible_role.iter().map(|role| role.as_str()).collect();
     }
-    let listed = one.details.get("to").and_then(|to| to.as_array()).into_iter().flatten();
+    let listed = one.details.other.get("to").and_then(|to| to.as_array()).into_iter().flatten();
     listed.filter_map(|role| role.as_str()).collect()
 }
 
 /// `None` if it does not matter today.
-fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<'a>>> {
-    let (details, day) = (one.details(), state.day(one.sitting_id));
+fn of_follow_up<'a>(state: &'a State<'_>, one: &'a Task) -> Option<Vec<News<'a>>> {
+    let (details, day) = (&one.details, state.day(one.sitting_id));
     let booking = day.and_then(|day| day.booking(one.booking_id));
     let place = Place { case: one.case_id, day, booking };
     let by_role: Vec<Vec<&Recipient>> =
@@ -155,7 +155,7 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
     } else if let Some(id) = details.follow_up_id {
         let task = state.chased(id)?;
         // Assignment can change after the notice was created.
-        let assignee = if one.code == *OVERDUE || one.code == *REMINDER { &**task } else { one };
+        let assignee = if one.code == *OVERDUE || one.code == *REMINDER { task } else { one };
         people = in_charge(state, assignee, place);
         (vec![about_task(state, one, task)?], None, Some(one))
     } else if one.booking_id.is_some() && one.decision_id.is_none() {
@@ -182,7 +182,7 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
     Some(all)
 }
 
-fn of_undated<'a>(state: &'a State<'_>, task: &FollowUp) -> Vec<News<'a>> {
+fn of_undated<'a>(state: &'a State<'_>, task: &Task) -> Vec<News<'a>> {
     let day = state.day(task.sitting_id);
     let booking = day.and_then(|day| day.booking(task.booking_id));
     let owners = in_charge(state, task, Place { case: task.case_id, day, booking });
@@ -194,7 +194,7 @@ fn of_undated<'a>(state: &'a State<'_>, task: &FollowUp) -> Vec<News<'a>> {
 /// The people in a role who may read a task.
 fn readers<'a>(
     state: &'a State<'_>,
-    one: &FollowUp,
+    one: &Task,
     role: &str,
     place: Place<'_>,
 ) -> Vec<&'a Recipient> {
@@ -202,7 +202,7 @@ fn readers<'a>(
 }
 
 /// The assignee and their cover, or else the people in the responsible role, or else the administrators.
-fn in_charge<'a>(state: &'a State<'_>, one: &FollowUp, place: Place<'_>) -> Vec<&'a Recipient> {
+fn in_charge<'a>(state: &'a State<'_>, one: &Task, place: Place<'_>) -> Vec<&'a Recipient> {
     let assignees = state.assignees(one, place);
     if !assignees.is_empty() {
         return assignees;
@@ -216,8 +216,8 @@ fn in_charge<'a>(state: &'a State<'_>, one: &FollowUp, place: Place<'_>) -> Vec<
 }
 
 /// What a message calls a task. A user can type the code of an action that the panel sets.
-fn name_of(state: &State<'_>, task: &FollowUp) -> String {
-    match task.details().set_by_panel {
+fn name_of(state: &State<'_>, task: &Task) -> String {
+    match task.details.set_by_panel {
         Some(true) => "An action that the panel set".to_owned(),
         _ if task.code == *OTHER_ACTION => {
             "An action that is described in your task list".to_owned()
@@ -226,7 +226,7 @@ fn name_of(state: &State<'_>, task: &FollowUp) -> String {
     }
 }
 
-fn about_task(state: &State<'_>, notice: &FollowUp, task: &FollowUp) -> Option<Topic> {
+fn about_task(state: &State<'_>, notice: &Task, task: &Task) -> Option<Topic> {
     let name = name_of(state, task);
     let is_late = task.due_on.is_some_and(|day| day < state.today);
     match notice.code.as_str() {
@@ -238,7 +238,7 @@ fn about_task(state: &State<'_>, notice: &FollowUp, task: &FollowUp) -> Option<T
     }
 }
 
-fn about_item(state: &State<'_>, notice: &FollowUp, day: &Day) -> Option<Vec<Topic>> {
+fn about_item(state: &State<'_>, notice: &Task, day: &Day) -> Option<Vec<Topic>> {
     let status = day.booking(notice.booking_id).map(|booking| booking.status);
     Some(match notice.code.as_str() {
         task::SITTING_CANCELLED => vec![Topic::Cancelled],
@@ -315,14 +315,14 @@ fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
 
 /// The roles that had a notice about a removal learn that the case is on the list again.
 fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
-    let was_sent = |one: &&FollowUp| {
+    let was_sent = |one: &&Task| {
         one.status == FollowUpState::Completed
             && one.sitting_id == Some(day.sitting.id)
             && one.is_about_removal()
     };
     let mut all = Vec::new();
     let cases = distinct(day.bookings.iter().map(|it| it.case_id));
-    let of_cases = cases.into_iter().flat_map(|id| state.file.tasks(id)).map(|it| &**it);
+    let of_cases = cases.into_iter().flat_map(|id| state.file.tasks(id));
     for one in of_cases.filter(was_sent) {
         let Some(booking) = day.booking(one.booking_id).filter(|it| it.is_listed()) else {
             continue;
@@ -348,8 +348,7 @@ fn of_minutes<'a>(
     // The message is what sends a draft to the chair, unless a user has taken it back.
     let completes = progress
         .task(Step::Write)
-        .filter(|it| it.status == FollowUpState::Open && it.details().reopened_on.is_none())
-        .map(|it| &**it);
+        .filter(|it| it.status == FollowUpState::Open && it.details.reopened_on.is_none());
     let sent_to: Vec<&str> = minutes.details.sent_to.iter().map(|role| role.as_str()).collect();
     let (name, topic, roles) = match minutes.status {
         _ if changed_on.checked_add_days(FRESH) < Some(state.today) => return Vec::new(),

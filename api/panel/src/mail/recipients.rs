@@ -13,7 +13,7 @@ use permanence_store::ids::{AnyId, CaseId, PersonId};
 use super::state::{Day, State};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::{Person, PersonKind};
@@ -105,7 +105,7 @@ impl State<'_> {
             && guard.is_none_or(|it| it.admits(&person.key, Ways::ALL))
     }
 
-    pub(super) fn may_read(&self, person: &Recipient, task: &FollowUp) -> bool {
+    pub(super) fn may_read(&self, person: &Recipient, task: &Task) -> bool {
         self.may_read_record(person, task.case_id, task.id.untyped())
     }
 
@@ -193,7 +193,7 @@ impl State<'_> {
     }
 
     /// The assignee of a task, and the colleague who covers for them, if they may read it.
-    pub(super) fn assignees(&self, task: &FollowUp, place: Place<'_>) -> Vec<&Recipient> {
+    pub(super) fn assignees(&self, task: &Task, place: Place<'_>) -> Vec<&Recipient> {
         let assignee = self.people.iter().find(|it| it.id.is_some() && it.id == task.assignee_id);
         let chair = Chair::default();
         let cover = assignee.and_then(|it| cover_for(&it.key, self.setting(place, &chair)));

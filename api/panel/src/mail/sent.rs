@@ -18,7 +18,7 @@ use super::recipients::Recipient;
 use super::store::job_run_details;
 use super::{Message, ignoring_collision};
 use crate::follow_ups::completion::Completion;
-use crate::follow_ups::record::{FollowUpDetails, FollowUpState, JobRun};
+use crate::follow_ups::record::{FollowUpState, JobRun, TaskDetails};
 use crate::follow_ups::store::{NO_DAY, follow_up_get};
 use crate::follow_ups::store_job_runs::job_run_claim_in_txn;
 
@@ -139,7 +139,7 @@ impl Reach {
         let done = Completion {
             on: None,
             note: Some("Sent by email.".to_owned()),
-            details: FollowUpDetails::members(|details| details.sent_to = Some(roles)),
+            details: TaskDetails { sent_to: Some(roles), ..TaskDetails::default() },
         };
         done.store_in_txn(unit, one, today).await.map(drop)
     }

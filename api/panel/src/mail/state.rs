@@ -17,7 +17,7 @@ use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
 use crate::follow_ups::minutes_steps::Progress;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
+use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
 use crate::follow_ups::store::{follow_up_get, follow_up_list};
 use crate::minutes::record::Minutes;
 use crate::minutes::store::minutes_get;
@@ -75,9 +75,9 @@ pub(super) struct State<'a> {
     /// The tasks that those notices are about.
     pub(super) chased: Vec<Task>,
     /// The tasks without a date that are to be mentioned.
-    pub(super) undated: Vec<FollowUp>,
+    pub(super) undated: Vec<Task>,
     /// The overdue tasks to give access to a case.
-    pub(super) about_access: Vec<FollowUp>,
+    pub(super) about_access: Vec<Task>,
     /// The recent decisions on recommendations.
     pub(super) decided: Vec<Decision>,
     /// Without those who have left.
@@ -94,7 +94,7 @@ impl<'a> State<'a> {
         let mut cases: Vec<CaseId> = undated.iter().filter_map(|it| it.case_id).collect();
         let read = work.list(async move |conn, caller| {
             let (to_send, chased) = notices(conn, &caller.council).await?;
-            let tasks = undated.iter().chain(chased.iter().map(|it| &**it));
+            let tasks = undated.iter().chain(&chased);
             let of_tasks: Vec<SittingId> = tasks.filter_map(|it| it.sitting_id).collect();
             let (file, days) = days(conn, &caller.council, london::local(now), &of_tasks).await?;
             let about_access = access::load(conn, &caller.council, today).await?;
@@ -153,10 +153,10 @@ async fn notices(
     let (all, mut to_send, mut chased) = (CaseScope::all(), Vec::<Task>::new(), Vec::new());
     for (kind, filter) in [(FollowUpKind::Notice, open), (FollowUpKind::Action, invitations)] {
         let found = follow_up_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?;
-        to_send.extend(found.into_iter().map(Task::from));
+        to_send.extend(found.into_iter());
     }
-    for id in distinct(to_send.iter().filter_map(|notice| notice.details().follow_up_id)) {
-        chased.extend(follow_up_get(conn, council, id).await?.map(Task::from));
+    for id in distinct(to_send.iter().filter_map(|notice| notice.details.follow_up_id)) {
+        chased.extend(follow_up_get(conn, council, id).await?);
     }
     Ok((to_send, chased))
 }

@@ -5,7 +5,7 @@ use chrono::{NaiveDate, NaiveTime};
 use permanence_service::CouncilContext;
 
 use super::Sender;
-use super::news::{News, Task, Topic};
+use super::news::{DueTask, News, Topic};
 use super::state::Day;
 use crate::calendars::entries::text as label;
 use crate::sittings::page::day_text;
@@ -216,7 +216,7 @@ fn sentence(topic: &Topic, today: NaiveDate) -> String {
     fixed.to_owned()
 }
 
-fn task(why: &str, (due_on, name): &Task, today: NaiveDate) -> String {
+fn task(why: &str, (due_on, name): &DueTask, today: NaiveDate) -> String {
     match due_on {
         Some(day) if *day < today => format!("{why}: {name}. It was due on {}.", day_text(*day)),
         Some(day) => format!("{why}: {name}. It is due on {}.", day_text(*day)),

@@ -6,8 +6,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::sent::Memory;
 use crate::follow_ups::engine::own_work;
-use crate::follow_ups::marks::Marks;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{
     LetterActions, MinutesOf, letters_once, minutes_once, reviews_once,
@@ -18,7 +17,7 @@ use crate::follow_ups::store::follow_up_list_undated;
 const FOR_OTHER_OWNERS: Days = Days::new(1);
 
 /// The name of the news about a task.
-pub(super) fn about(task: &FollowUp) -> String {
+pub(super) fn about(task: &Task) -> String {
     format!("undated:{}", task.id)
 }
 
@@ -32,9 +31,9 @@ pub(super) async fn load(
     context: &CouncilContext,
     policy: &Policy,
     today: NaiveDate,
-) -> Result<Vec<FollowUp>, ServiceError> {
+) -> Result<Vec<Task>, ServiceError> {
     let mut all = context.read(follow_up_list_undated).await?;
-    all.retain(|it| Marks::of(it).mention_on.is_some_and(|on| on <= today));
+    all.retain(|it| it.details.marks.mention_on.is_some_and(|on| on <= today));
     if all.is_empty() {
         return Ok(all);
     }

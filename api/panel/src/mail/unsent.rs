@@ -72,7 +72,7 @@ fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<Wanted> 
 fn waits(one: &Task) -> bool {
     one.kind == FollowUpKind::Notice
         && one.is_open()
-        && *one.cause() == Cause::Booking
+        && one.cause() == Cause::Booking
         && !one.is_about_removal()
 }
 
@@ -91,7 +91,7 @@ fn wanted(state: &State<'_>, booking: &Booking, role: &str) -> Option<Wanted> {
     );
     let draft = Draft::own(CASE_HIDDEN, PANEL_ADMINISTRATOR, state.today)?;
     let mut draft = draft.saying(description).done_by("grantCaseAccess");
-    draft.details.insert(ROLE.to_owned(), json!(role));
+    draft.details.other.insert(ROLE.to_owned(), json!(role));
     let mut task = draft.wanted(Origin::from(booking));
     task.assignee_id = assignee;
     Some(task)

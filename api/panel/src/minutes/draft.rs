@@ -28,17 +28,16 @@ use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionKind, on_behalf_of};
 use crate::decisions::store::decision_get;
 use crate::due_work::{About, Extent, catch_up};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
-use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
 use crate::sittings::record::{Sitting, chair_role};
 use crate::sittings::service::get as sitting;
 
 /// A decision or recommendation with its follow-ups.
-type Made = (Decision, Vec<FollowUp>);
+type Made = (Decision, Vec<Task>);
 
 /// An item with what the panel decided and recommended on it.
 struct Heard {
@@ -221,12 +220,13 @@ fn item(
     let chair = chair.filter(|(post, _)| !is_away(post));
     let chair =
         chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
-    let sent = heard.decision.as_ref().and_then(|it| it.0.details().facts).unwrap_or_default();
+    let sent =
+        heard.decision.as_ref().and_then(|it| it.0.details.facts.clone()).unwrap_or_default();
     let about = about_in(&sent, &booking.facts);
     let minuted = |one: Made| made(policy, one, chair.as_ref());
     let mut recommendation = heard.recommendation.map(minuted);
     let decision = heard.decision.map(minuted).or_else(|| recommendation.take());
-    let adjourned = booking.noted().adjournments.clone();
+    let adjourned = booking.details.adjournments.clone();
     let here = adjourned.into_iter().rfind(|one| one.sitting_id == booking.sitting_id);
     let typed = known.and_then(|known| known.discussion.clone());
     let deferred = booking.status == BookingStatus::Deferred;
@@ -272,29 +272,28 @@ pub(crate) fn made(
     (decision, follow_ups): Made,
     chair: Option<&MinutesPerson>,
 ) -> MinutesDecision {
-    let is_open = |one: &&FollowUp| {
-        one.kind == FollowUpKind::Action && one.status != FollowUpState::Cancelled
-    };
-    let action = |one: &FollowUp| MinutesAction {
+    let is_open =
+        |one: &&Task| one.kind == FollowUpKind::Action && one.status != FollowUpState::Cancelled;
+    let action = |one: &Task| MinutesAction {
         action: one.code.clone(),
-        description: one.details().description.flatten(),
+        description: one.details.description.clone(),
         responsible_role: one.responsible_role.clone(),
         due_on: one.due_on,
     };
     // The policy takes it as a recommendation, although it was sent as the decision.
     let is_awaited = follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION);
-    let details = decision.details();
-    let mut sent = details.facts.unwrap_or_default();
+    let details = &decision.details;
+    let mut sent = details.facts.clone().unwrap_or_default();
     sent.retain(|_, value| value.as_str() != Some(decision.rationale.as_str()));
     MinutesDecision {
         decision_id: Some(decision.id),
         withdrawn_on: None,
         decided_by: decider(&decision, chair),
         decided_on: Some(decision.decided_on),
-        review_on: details.review_on.flatten(),
+        review_on: details.review_on,
         facts: facts::minuted(policy, sent),
         kind: if is_awaited { DecisionKind::Recommendation } else { decision.kind },
-        on_behalf: OnBehalf::all_in(&decision.details),
+        on_behalf: details.on_behalf.clone(),
         outcome: decision.outcome,
         rationale: decision.rationale,
         conditions: decision.conditions,
@@ -308,11 +307,11 @@ pub(crate) fn made(
 fn decider(decision: &Decision, chair: Option<&MinutesPerson>) -> Option<MinutesPerson> {
     let role = Code::new(decision.decided_by.as_str()).ok()?;
     let chair = chair.filter(|chair| chair.role == role || role == *PANEL_CHAIR);
-    let recorder = decision.details().recorded_by;
+    let recorder = decision.details.recorded_by.clone();
     let holder = recorder.filter(|recorder| recorder.role.as_deref() == Some(role.as_str()));
     let name = on_behalf_of(decision).or_else(|| holder?.name).or_else(|| chair?.name.clone());
     // The note on the page says who was named instead of a holder.
-    let is_misnamed = OnBehalf::all_in(&decision.details).iter().any(|note| note.names_worker);
+    let is_misnamed = decision.details.on_behalf.iter().any(|note| note.names_worker);
     let name = name.filter(|_| !is_misnamed);
     Some(MinutesPerson { role, name, booking_id: None, capacity: None })
 }

@@ -8,7 +8,7 @@ use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 
 use super::service::Shown;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
 use crate::follow_ups::store::follow_up_list;
 
 /// The follow-ups on minutes that the decisions of a sitting have, within the caller's scope.
@@ -18,7 +18,7 @@ pub(super) async fn minutes_follow_ups(
     id: SittingId,
     kind: FollowUpKind,
     status: Vec<FollowUpStanding>,
-) -> Result<Vec<FollowUp>, StoreError> {
+) -> Result<Vec<Task>, StoreError> {
     let filter = FollowUpFilter {
         sitting_id: Some(id),
         code: Code::new(MINUTES).into_iter().collect(),

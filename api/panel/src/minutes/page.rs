@@ -12,6 +12,7 @@ use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
 use crate::attendance::record::Capacity;
 use crate::decisions::record::DecisionKind;
+use crate::posts::record::on_behalf_sentence;
 use crate::sittings::page::{INCOMPLETE, date_text, day_text, in_words, opened};
 use crate::sittings::record::Sitting;
 
@@ -32,7 +33,7 @@ pub(crate) fn minutes(
         document.paragraph(INCOMPLETE);
     }
     if let Some(note) = &shown.minutes.details.on_behalf {
-        document.paragraph(note.sentence(policy));
+        document.paragraph(on_behalf_sentence(policy, note, None));
     }
     let content = &shown.minutes.content;
     if content.is_approved_by_successor {
@@ -229,7 +230,7 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, wh
     }
     for note in &made.on_behalf {
         let holder = made.decided_by.as_ref().filter(|it| it.role == note.post);
-        lines.push(note.sentence_naming(policy, holder.and_then(|it| it.name.as_deref())));
+        lines.push(on_behalf_sentence(policy, note, holder.and_then(|it| it.name.as_deref())));
     }
     if let Some(timescale) = &made.timescale {
         lines.push(format!("Timescale: {}", in_words(timescale).as_ref().unwrap_or(timescale)));

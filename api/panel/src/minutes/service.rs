@@ -26,7 +26,7 @@ use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::due_work::{About, follow_change};
 use crate::follow_ups::minutes_steps::Progress;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::record::{FollowUpKind, FollowUpStanding, Task};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -40,7 +40,7 @@ pub struct Shown {
     /// The restricted cases among them.
     pub restricted: BTreeSet<CaseId>,
     /// The distributions that are still open although the minutes were sent.
-    pub unsent: Vec<FollowUp>,
+    pub unsent: Vec<Task>,
 }
 
 /// Those minutes with what responses say about the records that they leave out.

@@ -22,11 +22,8 @@ use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
 use crate::follow_ups::distribution::Sending;
 use crate::follow_ups::judgement::{forbidden, is_approved, load_any};
-use crate::follow_ups::marks::Marks;
 use crate::follow_ups::minutes_steps::{Progress, Step, revision_of};
-use crate::follow_ups::record::{
-    Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
-};
+use crate::follow_ups::record::{Disclosure, FollowUpKind, FollowUpStanding, FollowUpState, Task};
 use crate::people::names::Names;
 use crate::posts::approver::Approving;
 use crate::sittings::service::get as sitting;
@@ -70,7 +67,7 @@ pub(crate) async fn approve(
     let mut whole = context.clone();
     whole.caller.scope.all = true;
     let records = of_sitting(&whole, minutes.sitting_id, FollowUpKind::Record).await?;
-    let open = |one: &FollowUp| one.status != FollowUpState::Cancelled && !is_approved(one);
+    let open = |one: &Task| one.status != FollowUpState::Cancelled && !is_approved(one);
     let mut approvals = Vec::new();
     for record in records.into_iter().filter(open) {
         approvals.push(Approval::of(&whole, record, on).await?);
@@ -108,7 +105,7 @@ pub(crate) async fn distribute(
     // A client that completes each child's distribution first does not expect that to have changed the minutes.
     let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
     let is_by_tasks = minutes.status == MinutesStatus::Distributed
-        && open.iter().any(|it| Marks::of(it).minutes_version == Some(minutes.version));
+        && open.iter().any(|it| it.details.marks.minutes_version == Some(minutes.version));
     if !(admits(minutes.version) || (is_by_tasks && admits(minutes.version - 1))) {
         return Err(ServiceError::Stale);
     }
@@ -145,10 +142,10 @@ pub(crate) async fn distribute(
 /// Completes a sitting's task to approve or distribute its minutes, by taking that step. Returns `None` for any other task.
 pub(crate) async fn take_step(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
     admits: &Admits,
     (done, sent_to): (&Completion, &[Code]),
-) -> Result<Option<FollowUp>, ServiceError> {
+) -> Result<Option<Task>, ServiceError> {
     let (Some(step), Some(sitting_id)) = (Step::of(task), task.sitting_id) else { return Ok(None) };
     let may_take = step == Step::Distribute
         || (step == Step::Approve && context.caller.rights.has(Right::PanelDecide));
@@ -199,7 +196,7 @@ pub(super) fn not_to_send(minutes: &Minutes) -> ServiceError {
 /// Checks that the policy allows each of these distributions on a day.
 pub(crate) async fn refuse_early_sending(
     context: &CouncilContext,
-    open: &[FollowUp],
+    open: &[Task],
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
     let refused = forbidden(context, &open.iter().collect::<Vec<_>>(), on).await?;
@@ -242,7 +239,7 @@ pub(crate) async fn of_sitting(
     context: &CouncilContext,
     id: SittingId,
     kind: FollowUpKind,
-) -> Result<Vec<FollowUp>, ServiceError> {
+) -> Result<Vec<Task>, ServiceError> {
     let (work, status) =
         (context.work(), vec![FollowUpStanding::Open, FollowUpStanding::Completed]);
     // No one approves or sends an item that is hidden from them.

@@ -15,7 +15,7 @@ use permanence_store::ids::{BookingId, SittingId};
 use super::{Check, Checks, any_of};
 use crate::bookings::item::Item;
 use crate::bookings::lists::DatedBooking;
-use crate::bookings::record::{Booking, BookingStatus, Columns, columns_of, recommendation_of};
+use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
 use crate::bookings::service::load_as_stored;
 use crate::bookings::store::booking_get;
 use crate::decisions::hearing::Hearing;
@@ -23,7 +23,7 @@ use crate::decisions::judgement::not_before_sitting;
 use crate::decisions::outcomes::{outcomes_of, outcomes_of_request};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::papers::service::{Keeping, judge_keeping, keeping_posts};
-use crate::posts::record::OnBehalf;
+use crate::posts::record::check_posts;
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_get;
 
@@ -249,9 +249,9 @@ impl<'a> Deciding<'a> {
 /// Whether the item's place is still free, and the policy accepts a post of the caller as the one that keeps it.
 async fn keeps(context: &CouncilContext, item: &Item) -> Check {
     check_free(
-        &Columns { status: BookingStatus::Listed, ..item.booking.clone().into() },
+        &Booking { status: BookingStatus::Listed, ..item.booking.clone() },
         &item.sitting,
-        &columns_of(&item.others),
+        &item.others,
     )?;
     if !Posts::are_required(context) {
         return Ok(());
@@ -264,7 +264,7 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
         let (Ok(requested_by), Ok(decided_by)) = (Code::new(TEAM_MANAGER), Code::new(post)) else {
             continue;
         };
-        let held = OnBehalf::check(posts.overriding(&decided_by, &item.child.case).as_slice(), "");
+        let held = check_posts(posts.overriding(&decided_by, &item.child.case).as_slice(), "");
         let keeping = Keeping { requested_by, decided_by, reason: "Any reason.".to_owned() };
         let allowed = match judge_keeping(context, item, &keeping).await {
             // The caller chooses the other fields.

@@ -17,7 +17,7 @@ use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
 use crate::follow_ups::management::may_cancel;
 use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::reopening::refuse_if_withdrawn;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::approver::Approving;
@@ -40,7 +40,7 @@ impl TaskOffers {
     /// The policy is asked once, and only about distributions.
     pub async fn of_list<'a>(
         context: &CouncilContext,
-        tasks: &[FollowUp],
+        tasks: &[Task],
         case: impl Fn(CaseId) -> Option<&'a Case>,
     ) -> Result<Self, ServiceError> {
         Box::pin(Self::with_owner(context, tasks, case, None)).await
@@ -49,34 +49,33 @@ impl TaskOffers {
     /// The same for a caller whose own tasks may be known already.
     pub(crate) async fn with_owner<'a>(
         context: &CouncilContext,
-        tasks: &[FollowUp],
+        tasks: &[Task],
         case: impl Fn(CaseId) -> Option<&'a Case>,
         owner: Option<&Owner<'_>>,
     ) -> Result<Self, ServiceError> {
         let writes = context.caller.rights.has(Right::ActionsWrite);
-        let case = |task: &FollowUp| task.case_id.and_then(&case);
-        let own_of = |owner: &Owner<'_>, tasks: Vec<&FollowUp>| -> HashSet<FollowUpId> {
+        let case = |task: &Task| task.case_id.and_then(&case);
+        let own_of = |owner: &Owner<'_>, tasks: Vec<&Task>| -> HashSet<FollowUpId> {
             tasks.into_iter().filter(|it| owner.has(it, case(it))).map(|it| it.id).collect()
         };
         let own = owner.map(|it| own_of(it, tasks.iter().collect())).unwrap_or_default();
-        let tasks: Vec<&FollowUp> =
-            tasks.iter().filter(|it| writes || own.contains(&it.id)).collect();
+        let tasks: Vec<&Task> = tasks.iter().filter(|it| writes || own.contains(&it.id)).collect();
         let open = || tasks.iter().copied().filter(|it| it.status == FollowUpState::Open);
         let of_chair = tasks.iter().copied().filter(|it| takes_approval(it));
         let of_chair = of_chair.chain(open().filter(|it| Step::of(it) == Some(Step::Approve)));
         let mut wanted: Vec<Option<SittingId>> = of_chair.map(|it| it.sitting_id).collect();
         wanted.extend(open().filter_map(|it| signing_post(context, it)).map(|_| None));
         let mut offers = Self { own, ..Self::with_posts(context, wanted).await? };
-        let depends_on_owner = |task: &&FollowUp| {
+        let depends_on_owner = |task: &&Task| {
             let may = |is_own| offers.closes(task, case(task), is_own).is_ok();
             let changes = |is_own| may_change(&offers.context, task, case(task), is_own).is_ok();
             owner.is_none() && (may(false) != may(true) || changes(false) != changes(true))
         };
-        let unknown: Vec<&FollowUp> = tasks.iter().copied().filter(depends_on_owner).collect();
+        let unknown: Vec<&Task> = tasks.iter().copied().filter(depends_on_owner).collect();
         if !unknown.is_empty() {
             offers.own = own_of(&Owner::for_tasks(context, &unknown).await?, unknown);
         }
-        let sendings: Vec<&FollowUp> =
+        let sendings: Vec<&Task> =
             open().filter(|it| it.kind == FollowUpKind::Distribution).collect();
         let refused = forbidden(context, &sendings, context.services.today()).await;
         let refused = refused
@@ -102,7 +101,7 @@ impl TaskOffers {
     /// With all checks of the policy that do not depend on the request.
     pub(crate) async fn of_one(
         context: &CouncilContext,
-        task: &FollowUp,
+        task: &Task,
         case: Option<&Case>,
     ) -> Result<Self, ServiceError> {
         let (is_open, mut owner) = (task.status == FollowUpState::Open, None);
@@ -140,11 +139,11 @@ impl TaskOffers {
     }
 
     /// Whether the task is known to be on the caller's own list.
-    pub(crate) fn is_own(&self, task: &FollowUp) -> bool {
+    pub(crate) fn is_own(&self, task: &Task) -> bool {
         self.own.contains(&task.id)
     }
 
-    pub(crate) fn checks(&self, task: &FollowUp, case: Option<&Case>) -> Checks {
+    pub(crate) fn checks(&self, task: &Task, case: Option<&Case>) -> Checks {
         let (context, is_own) = (&self.context, self.is_own(task));
         let changes = may_change(context, task, case, is_own);
         let closes = self.closes(task, case, is_own);
@@ -174,15 +173,15 @@ impl TaskOffers {
         checks
     }
 
-    fn closes(&self, task: &FollowUp, case: Option<&Case>, is_own: bool) -> Check {
+    fn closes(&self, task: &Task, case: Option<&Case>, is_own: bool) -> Check {
         may_close(&self.context, (&self.file, self.context.services.today()), task, case, is_own)
     }
 
-    fn allowed(&self, task: &FollowUp) -> Check {
+    fn allowed(&self, task: &Task) -> Check {
         match &self.forbidden {
             Some(all) => all.get(&task.id).cloned().map_or(Ok(()), Err),
             None if task.kind == FollowUpKind::Distribution
-                && task.details.get("accepted") == Some(&Value::Bool(false)) =>
+                && task.details.other.get("accepted") == Some(&Value::Bool(false)) =>
             {
                 Err(ServiceError::Conflict("The policy does not allow it to be sent yet.".into()))
             }
@@ -191,6 +190,6 @@ impl TaskOffers {
     }
 }
 
-fn takes_approval(task: &FollowUp) -> bool {
+fn takes_approval(task: &Task) -> bool {
     task.kind == FollowUpKind::Record && approvable(task).is_ok()
 }

@@ -21,7 +21,7 @@ use permanence_store::{ALL_ROWS, Conn, Document, StoreError, of_cases};
 use super::record::{PanelFile, Part, Recommended};
 use crate::attendance::store::attendance_list_of_sittings;
 use crate::bookings::store::{booking_list_of_cases, booking_list_of_sittings};
-use crate::follow_ups::record::{ON_MINUTES, Task};
+use crate::follow_ups::record::ON_MINUTES;
 use crate::follow_ups::store::{follow_up_list_of_cases, follow_up_list_of_sittings};
 use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_list, panel_member_list_of_person};
@@ -130,7 +130,7 @@ impl PanelFile {
                 let all = revisions_of_sittings(conn, council, days).await?;
                 self.revisions = all.into_iter().into_group_map_by(|it| it.sitting_id);
                 let all = follow_up_list_of_sittings(conn, council, days, &ON_MINUTES).await?;
-                let all = all.into_iter().sorted_by_key(|it| it.id).map(Task::from);
+                let all = all.into_iter().sorted_by_key(|it| it.id);
                 self.on_minutes = all.filter_map(|it| Some((it.sitting_id?, it))).into_group_map();
             }
             Part::Assignees => {

@@ -8,7 +8,8 @@ use serde_json::json;
 use super::record::{Paper, PaperDetails};
 use super::service::{NewPaper, note_approvals};
 use crate::bookings::item::Item;
-use crate::posts::record::OnBehalf;
+use crate::posts::record::notes_in;
+use crate::posts::record::set_notes;
 
 /// Adds the approvals of a request to the latest paper of its type. Returns the paper to store, and whether it is stored already;
 /// `None` if the request is a new paper.
@@ -38,7 +39,7 @@ pub(super) async fn approve(
         let (reference, link, written_on) = (paper.reference(), paper.link(), paper.written_on());
         let mut details =
             json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
-        OnBehalf::set_in(&mut details, &OnBehalf::all_in(&paper.details));
+        set_notes(&mut details, &notes_in(&paper.details));
         let (id, version) = (PaperworkId::generate(), 1);
         let copy = Paper {
             id,

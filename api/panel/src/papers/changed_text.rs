@@ -12,7 +12,7 @@ use super::record::Paper;
 use super::store::paper_list_of_case;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
-use crate::posts::record::OnBehalf;
+use crate::posts::record::set_notes;
 
 /// The reason in the history of an approval that was stored as a paper of its own.
 const REASON: &str = "The paper that this approved was changed.";
@@ -96,7 +96,7 @@ impl Paper {
         if cleared.is_empty() {
             return Ok(());
         }
-        OnBehalf::set_in(&mut self.details, &[]);
+        set_notes(&mut self.details, &[]);
         Ok(self.edit_details(|details| {
             details.former_approvals.retain(|post| !cleared.contains(post));
             details.former_approvals.extend(cleared);

@@ -18,7 +18,6 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited,
 };
-use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
 use serde::Deserialize as _;
 use serde_json::json;
@@ -32,8 +31,11 @@ use crate::bookings::item::Item;
 use crate::bookings::moves::change;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, load, load_as_stored};
-use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::record::{FollowUpState, Task};
 use crate::posts::record::OnBehalf;
+use crate::posts::record::check_posts;
+use crate::posts::record::notes_in;
+use crate::posts::record::set_notes;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, refuse};
 use crate::sittings::store::sitting_lock_in_txn;
@@ -124,7 +126,7 @@ pub(crate) async fn submit_seen(
 /// the post needs no permission to submit papers.
 pub(crate) async fn approvals_of(
     context: &CouncilContext,
-    task: &FollowUp,
+    task: &Task,
 ) -> Result<Vec<(BookingId, NewPaper)>, ServiceError> {
     let is_approval = task.code == *APPROVE_PAPER && task.status == FollowUpState::Open;
     let Some((id, post)) =
@@ -133,7 +135,7 @@ pub(crate) async fn approvals_of(
         return Ok(Vec::new());
     };
     let (documents, mut all) = (
-        task.details.get("documents").and_then(|it| Vec::<Code>::deserialize(it).ok()),
+        task.details.other.get("documents").and_then(|it| Vec::<Code>::deserialize(it).ok()),
         Vec::new(),
     );
     for document in documents.unwrap_or_default() {
@@ -262,7 +264,7 @@ pub(super) async fn note_approvals(
         return Ok(());
     }
     let posts = Posts::of(context, context.services.today()).await?.on_panel(&item.sitting.panel);
-    let mut notes = OnBehalf::all_in(&paper.details);
+    let mut notes = notes_in(&paper.details);
     notes.retain(|note| paper.approvals.contains(&note.post));
     let added = paper.approvals.iter().filter(|post| !before.contains(post));
     let mut added: Vec<OnBehalf> =
@@ -278,9 +280,9 @@ pub(super) async fn note_approvals(
         }
         added.retain(|note| !is_confirmed(&same_text, &paper.document, &note.post));
     }
-    OnBehalf::check(&added, "/approvals")?;
+    check_posts(&added, "/approvals")?;
     notes.extend(added);
-    OnBehalf::set_in(&mut paper.details, &notes);
+    set_notes(&mut paper.details, &notes);
     Ok(())
 }
 
@@ -352,15 +354,13 @@ pub async fn keep_on_list(
     let Keeping { requested_by, decided_by, reason } = keeping;
     let posts = keeping_posts(context, &item).await?;
     let note = posts.overriding(&decided_by, &item.child.case);
-    OnBehalf::check(note.as_slice(), "/decidedBy")?;
+    check_posts(note.as_slice(), "/decidedBy")?;
     let maintained = Maintained { requested_by, decided_by, on: today, edition };
     change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;
         booking.maintained_by_chair = true;
-        OnBehalf::set_in(&mut booking.details, note.as_slice());
-        booking
-            .edit_details(|details| details.maintained = Some(maintained))
-            .map_err(StoreError::from)?;
+        booking.details.on_behalf = Vec::from_iter(note);
+        booking.details.maintained = Some(maintained);
         Ok(())
     })
     .await

@@ -13,6 +13,7 @@ use uuid::Uuid;
 use super::record::{FileType, Paper, PaperFile};
 use super::service::changeable;
 use crate::bookings::record::Booking;
+use crate::posts::record::notes_in;
 use crate::posts::views::OnBehalfView;
 
 /// A paper that was received for a booking.
@@ -113,7 +114,7 @@ impl PaperView {
             received_at: paper.received_at,
             submitted_by: paper.submitted_by.clone(),
             approvals: texts(&paper.approvals),
-            on_behalf: OnBehalfView::all_in(&paper.details),
+            on_behalf: OnBehalfView::all(&notes_in(&paper.details)),
             contents: texts(&paper.contents),
             reference: details.reference,
             written_on: details.written_on,

@@ -8,9 +8,10 @@ use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 
 use super::chair::Chair;
+use super::record::check_posts;
 use super::record::{NOT_HELD, OnBehalf};
 use super::service::Posts;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::Task;
 use crate::panel_file::record::{PanelFile, Part};
 
 /// An approval that the caller is about to record.
@@ -37,7 +38,7 @@ impl Approving {
         Self { sitting: Some(id), on, is_whole: true, is_declared }
     }
 
-    pub(crate) const fn of_task(task: &FollowUp, on: NaiveDate) -> Self {
+    pub(crate) const fn of_task(task: &Task, on: NaiveDate) -> Self {
         Self { sitting: task.sitting_id, on, is_whole: task.case_id.is_none(), is_declared: false }
     }
 
@@ -72,7 +73,7 @@ impl Approving {
             true => Some(posts.declared(&post)),
             false => posts.on_behalf(&post, None),
         });
-        OnBehalf::check(note.as_slice(), "")?;
+        check_posts(note.as_slice(), "")?;
         Ok(Approver { note, is_successor: false })
     }
 

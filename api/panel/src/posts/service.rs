@@ -18,6 +18,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::chair::Chair;
 use super::holders::{Candidate, Setting, cover_for, holders};
 use super::record::OnBehalf;
+use super::record::check_posts;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::members::record::PanelMember;
@@ -120,7 +121,7 @@ impl<'a> Posts<'a> {
     /// Refuses a caller who may not act for a post.
     pub(crate) fn require(&self, post: &str, case: Option<&Case>) -> Result<(), ServiceError> {
         let note = Code::new(post).ok().and_then(|post| self.on_behalf(&post, case));
-        OnBehalf::check(note.as_slice(), "")
+        check_posts(note.as_slice(), "")
     }
 
     /// Whether the caller holds a post: for this child, if the case names them in it, or the post is its worker's or manager's.

@@ -5,10 +5,10 @@ use permanence_core::Finding;
 use permanence_core::panel::Recorder;
 use permanence_http::Reply;
 use permanence_http::auth::{Authz, Right, Scope};
-use serde_json::Value;
 
 use super::privilege::Privilege;
 use super::record::OnBehalf;
+use super::record::post_warning;
 
 /// The user who recorded a decision.
 #[dto]
@@ -44,7 +44,7 @@ pub struct OnBehalfView {
     #[value(note.recorded_by.clone().into())]
     pub recorded_by: RecorderView,
     /// The warning `post_not_held` on a record from before version 2.0, which refuses such a request; otherwise null.
-    #[value(note.finding())]
+    #[value(post_warning(note))]
     pub finding: Option<Finding>,
 }
 
@@ -52,12 +52,6 @@ impl OnBehalfView {
     /// The views of these notes.
     pub fn all<'a>(notes: impl IntoIterator<Item = &'a OnBehalf>) -> Vec<Self> {
         notes.into_iter().map(Self::from).collect()
-    }
-
-    /// The views of the notes in the details of a record.
-    #[must_use]
-    pub fn all_in(details: &Value) -> Vec<Self> {
-        Self::all(&OnBehalf::all_in(details))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::bookings::store::booking_list_of_sitting;
 use crate::bookings::terms::{edition, keep_deadline};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::{add_in_txn, apply_in_txn, leave_sitting_in_txn};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use crate::follow_ups::service::Origin;
 use crate::follow_ups::store::{follow_up_get, follow_up_list_of_booking};
 
@@ -77,7 +77,7 @@ pub(crate) async fn keep_due_days_in_txn(
 ) -> Result<(), ServiceError> {
     for (id, due_on) in due {
         let found = follow_up_get(unit.tx, unit.council, id).await?.filter(is_open_since_booking);
-        let moves = |it: &FollowUp| due_on.is_some() || it.details().due_set_by.is_none();
+        let moves = |it: &Task| due_on.is_some() || it.details.due_set_by.is_none();
         apply_in_txn(unit, found.filter(moves), Verdict::DueOn(due_on), why.clone()).await?;
     }
     Ok(())
@@ -153,7 +153,7 @@ pub(crate) async fn shift_slots_in_txn(
 }
 
 /// The due dates of follow-ups of a decision depend on the decision, not on the sitting.
-fn is_open_since_booking(follow_up: &FollowUp) -> bool {
+fn is_open_since_booking(follow_up: &Task) -> bool {
     follow_up.status == FollowUpState::Open
         && follow_up.decision_id.is_none()
         && follow_up.kind != FollowUpKind::Notice

@@ -10,7 +10,7 @@ use permanence_store::StoreError;
 
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
-use crate::bookings::record::{Booking, columns_of};
+use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 
 /// Maximum number of sittings of a panel that are searched: more than two years of weekly ones.
@@ -61,7 +61,6 @@ impl Wanted {
         sitting.know_parts_of_day(policy);
         let fitting = sitting.sessions_for(&self.request_type, self.service.as_deref());
         let whole = sitting.sessions.is_empty().then_some(None);
-        let bookings = &columns_of(bookings);
         let (session, slots, places_left) =
             fitting.into_iter().map(Some).chain(whole).find_map(|session| {
                 let places_left = places_left(&sitting, session, bookings);

@@ -20,7 +20,7 @@ use super::record::Sitting;
 use super::store::{
     sitting_get, sitting_get_for_case, sitting_lock_in_txn, sitting_lock_with_case_in_txn,
 };
-use crate::bookings::record::{Booking, columns_of};
+use crate::bookings::record::Booking;
 use crate::bookings::store::{booking_get, booking_list_for_place, booking_list_of_sitting};
 use crate::due_work::{About, Extent, catch_up};
 
@@ -92,11 +92,8 @@ pub(crate) fn place(
     (case, sitting): (&Case, &Sitting),
     others: &mut [Booking],
 ) -> Result<(), ServiceError> {
-    let (service, mut placed) = (case.service.as_deref(), columns_of(others));
-    places::place(booking, to, service, sitting, &mut placed, ItemId::generate())
-        .map_err(|rejection| citing_hours(context, sitting, to, rejection))?;
-    others.iter_mut().zip(placed).for_each(|(other, placed)| other.item_id = placed.item_id);
-    Ok(())
+    places::place(booking, to, case.service.as_deref(), sitting, others, ItemId::generate())
+        .map_err(|rejection| citing_hours(context, sitting, to, rejection))
 }
 
 /// Cites the panel's clauses for a slot outside the sitting, if the hour that it misses is the policy's.
@@ -182,7 +179,7 @@ pub(crate) async fn check_return_in_txn(
     let found = sitting_get(unit.tx, unit.council, booking.sitting_id).await?;
     let sitting = found.ok_or(ServiceError::NotFound)?;
     let others = booking_list_of_sitting(unit.tx, unit.council, booking.sitting_id).await?;
-    Ok(check_free(booking, &sitting, &columns_of(&others))?)
+    Ok(check_free(booking, &sitting, &others)?)
 }
 
 /// Locks the sitting, runs the statement that gives a booking its place, and checks that the place was still free. If it was not,
@@ -220,6 +217,6 @@ pub(crate) async fn take_place_in_txn<T>(
     if !is_open {
         return Err(closed());
     }
-    check_place(booking, &sitting, &columns_of(&others))?;
+    check_place(booking, &sitting, &others)?;
     Ok(written)
 }

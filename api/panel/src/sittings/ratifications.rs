@@ -10,12 +10,10 @@ use permanence_store::{ALL_ROWS, CaseScope};
 use super::calendar::known_days;
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
-use crate::decisions::record::{Decision, Ratification};
+use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::engine::apply_in_txn;
-use crate::follow_ups::record::{
-    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, Verdict,
-};
+use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task, Verdict};
 use crate::follow_ups::store::follow_up_list;
 
 /// Sittings of one panel that were created, moved, cancelled or reinstated.
@@ -45,7 +43,7 @@ pub(crate) async fn follow_calendar_in_txn(
     for action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(unit.tx, unit.council, id).await? else { continue };
-        if decision.details().panel.is_some_and(|own| own != *panel) {
+        if decision.details.panel.as_ref().is_some_and(|own| own != panel) {
             continue;
         }
         let others = others_after(unit, panel, changed.after, decision.decided_on).await?;
@@ -91,13 +89,12 @@ async fn others_after(
 
 async fn keep(
     unit: &mut Unit<'_>,
-    (action, due_on): (FollowUp, NaiveDate),
+    (action, due_on): (Task, NaiveDate),
     mut decision: Decision,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
-    if let Some(mut ratification) = Ratification::of(&decision) {
+    if let Some(ratification) = &mut decision.details.ratification {
         ratification.due_on = Some(due_on);
-        ratification.note_on(&mut decision);
         unit.update(decision, why.clone()).await?;
     }
     apply_in_txn(unit, [action], Verdict::DueOn(Some(due_on)), why).await

@@ -10,7 +10,6 @@ use permanence_store::ids::SittingId;
 
 use super::record::SittingStatus;
 use super::store::sitting_get_locked_in_txn;
-use crate::bookings::record::columns_of;
 use crate::bookings::store::booking_list_of_sitting;
 pub use permanence_core::panel::WAITING;
 
@@ -26,11 +25,9 @@ pub(crate) async fn fill_places_in_txn(
     let mut bookings = booking_list_of_sitting(unit.tx, unit.council, id).await?;
     for index in 0..bookings.len() {
         let Some(waiting) = bookings.get(index).filter(|one| one.is_waiting()) else { continue };
-        let Some(place) = from_waiting_list(waiting, &sitting, &columns_of(&bookings)) else {
+        let Some(listed) = from_waiting_list(waiting, &sitting, &bookings) else {
             continue;
         };
-        let mut listed = waiting.clone();
-        *listed = place;
         match refuse_closed_in_txn(unit.tx, unit.council, listed.case_id).await {
             // A case that was closed while it waited gets no place.
             Err(ServiceError::ConflictAt(_)) => continue,

@@ -13,7 +13,7 @@ use permanence_service::ServiceError;
 use uuid::Uuid;
 
 use super::service;
-use super::service::{Narrowing, Task};
+use super::service::{ListedTask, Narrowing};
 use super::views::TaskView;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
@@ -183,7 +183,7 @@ async fn get_task(
             let checked = shown(&context, &follow_up).await?.body;
             let names = names(&context, from_ref(&follow_up)).await?;
             let case = follow_up.case_id.and_then(|id| names.case(id)).cloned();
-            (Task { follow_up, case }, Some(checked))
+            (ListedTask { follow_up, case }, Some(checked))
         }
     };
     let owner = Owner::of(&context).await?;

@@ -17,9 +17,7 @@ use crate::follow_ups::completion::{self, Completion};
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::judgement::load_any;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{
-    ACCESS_CHECKS, Disclosure, FollowUp, FollowUpDetails, FollowUpKind,
-};
+use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpKind, Task, TaskDetails};
 use crate::follow_ups::routes::{FollowUpPath, shown};
 use crate::follow_ups::service::get as up_to_date;
 use crate::follow_ups::views::FollowUpView;
@@ -121,10 +119,10 @@ async fn complete_task(
         return Err(ServiceError::invalid("/sentTo", "required", message).into());
     }
     let evidence = body.evidence.filter(|all| !all.is_empty()).map(|all| json!(all));
-    let mut details = FollowUpDetails::members(|details| details.evidence = evidence);
+    let mut details = TaskDetails { evidence, ..TaskDetails::default() };
     let TaskCompletion { legal_advice_taken, chair_consent, facts, text, .. } = body;
     if matches!(task.kind, FollowUpKind::Letter | FollowUpKind::Distribution) {
-        details.extend(Disclosure { legal_advice_taken, chair_consent }.details());
+        (details.legal_advice_taken, details.chair_consent) = (legal_advice_taken, chair_consent);
     }
     let done = Completion { on: body.completed_on, note: body.note, details };
     if let Some(task) = Box::pin(take_step(&context, &task, &admits, (&done, &sent_to))).await? {
@@ -193,10 +191,7 @@ impl TaskCompletion {
 }
 
 /// The task, and the caller under the permission with which they may complete it.
-async fn permitted(
-    who: &Authz<scope::PanelRead>,
-    id: FollowUpId,
-) -> Reply<(CouncilContext, FollowUp)> {
+async fn permitted(who: &Authz<scope::PanelRead>, id: FollowUpId) -> Reply<(CouncilContext, Task)> {
     if let Some(writer) = who.if_permitted::<scope::ActionsWrite>().await? {
         let context = writer.context()?;
         match load_any(&context, id).await {

@@ -19,7 +19,7 @@ use crate::duties;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
-    ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, OVERDUE, TASKS,
+    ABOUT_ACCESS, FollowUpFilter, FollowUpKind, FollowUpStanding, OVERDUE, TASKS, Task,
 };
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{
@@ -31,8 +31,8 @@ use crate::follow_ups::store::{follow_up_list, follow_up_list_of_kinds, follow_u
 const MIN_READ: u16 = 200;
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Task {
-    pub follow_up: FollowUp,
+pub struct ListedTask {
+    pub follow_up: Task,
     /// The child's case; `None` if the follow-up is about a sitting.
     pub case: Option<Case>,
 }
@@ -47,7 +47,7 @@ pub(super) struct Narrowing {
 }
 
 impl Narrowing {
-    fn admits(&self, Task { follow_up, case }: &Task, hidden: &[CaseId]) -> bool {
+    fn admits(&self, ListedTask { follow_up, case }: &ListedTask, hidden: &[CaseId]) -> bool {
         // Those who manage access must not learn the worker or the team of a hidden child.
         let case = case.as_ref().filter(|it| !hidden.contains(&it.id));
         let has = |wanted: &[String], own: Option<&String>| {
@@ -70,7 +70,7 @@ pub async fn list(
     filter: FollowUpFilter,
     after: Option<TaskCursor>,
     limit: u16,
-) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
     catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
     list_as_stored(context, filter, after, limit).await
 }
@@ -81,7 +81,7 @@ pub async fn list_as_stored(
     filter: FollowUpFilter,
     after: Option<TaskCursor>,
     limit: u16,
-) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
     let filter = FollowUpFilter { status: Vec::new(), ..filter };
     selected(context, None, &Selection::new(None, &[], filter), after, limit).await
 }
@@ -96,7 +96,7 @@ pub(super) async fn list_of(
     filter: FollowUpFilter,
     after: Option<TaskCursor>,
     limit: u16,
-) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
     let scopes = managed.iter().chain([&context.caller.scope]).cloned().collect();
     let today = context.services.today();
     let mut all = context.policy(today)?.rulebook.duties.iter();
@@ -113,7 +113,7 @@ pub(super) async fn about_access(
     context: &CouncilContext,
     managed: CaseScope,
     id: FollowUpId,
-) -> Result<Task, ServiceError> {
+) -> Result<ListedTask, ServiceError> {
     let code = ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
     let filter =
         FollowUpFilter { code, today: context.services.today(), ..FollowUpFilter::default() };
@@ -133,13 +133,13 @@ async fn selected(
     selection: &Selection,
     mut after: Option<TaskCursor>,
     limit: u16,
-) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    let mut tasks: Vec<Task> = Vec::new();
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
+    let mut tasks: Vec<ListedTask> = Vec::new();
     loop {
         let (found, next) =
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
-            |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
+            |it: &ListedTask| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
         tasks.extend(
             found
                 .into_iter()
@@ -203,7 +203,7 @@ async fn next_batch(
     Selection { kinds, filter, managed, merges, holder, .. }: Selection,
     after: Option<TaskCursor>,
     limit: u16,
-) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
     let policy = context.policy(context.services.today())?;
     let letters = if merges { LetterActions::of(policy) } else { LetterActions::default() };
     let (work, chairing) = (
@@ -237,7 +237,7 @@ async fn next_batch(
         }
         all.sort_by_key(|one| (one.due_key, one.id));
         all.dedup_by_key(|one| one.id);
-        let (all, next) = seal.page(all, limit, |one: &FollowUp| (one.due_key, one.id));
+        let (all, next) = seal.page(all, limit, |one: &Task| (one.due_key, one.id));
         // A case system files the minutes of each child.
         let is_by_child =
             filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
@@ -249,7 +249,7 @@ async fn next_batch(
         let ids: Vec<CaseId> = found.iter().filter_map(|one| one.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let cases: BTreeMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
-        let task = |follow_up: FollowUp| Task {
+        let task = |follow_up: Task| ListedTask {
             case: follow_up.case_id.and_then(|id| cases.get(&id).cloned()),
             follow_up,
         };

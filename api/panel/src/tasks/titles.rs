@@ -5,9 +5,7 @@ use std::collections::HashMap;
 use chrono::{Datelike as _, NaiveDate};
 use permanence_core::contract::code::task::{APPOINT_CHAIR, APPROVE_MINUTES, FOR_EACH_POST};
 use permanence_core::contract::code::{MINUTES, OTHER_ACTION, RATIFY};
-use permanence_core::contract::record::day;
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::duties::PERIOD_TO;
 use permanence_service::codes::{in_sentence, label};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -19,7 +17,7 @@ use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
 use crate::follow_ups::instruction::instruction;
 use crate::follow_ups::record::{
-    Cause, ESCALATED, FollowUp, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task,
+    Cause, ESCALATED, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task,
 };
 use crate::follow_ups::store::follow_up_list_by_ids;
 use crate::mail::{CASE_HIDDEN, CORRECT_ADDRESS};
@@ -44,14 +42,11 @@ struct Records {
     /// The decisions outside panel.
     decisions: HashMap<DecisionId, Decision>,
     /// The tasks that notices are about.
-    chased: HashMap<FollowUpId, FollowUp>,
+    chased: HashMap<FollowUpId, Task>,
 }
 
 impl<'a> Titles<'a> {
-    pub async fn load(
-        context: &'a CouncilContext,
-        tasks: &[FollowUp],
-    ) -> Result<Self, ServiceError> {
+    pub async fn load(context: &'a CouncilContext, tasks: &[Task]) -> Result<Self, ServiceError> {
         let today = context.services.today();
         let records = Records::load(context, tasks).await?;
         let all = tasks.iter().chain(records.chased.values());
@@ -67,8 +62,8 @@ impl<'a> Titles<'a> {
         Ok(Self { policy: context.policy(today)?, today, records, people })
     }
 
-    pub fn of(&self, task: &FollowUp) -> String {
-        let details = task.details();
+    pub fn of(&self, task: &Task) -> String {
+        let details = &task.details;
         let Some(id) = details.follow_up_id.filter(|_| task.kind == FollowUpKind::Notice) else {
             return self.of_work(task);
         };
@@ -81,7 +76,7 @@ impl<'a> Titles<'a> {
         format!("{why}: {}", work.as_deref().unwrap_or("A task that you may not read"))
     }
 
-    fn of_work(&self, task: &FollowUp) -> String {
+    fn of_work(&self, task: &Task) -> String {
         if let Some(words) = typed(task) {
             return words;
         }
@@ -102,27 +97,27 @@ impl<'a> Titles<'a> {
     }
 
     /// The type of request that a task is about.
-    fn request(&self, task: &FollowUp) -> Option<String> {
+    fn request(&self, task: &Task) -> Option<String> {
         match task.booking_id {
             Some(id) => self.records.requests.get(&id).cloned(),
-            None => self.decision(task)?.details().request_type.map(String::from),
+            None => self.decision(task)?.details.request_type.clone().map(String::from),
         }
     }
 
-    fn decision(&self, task: &FollowUp) -> Option<&Decision> {
+    fn decision(&self, task: &Task) -> Option<&Decision> {
         self.records.decisions.get(&task.decision_id?)
     }
 
     /// The day of a decision outside panel, or the end of a duty's period.
-    fn time(&self, task: &FollowUp) -> Option<String> {
+    fn time(&self, task: &Task) -> Option<String> {
         if let Some(decision) = self.decision(task) {
             return Some(format!("decided on {}", self.day(decision.decided_on)));
         }
-        Some(format!("by {}", self.day(day(task.details.get(PERIOD_TO)?)?)))
+        Some(format!("by {}", self.day(task.details.period_to?)))
     }
 
     /// The recipient, the signing post, or the panel, system or person that has a fault.
-    fn party(&self, task: &FollowUp) -> Option<String> {
+    fn party(&self, task: &Task) -> Option<String> {
         match task.code.as_str() {
             _ if task.kind == FollowUpKind::Notice => Some(format!("to the {}", self.role(task)?)),
             code if FOR_EACH_POST.contains(&code) => Some(format!("as {}", self.role(task)?)),
@@ -137,7 +132,7 @@ impl<'a> Titles<'a> {
         }
     }
 
-    fn role(&self, task: &FollowUp) -> Option<String> {
+    fn role(&self, task: &Task) -> Option<String> {
         task.responsible_role.as_ref().map(|it| self.name(it.as_str()))
     }
 
@@ -151,13 +146,13 @@ impl<'a> Titles<'a> {
 }
 
 impl Records {
-    async fn load(context: &CouncilContext, tasks: &[FollowUp]) -> Result<Self, ServiceError> {
+    async fn load(context: &CouncilContext, tasks: &[Task]) -> Result<Self, ServiceError> {
         let sittings = distinct(tasks.iter().filter_map(|it| it.sitting_id));
         let bookings = distinct(tasks.iter().filter_map(|it| it.booking_id));
         let outside = tasks.iter().filter(|it| it.booking_id.is_none());
         let decisions = distinct(outside.filter_map(|it| it.decision_id));
         let notices = tasks.iter().filter(|it| it.kind == FollowUpKind::Notice);
-        let chased = distinct(notices.filter_map(|it| it.details().follow_up_id));
+        let chased = distinct(notices.filter_map(|it| it.details.follow_up_id));
         let read = context.work().shown(async move |conn, caller, seal| {
             let council = &caller.council;
             let mut all = Self::default();
@@ -184,19 +179,19 @@ impl Records {
 }
 
 /// The words of the person who set a task, or of the rule that did. The server's own descriptions are longer explanations.
-fn typed(task: &FollowUp) -> Option<String> {
-    let details = task.details();
+fn typed(task: &Task) -> Option<String> {
+    let details = &task.details;
     let is_of_rule = !task.clauses.is_empty()
         && task.case_id.is_some()
         && details.occasion_on.is_none()
         && ![MINUTES, APPROVE_MINUTES, RATIFY].contains(&task.code.as_str());
     let is_typed = details.set_by_panel == Some(true) || task.code == *OTHER_ACTION || is_of_rule;
-    details.description.flatten().filter(|it| is_typed && task.code != *it.as_str())
+    details.description.clone().filter(|it| is_typed && task.code != *it.as_str())
 }
 
-fn subject(task: &FollowUp) -> Option<String> {
-    match Task::from(task.clone()).cause() {
-        Cause::Subject(subject) => Some(subject.clone()),
+fn subject(task: &Task) -> Option<String> {
+    match task.cause() {
+        Cause::Subject(subject) => Some(subject),
         _ => None,
     }
 }

@@ -15,13 +15,13 @@ use permanence_store::ids::FollowUpId;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::service::Task;
+use super::service::ListedTask;
 use super::titles::Titles;
 use super::views_schema::schema;
 use crate::decisions::ratification::steps_to_ratify;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{ACCESS_CHECKS, FollowUp, FollowUpState};
+use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpState, Task};
 use crate::follow_ups::stand_ins::without_minutes;
 use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
@@ -76,13 +76,13 @@ impl TaskView {
     /// Each task with the next step of this caller. Also returns the ratifications that wait for their sitting.
     pub(super) async fn all(
         context: &CouncilContext,
-        found: &[Task],
+        found: &[ListedTask],
         owner: Option<&Owner<'_>>,
         grants_access: bool,
     ) -> Reply<(Vec<Self>, Vec<FollowUpId>)> {
         let today = context.services.today();
         let completes_all = context.caller.rights.has(Right::ActionsWrite);
-        let follow_ups: Vec<FollowUp> = found.iter().map(|task| task.follow_up.clone()).collect();
+        let follow_ups: Vec<Task> = found.iter().map(|task| task.follow_up.clone()).collect();
         let cases = follow_ups.iter().filter_map(|it| it.case_id);
         let names =
             Names::load(context, cases, follow_ups.iter().filter_map(|it| it.assignee_id), [])
@@ -93,7 +93,7 @@ impl TaskView {
         let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
         let to_draft = without_minutes(context, &follow_ups).await?;
         let titles = Box::pin(Titles::load(context, &follow_ups)).await?;
-        let view = |task: &Task| {
+        let view = |task: &ListedTask| {
             let mut view = Self::new(policy, task, today, &names, &offers, &titles);
             if to_book.contains(&task.follow_up.id) {
                 // A ratification outlasts the time in care, and a closed case cannot be booked.
@@ -136,7 +136,7 @@ impl TaskView {
 
     fn new(
         policy: &Policy,
-        Task { follow_up, case }: &Task,
+        ListedTask { follow_up, case }: &ListedTask,
         today: NaiveDate,
         names: &Names,
         offers: &TaskOffers,
@@ -144,7 +144,7 @@ impl TaskView {
     ) -> Self {
         let case = case.as_ref();
         let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
-        let step = follow_up.details().operation.or_else(ratifies);
+        let step = follow_up.details.operation.clone().or_else(ratifies);
         let books = is_done_by_booking(policy, &follow_up.code).then(|| "createBooking".to_owned());
         let mut view = FollowUpView::listed(follow_up, today, names, offers);
         if let Some((details, request)) =

@@ -10,10 +10,10 @@ use permanence_service::codes::{known_code, label};
 use serde_json::{Map, Value, json};
 
 use crate::follow_ups::distribution::recipients;
-use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::follow_ups::record::{FollowUpKind, Task};
 use crate::offers::schemas::{day, text, with};
 
-pub(super) fn schema(policy: &Policy, task: &FollowUp) -> Value {
+pub(super) fn schema(policy: &Policy, task: &Task) -> Value {
     let day = with(day(), "title", "Completed on");
     let mut members = Map::from_iter([
         ("completedOn".into(), day),
@@ -41,7 +41,7 @@ pub(super) fn schema(policy: &Policy, task: &FollowUp) -> Value {
     }
     if task.kind == FollowUpKind::Letter {
         // The result replaces the draft, so the form begins with all that the draft has.
-        let draft = task.details().draft.unwrap_or_default();
+        let draft = task.details.draft.clone().unwrap_or_default();
         let further = with(text(20000), "title", "Further text");
         members.insert(
             "text".into(),
@@ -81,10 +81,15 @@ fn sent_to(policy: &Policy, kind: FollowUpKind, named: &[Code]) -> Value {
 }
 
 /// What a letter lacked when it was required, or last drafted.
-fn missing_facts(policy: &Policy, letter: &FollowUp) -> Map<String, Value> {
-    let first = || letter.details.get(Output::MissingContent.name())?.as_array().cloned();
-    let missing =
-        letter.details().draft.map(|draft| draft.missing).or_else(first).unwrap_or_default();
+fn missing_facts(policy: &Policy, letter: &Task) -> Map<String, Value> {
+    let first = || letter.details.other.get(Output::MissingContent.name())?.as_array().cloned();
+    let missing = letter
+        .details
+        .draft
+        .as_ref()
+        .map(|draft| draft.missing.clone())
+        .or_else(first)
+        .unwrap_or_default();
     let field = |entry: &str| {
         // Of several alternatives the first is asked for.
         let name = entry.split('|').next()?;

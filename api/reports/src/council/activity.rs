@@ -7,7 +7,7 @@ use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
 use permanence_panel::bookings::record::BookingStatus;
 use permanence_panel::decisions::history::is_history;
-use permanence_panel::decisions::ratification::{Ratification, RatificationState};
+use permanence_panel::decisions::ratification::RatificationState;
 use permanence_panel::decisions::record::{Decision, DecisionKind};
 use permanence_panel::sittings::record::SittingStatus;
 use permanence_service::codes::label;
@@ -100,7 +100,8 @@ fn request(decision: &Decision) -> (String, CaseId) {
 fn urgent(records: &Records) -> Group {
     let urgent = || records.decisions.iter().filter(|one| one.kind == DecisionKind::Urgent);
     let in_state = |state: Option<RatificationState>, code: &str, label: &str| {
-        let own = urgent().filter(|one| Ratification::of(one).map(|it| it.state) == state);
+        let own =
+            urgent().filter(|one| one.details.ratification.as_ref().map(|it| it.state) == state);
         Figure::of_children(code, label, own.map(|one| one.case_id))
     };
     let figures = vec![

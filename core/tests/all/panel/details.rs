@@ -7,8 +7,11 @@ use super::{booking, sitting};
 #[test]
 fn a_change_of_the_details_keeps_the_other_members() {
     let mut booking = booking(1, json!({ "details": { "target": null, "later": [1] } }));
-    booking.edit_details(|details| details.recommendation_id = Some(Some(7))).unwrap();
-    assert_eq!(booking.details, json!({ "target": null, "later": [1], "recommendationId": 7 }));
+    booking.details.recommendation_id = Some(7);
+    assert_eq!(
+        json!(booking.details),
+        json!({ "target": null, "later": [1], "recommendationId": 7 })
+    );
 }
 
 #[test]

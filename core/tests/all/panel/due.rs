@@ -5,7 +5,7 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::{Assessment, Due};
 use serde_json::{Value, json};
 
-use super::{Booking, FollowUp, booking, follow_up};
+use super::{Booking, Task, booking, follow_up};
 
 fn reminder(on: &str) -> Value {
     json!({ "kind": "notice", "code": "reminder", "clauses": [], "dueOn": on, "to": ["social_worker", "team_manager"] })
@@ -16,7 +16,7 @@ fn removal() -> Value {
 }
 
 /// What is due on 20 March, for a sitting on the 24th whose papers are due on the 17th.
-fn due(booking: &Booking, known: &[FollowUp], notices: &[Value]) -> Due {
+fn due(booking: &Booking, known: &[Task], notices: &[Value]) -> Due {
     let notices: Vec<evaluation::FollowUp> = serde_json::from_value(json!(notices)).unwrap();
     let said = Assessment {
         as_of: "2026-03-20".parse().unwrap(),
@@ -33,13 +33,13 @@ fn a_notice_is_due_once_for_each_role_from_its_day_on() {
     let listed = booking(1, json!({}));
     assert!(due(&listed, &[], &[reminder("2026-03-21")]).is_empty());
     let sent = json!({ "responsibleRole": "social_worker", "dueOn": "2026-03-20" });
-    let roles = |known: &[FollowUp]| -> Vec<String> {
+    let roles = |known: &[Task]| -> Vec<String> {
         let notices = due(&listed, known, &[reminder("2026-03-20")]).notices;
         notices.into_iter().map(|notice| notice.to.unwrap().to_string()).collect()
     };
     assert_eq!(roles(&[]), ["social_worker", "team_manager"]);
     assert_eq!(roles(&[follow_up(sent.clone())]), ["team_manager"]);
-    let of_another_sitting = FollowUp { sitting_id: Some(2), ..follow_up(sent) };
+    let of_another_sitting = Task { sitting_id: Some(2), ..follow_up(sent) };
     assert_eq!(roles(&[of_another_sitting]), ["social_worker", "team_manager"]);
 }
 

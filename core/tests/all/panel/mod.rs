@@ -29,7 +29,7 @@ impl Ids for Numbers {
 
 type Booking = panel::Booking<Numbers>;
 type Sitting = panel::Sitting<Numbers>;
-type FollowUp = panel::FollowUp<Numbers>;
+type Task = panel::Task<Numbers>;
 
 /// A record from its usual members and those that differ.
 fn record<T: DeserializeOwned>(usual: Value, own: Value) -> T {
@@ -55,7 +55,7 @@ fn booking(id: u32, own: Value) -> Booking {
     record(usual, own)
 }
 
-fn follow_up(own: Value) -> FollowUp {
+fn follow_up(own: Value) -> Task {
     let usual = json!({ "id": 1, "kind": "notice", "code": "reminder", "sittingId": 1, "dueKey": "9999-12-31",
         "status": "open", "clauses": [] });
     record(usual, own)

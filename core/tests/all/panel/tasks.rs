@@ -7,9 +7,8 @@ use permanence_core::panel::FollowUpKind;
 use permanence_core::tasks::{self, Cause, Closer, Returns, SERVER, of_task};
 use serde_json::{Value, json};
 
-use super::{Numbers, follow_up};
+use super::{Numbers, Task, follow_up};
 
-type Task = tasks::Task<Numbers>;
 type Wanted = tasks::Wanted<Numbers>;
 type Verdict = tasks::Verdict<Numbers>;
 
@@ -37,7 +36,6 @@ fn stored(status: &str, by: Option<&str>, mut details: Value) -> Task {
         "kind": "action", "code": "visit", "caseId": 1, "sittingId": null, "dueOn": "2026-03-08", "dueKey": "2026-03-08",
         "status": status, "completedOn": completed_on, "completedBy": by, "details": details,
     }))
-    .into()
 }
 
 /// The due date of the task that is created on a day.
@@ -106,13 +104,13 @@ fn an_unwanted_task_ends_with_its_notice_and_a_second_plan_changes_nothing() {
     assert!(of_task::overdue(&late, day("03-08")).is_none());
     first.want(&[of_task::overdue(&late, day("03-09")).unwrap()], |_| None);
     let notice = first.changes().new.remove(0);
-    assert_eq!((notice.cause(), notice.due_on), (&Cause::Task(1), Some(day("03-09"))));
+    assert_eq!((notice.cause(), notice.due_on), (Cause::Task(1), Some(day("03-09"))));
 
     let end = |it: &Task| (it.kind == FollowUpKind::Action).then(|| Verdict::cancel("gone"));
     let mut second = plan(&[late.clone(), notice], "03-10");
     second.want(&[], end);
     let ended: Vec<Task> = second.changes().changed.into_iter().map(|it| it.0).collect();
-    let reasons: Vec<_> = ended.iter().map(|it| it.details().cancelled_because.clone()).collect();
+    let reasons: Vec<_> = ended.iter().map(|it| it.details.cancelled_because.clone()).collect();
     assert_eq!(reasons, ["gone", "follow_up_closed"].map(|it| Some(it.to_owned())));
 
     let mut third = plan(&ended, "03-11");
@@ -123,7 +121,7 @@ fn an_unwanted_task_ends_with_its_notice_and_a_second_plan_changes_nothing() {
 #[test]
 fn a_task_that_is_opened_again_does_not_end_the_one_that_took_its_place() {
     let first = stored("open", None, json!({ "reopenedOn": "2026-03-10" }));
-    let second = Task::from(super::FollowUp { id: 2, ..first.clone().into_row() });
+    let second = Task { id: 2, ..first.clone() };
     let mut plan = plan(&[first, second], "03-10");
     plan.want(&[wanted(Returns::AfterAWeek)], |_| Some(Verdict::cancel("gone")));
     assert!(plan.changes().is_empty());
@@ -131,7 +129,7 @@ fn a_task_that_is_opened_again_does_not_end_the_one_that_took_its_place() {
 
 #[test]
 fn every_stored_row_has_a_cause() {
-    let cause = |own: Value| Task::from(follow_up(own)).cause().clone();
+    let cause = |own: Value| follow_up(own).cause();
     let of_council =
         |details: Value| json!({ "kind": "action", "sittingId": null, "details": details });
     assert_eq!(cause(json!({ "bookingId": 1 })), Cause::Booking);

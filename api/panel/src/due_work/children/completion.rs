@@ -48,13 +48,13 @@ fn verdict(file: &ChildFile<'_>, records: &Records, task: &Task) -> Option<Verdi
         _ => {}
     }
     let is_minutes = task.kind == FollowUpKind::Record && task.code == *MINUTES;
-    let approved = task.details().approved_by_chair_on.filter(|_| is_minutes);
+    let approved = task.details.approved_by_chair_on.filter(|_| is_minutes);
     let mut found = Vec::from_iter(approved.map(|on| (on, RecordKind::MinutesApproval)));
     found.extend(reviewed_on(task, file).map(|on| (on, RecordKind::Decision)));
     let of_sibling = file.answers.done_by_sibling.iter().filter(|(code, _)| *code == task.code);
     found.extend(of_sibling.filter(|_| task.is_open()).map(|(_, on)| (*on, RecordKind::Form)));
     found.extend(entries.flat_map(|entry| selected(file, records, task, entry)));
-    let first = found.into_iter().filter(|(on, _)| Some(*on) > task.details().reopened_on).min();
+    let first = found.into_iter().filter(|(on, _)| Some(*on) > task.details.reopened_on).min();
     match first {
         Some((on, kind)) => {
             (task.completed_on.zip(done_by) != first).then_some(Verdict::DoneBy(kind, on))
@@ -124,7 +124,7 @@ fn required_on(task: &Task, file: &ChildFile<'_>) -> NaiveDate {
     let decided_on = file.decided_on(task);
     let booked_on = file.booking(task.booking_id).map(|booking| booking.booked_on);
     let created_on = local_day(task.created_at);
-    let on = decided_on.or(task.details().occasion_on).or(booked_on);
+    let on = decided_on.or(task.details.occasion_on).or(booked_on);
     on.map_or(created_on, |on| on.min(created_on))
 }
 
@@ -172,7 +172,7 @@ fn is_about(
             is_own && others.any(is_it)
         }
         RecordKind::MinutesApproval => {
-            is_own && others.any(|other| other.details().approved_by_chair_on == Some(record.date))
+            is_own && others.any(|other| other.details.approved_by_chair_on == Some(record.date))
         }
         _ => true,
     }

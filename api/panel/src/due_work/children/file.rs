@@ -15,7 +15,7 @@ use permanence_store::ids::BookingId;
 use super::answers::Answers;
 use crate::bookings::record::{Booking, CARE_ENDED};
 use crate::due_work::postponed::{Diary, Request};
-use crate::follow_ups::record::{FollowUp, Task};
+use crate::follow_ups::record::Task;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::Person;
 use crate::posts::chair::Chair;
@@ -60,12 +60,12 @@ impl ChildFile<'_> {
     }
 
     /// The day of the decision that requires a task, unless that is withdrawn.
-    pub(super) fn decided_on(&self, task: &FollowUp) -> Option<NaiveDate> {
+    pub(super) fn decided_on(&self, task: &Task) -> Option<NaiveDate> {
         self.panel.decided_on.get(&task.decision_id?).copied()
     }
 
     /// Whether a task is not that of a withdrawn decision.
-    pub(super) fn is_in_force(&self, task: &FollowUp) -> bool {
+    pub(super) fn is_in_force(&self, task: &Task) -> bool {
         task.decision_id.is_none() || self.decided_on(task).is_some()
     }
 

@@ -18,7 +18,7 @@ pub(super) fn follow(file: &ChildFile<'_>, plan: &mut Plan) {
 
 /// Whether the policy requires this notice because a booking is on the list of a sitting.
 pub(super) fn is_about_place(one: &Task) -> bool {
-    one.kind == FollowUpKind::Notice && *one.cause() == Cause::Booking && !one.is_about_removal()
+    one.kind == FollowUpKind::Notice && one.cause() == Cause::Booking && !one.is_about_removal()
 }
 
 /// An upgraded notice may have been sent.

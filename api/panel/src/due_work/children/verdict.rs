@@ -73,10 +73,10 @@ pub(super) fn follows_timeline(task: &Task) -> bool {
     if task.is_open() {
         let is_required = !task.clauses.is_empty()
             || task.code == *BOOK_AGAIN
-            || task.details().set_by_panel == Some(true);
+            || task.details.set_by_panel == Some(true);
         return task.kind != FollowUpKind::Notice && is_required;
     }
-    let because = task.details().cancelled_because.as_deref().filter(|_| task.is_dropped());
+    let because = task.details.cancelled_because.as_deref().filter(|_| task.is_dropped());
     because.is_some_and(|it| {
         [REQUEST_ENDED, ASKED_AGAIN].contains(&it)
             || REASONS.iter().any(|(_, reason)| it == *reason)
@@ -97,13 +97,13 @@ fn ended(file: &ChildFile<'_>, task: &Task) -> Option<&'static str> {
     let again = asked_again_on(file, task).map(|on| (on, ASKED_AGAIN));
     let mut ends = of_span.into_iter().chain(of_request.map(|on| (on, REQUEST_ENDED))).chain(again);
     // A user who opens a task again after the end still wants it done.
-    ends.find(|(on, _)| task.details().reopened_on < Some(*on)).map(|(_, reason)| reason)
+    ends.find(|(on, _)| task.details.reopened_on < Some(*on)).map(|(_, reason)| reason)
 }
 
 /// The day of a later decision on the same request that requires the same action.
 fn asked_again_on(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     let is_required =
-        |it: &Task| it.kind == FollowUpKind::Action && it.details().set_by_panel != Some(true);
+        |it: &Task| it.kind == FollowUpKind::Action && it.details.set_by_panel != Some(true);
     let own = file.booking(task.booking_id).filter(|it| is_postponed(file.policy, it))?;
     let decided_on = file.decided_on(task).filter(|_| is_required(task))?;
     let is_repeat = |it: &&Task| {
@@ -138,7 +138,7 @@ fn other_sitting(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
 
 /// A decision's task replaces the same task of an occasion, so it follows the day that the child's records now give that one.
 fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
-    let details = task.details();
+    let details = &task.details;
     let is_by_policy = details.set_by_panel != Some(true) && details.due_set_by.is_none();
     let decided_on = file.decided_on(task).filter(|_| is_by_policy)?;
     let is_replaced = |it: &&Wanted| {
@@ -149,7 +149,7 @@ fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
 
 /// A task passes to the child's next social worker, and back to its role when its assignee leaves.
 fn assignee(file: &ChildFile<'_>, task: &Task) -> Option<PersonId> {
-    let (id, details) = (task.assignee_id?, task.details());
+    let (id, details) = (task.assignee_id?, &task.details);
     if let Some(about) = details.follow_up_id {
         // The notice that a task is overdue goes with the task, unless a user has assigned it.
         let about = file.stored.iter().find(|it| it.id == about && it.kind != FollowUpKind::Notice);
@@ -189,7 +189,7 @@ fn span(file: &ChildFile<'_>, task: &Task) -> Option<(Option<Scope>, NaiveDate)>
         let rule = rules_with_occasion(file.policy).find(|(rule, _)| rule.can_create(&task.code));
         let fact = rule.and_then(|(_, creates)| creates.occasion.as_ref());
         let scope = fact.and_then(|it| dictionary.scope(Scoped::Facts, it.as_str()));
-        return Some((scope, task.details().occasion_on?));
+        return Some((scope, task.details.occasion_on?));
     };
     // The letter and the minutes of a decision are always needed.
     if task.kind != FollowUpKind::Action {

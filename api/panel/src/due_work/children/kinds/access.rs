@@ -122,7 +122,7 @@ fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>, is_booked: bool) -> Option
         }
     );
     let mut draft = Draft::own(GIVE_ACCESS, Role::HeadOfService.as_str(), file.today)?;
-    draft.details.insert("posts".to_owned(), json!(posts));
+    draft.details.other.insert("posts".to_owned(), json!(posts));
     let draft = draft.saying(description).done_by("grantCaseAccess");
     Some(draft.since(local_day(file.case.created_at), Origin::from(file.case), Returns::AfterAWeek))
 }

@@ -1,12 +1,11 @@
 //! The task by which the head of service learns of each emergency access, and reviews it.
 
 use chrono::Days;
-use permanence_core::tasks::{A_WEEK, SUBJECT};
+use permanence_core::tasks::A_WEEK;
 use permanence_core::weekly::long_date;
 use permanence_service::access::record::CaseAccess;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
-use serde_json::json;
 
 use super::ChildFile;
 use crate::follow_ups::record::{CHECK_ACCESS, Wanted};
@@ -32,6 +31,6 @@ fn task(file: &ChildFile<'_>, access: &CaseAccess) -> Option<Wanted> {
     );
     let mut draft =
         Draft::own(CHECK_ACCESS, Role::HeadOfService.as_str(), on.checked_add_days(A_WEEK)?)?;
-    draft.details.insert(SUBJECT.to_owned(), json!(access.id));
+    draft.details.subject = Some(access.id.to_string());
     Some(draft.saying(text).done_by("completeTask").wanted(Origin::from(file.case)))
 }

@@ -43,7 +43,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
             new.iter().map(|id| file.panel.person(id).map_or(*id, |it| &it.name)).join(", ")
         );
         wanted.extend(task(CHECK_ACCESS, "completeTask", text, Returns::AtOnce).map(|mut it| {
-            it.details.insert(READERS.to_owned(), json!(new));
+            it.details.other.insert(READERS.to_owned(), json!(new));
             it
         }));
     }
@@ -64,7 +64,10 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
 fn was_checked(tasks: &[Task], person: &str) -> bool {
     let is_check = |it: &&Task| it.code == *CHECK_ACCESS && it.closer() == Some(Closer::User);
     let closed = tasks.iter().filter(is_check);
-    closed.filter_map(|it| it.details.get(READERS)?.as_array()).flatten().any(|it| it == person)
+    closed
+        .filter_map(|it| it.details.other.get(READERS)?.as_array())
+        .flatten()
+        .any(|it| it == person)
 }
 
 /// Whether a known manager has the child on their weekly list.

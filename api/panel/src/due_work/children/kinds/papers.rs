@@ -28,7 +28,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
             let approval = task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve);
             let Some(mut approval) = approval else { continue };
             // So the task gets a new version with its text, and a completion with an earlier `If-Match` fails.
-            approval.details.insert("textVersion".to_owned(), json!(text_version));
+            approval.details.other.insert("textVersion".to_owned(), json!(text_version));
             all.push(asked_again(approval, tasks));
         }
     }
@@ -68,7 +68,7 @@ fn task(
     let held_on = file.panel.held_on(booking.sitting_id)?;
     let due_on = missing.due_on.unwrap_or(held_on).max(booking.booked_on);
     let mut draft = Draft::own(code, post, due_on)?;
-    draft.details.insert(member.to_owned(), json!(papers));
+    draft.details.other.insert(member.to_owned(), json!(papers));
     let draft = draft.done_by("submitPaperwork");
     let mut task = draft.since(held_on, Origin::from(booking), Returns::UnlessCancelled);
     task.updates_due_date = true;

@@ -37,5 +37,5 @@ fn recall(file: &ChildFile<'_>, sent: &Task) -> Option<Wanted> {
     let (to, due_on) = (sent.responsible_role.clone(), Some(local_day(booking.updated_at)));
     let about = json!({ "heldOn": sitting.held_on });
     let draft = notice(Code::new(code).ok()?, to, due_on, Vec::new(), about);
-    Some(draft.since(sitting.held_on, Origin::from(&**sent), Returns::Never))
+    Some(draft.since(sitting.held_on, Origin::from(sent), Returns::Never))
 }

@@ -32,7 +32,7 @@ fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
 fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<Wanted> {
     let due_on = report.written_on.checked_add_days(A_WEEK)?;
     let mut draft = Draft::own(SIGN_REPORT, report.awaits.as_ref()?.as_str(), due_on)?;
-    draft.details.insert("exceptionReportId".to_owned(), json!(report.id));
+    draft.details.other.insert("exceptionReportId".to_owned(), json!(report.id));
     let draft = draft.saying("Read the exception report, and sign it.");
     let draft = draft.done_by("signOffExceptionReport");
     let mut task =

@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use serde::{Deserialize, Serialize};
 
+use super::TaskDetails;
 use crate::code::{ClauseId, Code};
 use crate::codes::codes;
 use crate::evaluation;
@@ -53,10 +54,10 @@ codes! {
     Cancelled = "cancelled": "Cancelled.",
 }
 
-/// A follow-up. The audit log stores its JSON form.
+/// A task or a notice. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
-pub struct FollowUp<I: Ids> {
+pub struct Task<I: Ids> {
     pub id: I::FollowUp,
     /// Kind of task.
     pub kind: FollowUpKind,
@@ -86,8 +87,8 @@ pub struct FollowUp<I: Ids> {
     pub status: FollowUpState,
     /// Clauses that require it.
     pub clauses: Vec<ClauseId>,
-    /// Further details from the policy.
-    pub details: serde_json::Value,
+    /// Further details.
+    pub details: TaskDetails<I>,
     /// Note added at completion.
     pub note: Option<String>,
     /// Version, starting at 1; each change increments it.
@@ -96,7 +97,7 @@ pub struct FollowUp<I: Ids> {
     pub updated_at: DateTime<Utc>,
 }
 
-impl<I: Ids> FollowUp<I> {
+impl<I: Ids> Task<I> {
     /// Its status as of a day. The same rule applies to all councils.
     pub fn status_on(&self, day: NaiveDate) -> FollowUpStatus {
         match (self.status, self.due_on, self.completed_on) {
@@ -108,5 +109,24 @@ impl<I: Ids> FollowUp<I> {
             (FollowUpState::Open, Some(due), _) if day > due => FollowUpStatus::Overdue,
             (FollowUpState::Open, ..) => FollowUpStatus::Open,
         }
+    }
+
+    /// Whether it is neither completed nor cancelled.
+    pub fn is_open(&self) -> bool {
+        self.status == FollowUpState::Open
+    }
+
+    /// Whether a record completed it, and no user.
+    pub fn is_completed_by_record(&self) -> bool {
+        self.status == FollowUpState::Completed && self.details.completed_by_record.is_some()
+    }
+
+    /// Removes all that its completion recorded.
+    pub fn forget_completion(&mut self) {
+        (self.completed_on, self.completed_by, self.note) = (None, None, None);
+        let details = &mut self.details;
+        (details.sent_to, details.reference, details.evidence) = (None, None, None);
+        details.completed_by_record = None;
+        details.on_behalf.clear();
     }
 }

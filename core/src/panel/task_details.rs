@@ -1,0 +1,254 @@
+//! What the server notes with a task, beside the details that the council's policy gives it.
+
+use chrono::NaiveDate;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::{Map, Value, value};
+
+use super::members::{Members, stored, stored_with};
+use super::{FollowUpKind, OnBehalf};
+use crate::code::Code;
+use crate::contract::record::RecordKind;
+use crate::ids::Ids;
+
+/// The details of a task. A policy can give a result of its own any of these names, so a member of another format stays in `other`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase", bound = "", remote = "Self")]
+pub struct TaskDetails<I: Ids> {
+    /// Whether the panel set the action, and not the policy.
+    pub set_by_panel: Option<bool>,
+    /// What is to be done.
+    pub description: Option<String>,
+    /// Role that carries out the action, if not the responsible one.
+    pub assigned_to: Option<Code>,
+    /// The role or roles to which the policy reports it.
+    pub reported_to: Option<Value>,
+    /// The task that a notice is about.
+    pub follow_up_id: Option<I::FollowUp>,
+    /// Kind of that task.
+    pub kind: Option<FollowUpKind>,
+    /// Code of that task.
+    pub code: Option<Code>,
+    /// Due date of that task.
+    pub due_on: Option<NaiveDate>,
+    /// Why that task was escalated.
+    pub reason: Option<String>,
+    /// Oldest first.
+    pub escalations: Option<Vec<Escalation>>,
+    /// The latest draft of a letter.
+    pub draft: Option<DraftedLetter>,
+    /// Date on which the chair approved minutes.
+    pub approved_by_chair_on: Option<NaiveDate>,
+    /// A code of the server, or the caller's words.
+    pub cancelled_because: Option<String>,
+    /// Roles that are to get it.
+    pub recipients: Option<Vec<Code>>,
+    /// Roles to which it was sent.
+    pub sent_to: Option<Vec<Code>>,
+    /// Whether legal advice was taken on a recipient outside the panel.
+    pub legal_advice_taken: Option<bool>,
+    /// Whether the chair consented to such a recipient.
+    pub chair_consent: Option<bool>,
+    /// Reference of a record in the case management system.
+    pub reference: Option<String>,
+    /// Documents that show that an action was done.
+    pub evidence: Option<Value>,
+    /// Date of what caused it, if the server creates and cancels it as the records change.
+    pub occasion_on: Option<NaiveDate>,
+    /// What the server has found a fault with, such as a panel without a chair.
+    pub subject: Option<String>,
+    /// First day of the period of a council's duty.
+    pub period_from: Option<NaiveDate>,
+    /// Its last day.
+    pub period_to: Option<NaiveDate>,
+    /// Number of the revision of the minutes that it is about.
+    pub revision: Option<i64>,
+    /// Position of the last audit event that it is about.
+    pub position: Option<i64>,
+    /// Type of request that is to be booked.
+    pub request_type: Option<Code>,
+    /// Operation of the API that resolves it, if completing it is not enough.
+    pub operation: Option<String>,
+    /// Kind of the record that completed it, if no user did.
+    pub completed_by_record: Option<RecordKind>,
+    /// Whether the same task for a sibling has completed it.
+    pub completed_with_sibling: Option<bool>,
+    /// The responsible post, if a user who does not hold it completed the task.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub on_behalf: Vec<OnBehalf>,
+    /// Date on which a user opened it again. Only later records complete it.
+    pub reopened_on: Option<NaiveDate>,
+    /// User who cancelled it, if the server did not.
+    pub cancelled_by: Option<String>,
+    /// User who set the due date, because the policy gives none.
+    pub due_set_by: Option<String>,
+    /// Whether it was assigned to the child's social worker, and so passes to the next one.
+    pub follows_worker: Option<bool>,
+    /// Its ids in other systems.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub external_refs: Vec<I::External>,
+    /// What no response shows.
+    #[serde(skip)]
+    pub marks: Marks,
+    /// The policy's own members, and those that the server only writes.
+    #[serde(skip)]
+    pub other: Map<String, Value>,
+}
+
+/// What only the server reads in the details of a task.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Marks {
+    /// Whether it is about the child's carers, so that siblings with the same carers can share it.
+    pub about_carers: Option<bool>,
+    /// The digest of an issued letter.
+    pub issued_sha256: Option<String>,
+    /// The digest of the letter that was issued for all siblings.
+    pub joint_sha256: Option<String>,
+    /// For a sitting's minutes: whether only the approval meets the policy's clauses.
+    pub met_by_approval: Option<bool>,
+    /// For the last child's distribution: the version that its completion gave the minutes.
+    pub minutes_version: Option<i64>,
+    /// For an imported action: the values of its row.
+    pub imported_row: Option<Value>,
+    /// For a task that arose without a date: the day from which a message mentions it. Imports and older versions do not set it.
+    pub mention_on: Option<NaiveDate>,
+}
+
+/// A request to a role to see to a task.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Escalation {
+    pub on: NaiveDate,
+    /// The role.
+    pub to: Code,
+    /// User who escalated it.
+    pub by: String,
+    pub reason: String,
+}
+
+/// The stored draft of a letter.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct DraftedLetter {
+    /// Facts stated in the letter, by their API names.
+    pub facts: Map<String, Value>,
+    /// Text of the letter.
+    pub text: Option<String>,
+    /// Date of the draft.
+    pub drafted_on: NaiveDate,
+    /// User who drafted it.
+    pub drafted_by: String,
+    /// Content that the policy still requires.
+    pub missing: Vec<Value>,
+}
+
+impl<I: Ids> TaskDetails<I> {
+    /// The members that a response shows as `details`. It has `onBehalf` in a field of its own.
+    pub fn shown(&self) -> Map<String, Value> {
+        let mut all = stored(&self.other, Self::serialize(self, value::Serializer));
+        all.shift_remove("onBehalf");
+        all
+    }
+
+    /// The stored form.
+    pub fn members(&self) -> Map<String, Value> {
+        stored_with(&stored(&self.other, Self::serialize(self, value::Serializer)), &self.marks)
+    }
+
+    /// Takes each member that the other details have.
+    pub fn replace_with(&mut self, more: &Self) {
+        let mut all = self.members();
+        all.extend(more.members());
+        *self = all.into();
+    }
+
+    /// Takes those of them that it lacks.
+    pub fn fill_from(&mut self, more: &Self) {
+        let mut all = self.members();
+        for (name, value) in more.members() {
+            all.entry(name).or_insert(value);
+        }
+        *self = all.into();
+    }
+
+    /// Makes responses show a field as null while it has no value.
+    pub fn show_null(&mut self, name: &str) {
+        self.other.insert(name.to_owned(), Value::Null);
+    }
+
+    /// Whether it is an action in the form of a decision. A rule can mark its own as the panel's too, but gives it no description.
+    pub fn is_typed_at_panel(&self) -> bool {
+        self.set_by_panel == Some(true)
+            && (self.description.is_some() || self.other.contains_key("description"))
+    }
+}
+
+impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
+    fn from(all: Map<String, Value>) -> Self {
+        let mut all = Members::new(all);
+        Self {
+            set_by_panel: all.take("setByPanel"),
+            description: all.take("description"),
+            assigned_to: all.take("assignedTo"),
+            reported_to: all.take("reportedTo"),
+            follow_up_id: all.take("followUpId"),
+            kind: all.take("kind"),
+            code: all.take("code"),
+            due_on: all.take("dueOn"),
+            reason: all.take("reason"),
+            escalations: all.take("escalations"),
+            draft: all.take("draft"),
+            approved_by_chair_on: all.take("approvedByChairOn"),
+            cancelled_because: all.take("cancelledBecause"),
+            recipients: all.take("recipients"),
+            sent_to: all.take("sentTo"),
+            legal_advice_taken: all.take("legalAdviceTaken"),
+            chair_consent: all.take("chairConsent"),
+            reference: all.take("reference"),
+            evidence: all.take("evidence"),
+            occasion_on: all.take("occasionOn"),
+            subject: all.take("subject"),
+            period_from: all.take("periodFrom"),
+            period_to: all.take("periodTo"),
+            revision: all.take("revision"),
+            position: all.take("position"),
+            request_type: all.take("requestType"),
+            operation: all.take("operation"),
+            completed_by_record: all.take("completedByRecord"),
+            completed_with_sibling: all.take("completedWithSibling"),
+            on_behalf: all.take_or_default("onBehalf"),
+            reopened_on: all.take("reopenedOn"),
+            cancelled_by: all.take("cancelledBy"),
+            due_set_by: all.take("dueSetBy"),
+            follows_worker: all.take("followsWorker"),
+            external_refs: all.take_or_default("externalRefs"),
+            marks: Marks {
+                about_carers: all.take("aboutCarers"),
+                issued_sha256: all.take("issuedSha256"),
+                joint_sha256: all.take("jointSha256"),
+                met_by_approval: all.take("metByApproval"),
+                minutes_version: all.take("minutesVersion"),
+                imported_row: all.take("importedRow"),
+                mention_on: all.take("mentionOn"),
+            },
+            other: all.rest,
+        }
+    }
+}
+
+impl<I: Ids> Default for TaskDetails<I> {
+    fn default() -> Self {
+        Map::new().into()
+    }
+}
+
+impl<I: Ids> Serialize for TaskDetails<I> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.members().serialize(serializer)
+    }
+}
+
+impl<'de, I: Ids> Deserialize<'de> for TaskDetails<I> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(Option::<Map<String, Value>>::deserialize(deserializer)?.unwrap_or_default().into())
+    }
+}
