@@ -1,5 +1,6 @@
 //! What happens in the council, and what is true of it. Nothing here calls the server.
 
+mod changes;
 mod conditions;
 pub mod generate;
 pub mod life;
