@@ -30,6 +30,8 @@ pub enum Symptom {
     BlamedForNoCopy,
     DueBeforeCause,
     PanelPassedOver,
+    RecordsDisagree,
+    CorrectionUndoes,
     /// A 5xx, or the refusal of a request that has to work. The run ends, because the model no longer describes the server.
     Failed,
 }
@@ -55,6 +57,7 @@ impl Symptom {
             Self::Leak | Self::AuthorityRaised => 6,
             Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,
             Self::BlamedForNoCopy | Self::DueBeforeCause | Self::PanelPassedOver => 8,
+            Self::RecordsDisagree | Self::CorrectionUndoes => 9,
         }
     }
 

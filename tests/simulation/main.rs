@@ -94,7 +94,8 @@ impl Options {
         }
         let played = simulation.play(steps, Checks::EveryStep);
         let result = if played.faults.is_empty() { "ok" } else { "FAILED" };
-        println!("{name}, {}: {result} after {} steps", council.code, played.steps);
+        let (code, length, decisions) = (council.code, played.steps, played.decisions);
+        println!("{name}, {code}: {result} after {length} steps, with {decisions} decisions");
         played.faults.iter().for_each(|(step, fault)| println!("  step {step}: {fault}"));
         match played.faults.last() {
             Some((length, _)) if self.keep_going => {

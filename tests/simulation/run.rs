@@ -19,7 +19,7 @@ pub struct Simulation {
     pub keeps_going: bool,
 }
 
-/// When the invariants are checked.
+/// When the invariants are checked. That on decisions always is, because a later step can hide its faults.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Checks {
     EveryStep,
@@ -30,6 +30,8 @@ pub enum Checks {
 pub struct Played {
     /// The number of steps that were begun.
     pub steps: usize,
+    /// The number of decisions, recommendations and corrections that the server accepted.
+    pub decisions: usize,
     /// The faults, one of each kind, with the number of the step.
     pub faults: Vec<(usize, Fault)>,
 }
@@ -60,6 +62,7 @@ impl Simulation {
                     break;
                 }
             }
+            played.decisions = driver.records.ledger.made.len();
             played
         })
     }
@@ -115,6 +118,8 @@ async fn take(
     use Step::{Dispose, Reallocate, Redact, Restore, Restrict, UndoMerge};
     driver.take(step).await?;
     check_responses(driver, true);
+    let faults = invariants::decisions::agree(driver).await?;
+    driver.faults.extend(faults);
     if is_last || checks == Checks::EveryStep {
         let hides_more = matches!(
             step,

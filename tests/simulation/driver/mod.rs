@@ -3,6 +3,7 @@
 mod access;
 mod backups;
 mod casework;
+mod decisions;
 pub mod mailbox;
 mod offers;
 mod panel;
@@ -22,12 +23,13 @@ use self::backups::Backup;
 use self::mailbox::Mailbox;
 use self::routes::Facts;
 use self::server::{Server, new_clock};
-use crate::councils::Council;
+use crate::councils::{Council, Panel};
 use crate::fault::{Fault, Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
 use crate::invariants::{damage, privacy, tasks};
+use crate::model::decisions::{Ledger, Request};
 use crate::model::staff::Person;
-use crate::model::step::{Child, Step};
+use crate::model::step::{Child, Step, Verdict};
 use crate::model::world::World;
 
 pub struct Driver {
@@ -63,8 +65,11 @@ pub struct Records {
     seals: BTreeMap<Child, u8>,
     holds: BTreeMap<Child, Value>,
     pub sitting: String,
-    /// The path of each booking on that sitting.
-    pub bookings: BTreeMap<Child, String>,
+    /// The request with which that sitting began, and so its panel.
+    panel: Option<&'static Panel>,
+    /// The id of each booking on that sitting.
+    bookings: BTreeMap<Child, String>,
+    pub ledger: Ledger,
     /// The id, the day and the attendance list of the last sitting that was held.
     heard: Option<(String, NaiveDate, Value)>,
     /// The children for whom the member stood down.
@@ -72,6 +77,7 @@ pub struct Records {
     /// The day of the last sitting that the deputy chaired.
     pub deputy_on: Option<NaiveDate>,
     has_other_panel_sat: bool,
+    has_other_panel_chair: bool,
 }
 
 impl Driver {
@@ -106,7 +112,8 @@ impl Driver {
         }
         self.server.move_to(self.world.today);
         // The server keeps a day's findings, so they are read before the day's changes as well as after them.
-        if matches!(step, Step::Life(..) | Step::Mistake(..) | Step::Application(_) | Step::Hear) {
+        if matches!(step, Step::Life(..) | Step::Mistake(..) | Step::Application(_)) || step.hears()
+        {
             self.server.get(Person::Officer, "/exceptions?limit=1").send().await?;
         }
         match step {
@@ -117,13 +124,17 @@ impl Driver {
             Step::TypeReview(child) => self.type_review(child).await?,
             Step::Remark(child) => self.remark(child).await?,
             Step::DoTasks => tasks::complete_all(self).await?,
-            Step::Book(child) => self.book(child).await?,
+            Step::Book(child) | Step::Match(child, _) | Step::Urgent(child) => {
+                self.book(child, step).await?
+            }
             Step::UseOffers(child) => self.use_offers(child).await?,
             Step::MoveSitting(_) => self.move_sitting().await?,
-            Step::Hear => {
-                self.hear().await?;
+            Step::Hear | Step::Refuse => {
+                self.hear(if step == Step::Hear { Verdict::For } else { Verdict::Against }).await?;
                 privacy::check_letters(self).await?;
             }
+            Step::Decide(child, verdict) => self.decide(child, verdict).await?,
+            Step::Correct(child, slip) => self.correct(child, slip).await?,
             Step::StandDown(child) => self.stand_down(child).await?,
             Step::DeputyChaired => self.name_deputy().await?,
             Step::ChairPromotes => self.promote().await?,
@@ -168,6 +179,11 @@ impl Driver {
 
     pub fn path(&self, child: Child) -> String {
         format!("/cases/{}", self.records.cases[&child])
+    }
+
+    /// The child's booking on the latest sitting.
+    pub fn request_of(&self, child: Child) -> Option<&Request> {
+        self.records.ledger.request(self.records.bookings.get(&child)?)
     }
 
     pub fn child_of(&self, case_id: &Value) -> Option<Child> {

@@ -7,52 +7,61 @@ use super::Driver;
 use super::server::{items, problem};
 use crate::fault::{Outcome, Symptom};
 use crate::model::staff::Person::{self, Administrator, Chair, Lawyer};
-use crate::model::step::Child;
+use crate::model::step::{Child, Verdict};
 
 /// Who calls an operation, its name, the end of its path, and a valid body.
 pub(super) type Call = (Person, &'static str, &'static str, Value);
 
+enum Act {
+    Call(Call),
+    Recommend,
+    Conclude,
+}
+
 impl Driver {
     /// Each call changes what the booking offers next, and the day chooses the first.
     pub(super) async fn use_offers(&mut self, child: Child) -> Outcome {
-        let Some(panel) = &self.server.council.panel else { return Ok(()) };
+        let Some(request) = self.request_of(child) else { return Ok(()) };
+        let (panel, path) = (request.panel, format!("/bookings/{}", request.id));
         let reason = json!({ "reason": "The carers are away." });
         let advice = json!({ "givenBy": Lawyer.post(), "kind": "advice_at_meeting" });
         let keep = json!({ "requestedBy": "team_manager", "decidedBy": panel.members[0], "reason": "It is urgent." });
-        let outcome = json!({ "outcome": panel.outcome, "rationale": "It is right." });
         let place =
             json!({ "sittingId": self.records.sitting, "reason": "Another time is better." });
-        let mut calls: Vec<Call> = vec![
-            (self.keeper(child), "submitPaperwork", "papers", json!({ "document": "care_plan" })),
-            (Lawyer, "recordLegalAdvice", "legal-advice", advice),
-            (Administrator, "moveBooking", "relocation", place),
-            (Chair, "overridePaperworkRemoval", "removal-override", keep),
-            (Chair, "recordRecommendation", "recommendation", outcome),
-            self.decision(child),
-            (Chair, "adjournBooking", "adjournment", reason.clone()),
-            (Chair, "deferBooking", "deferral", reason.clone()),
-            (self.keeper(child), "withdrawBooking", "withdrawal", reason),
+        let paper = json!({ "document": "care_plan" });
+        let mut acts = [
+            Act::Call((self.keeper(child), "submitPaperwork", "papers", paper)),
+            Act::Call((Lawyer, "recordLegalAdvice", "legal-advice", advice)),
+            Act::Call((Administrator, "moveBooking", "relocation", place)),
+            Act::Call((Chair, "overridePaperworkRemoval", "removal-override", keep)),
+            Act::Recommend,
+            Act::Conclude,
+            Act::Call((Chair, "adjournBooking", "adjournment", reason.clone())),
+            Act::Call((Chair, "deferBooking", "deferral", reason.clone())),
+            Act::Call((self.keeper(child), "withdrawBooking", "withdrawal", reason)),
         ];
-        let first = self.world.today.ordinal() as usize % calls.len();
-        calls.rotate_left(first);
-        for call in calls {
-            self.call(child, call).await?;
+        let first = self.world.today.ordinal() as usize % acts.len();
+        acts.rotate_left(first);
+        for act in acts {
+            match act {
+                Act::Call(call) => _ = self.call(child, &path, call).await?,
+                Act::Recommend => self.recommend(child, Verdict::For).await?,
+                Act::Conclude => self.conclude(child, Verdict::For).await?,
+            }
         }
         Ok(())
     }
 
-    pub(super) fn decision(&self, child: Child) -> Call {
-        let outcome = self.server.council.panel.as_ref().map(|panel| panel.outcome);
-        let rationale = format!("It is right for {}.", child.marker());
-        let body = json!({ "outcome": outcome, "rationale": rationale, "timescale": "A month" });
-        (Chair, "recordDecision", "decision", body)
-    }
-
-    pub(super) async fn call(&mut self, child: Child, (person, name, end, body): Call) -> Outcome {
-        let Some(path) = self.records.bookings.get(&child) else { return Ok(()) };
+    /// Returns the response if the operation succeeds, and otherwise null.
+    pub(super) async fn call(
+        &mut self,
+        child: Child,
+        path: &str,
+        (person, name, end, body): Call,
+    ) -> Outcome<Value> {
         let read = self.server.get(person, path).allowing(&[404]).await?;
         if read.status == 404 {
-            return Ok(());
+            return Ok(Value::Null);
         }
         let booking = read.json();
         let is_offered = items(&booking["booking"]["operations"]).contains(&json!(name));
@@ -70,10 +79,10 @@ impl Driver {
                 format!("offered: {is_offered}, and {person:?} got {}", problem(&response));
             self.faults.push(Symptom::OfferIsWrong.of(child, name, detail));
         }
-        Ok(())
+        Ok(if response.status < 300 { response.json() } else { Value::Null })
     }
 }
 
-fn cites_a_clause(error: &Value) -> bool {
+pub(super) fn cites_a_clause(error: &Value) -> bool {
     !items(&error["clauses"]).is_empty()
 }

@@ -9,7 +9,7 @@ use permanence_tests::support::wait_until;
 use serde_json::{Value, json};
 
 use super::Driver;
-use super::server::{Server, day, text};
+use super::server::{Server, day, items, text};
 use crate::fault::{Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
 use crate::model::life::Life;
@@ -171,6 +171,14 @@ impl Driver {
             reopening.changing(&path).await?.send().await?;
         }
         self.enter_events(life).await?;
+        // No one removes a former carer from the case until there is another.
+        if let Some((name, care)) = life.carer().zip(life.in_care())
+            && items(&case["people"]).iter().all(|it| it["name"] != name)
+        {
+            let carer =
+                json!({ "role": "foster_carer", "name": name, "fromOn": care.with_carers_since });
+            self.server.patch(Clerk, &path, json!({ "people": [carer] })).await?;
+        }
         match life.left_on() {
             Some(left_on) if reopens || case["status"] == "open" => {
                 self.close(child, left_on).await
@@ -257,6 +265,7 @@ fn steady_child(world: &World) -> Value {
 /// The case system names no team for one child, who must then have their worker's.
 fn as_sent(life: &Life) -> Value {
     let mut case = life.case();
+    case["carers"] = json!(life.carer());
     if life.child == Child::B {
         case["team"].take();
     }

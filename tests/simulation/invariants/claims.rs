@@ -95,15 +95,12 @@ fn cause_of(reason: &Value, care: &InCare) -> Option<NaiveDate> {
 
 /// A booking of a match with the child's foster carers is flagged after a breakdown, and not before a move.
 async fn check_booking(driver: &Driver, child: Child, care: &InCare) -> Outcome<Option<Fault>> {
-    let (world, panel) = (&driver.world, driver.server.council.panel.as_ref());
-    let is_match = panel.is_some_and(|it| it.request == "permanent_fostering_match");
-    let path = driver
-        .records
-        .bookings
-        .get(&child)
-        .filter(|_| is_match && world.stored.agenda.contains(&child));
-    let Some(path) = path else { return Ok(None) };
-    let view = driver.server.get(Officer, path).send().await?;
+    let world = &driver.world;
+    let request = driver.request_of(child).filter(|it| {
+        it.panel.is_match() && !it.is_about_next_carers && world.stored.agenda.contains(&child)
+    });
+    let Some(request) = request else { return Ok(None) };
+    let view = driver.server.get(Officer, &format!("/bookings/{}", request.id)).send().await?;
     let Some(booked_on) = day(&view["booking"]["bookedOn"]) else {
         return Err(Symptom::Failed.of(child, "booking", "it has no day"));
     };

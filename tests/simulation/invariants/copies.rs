@@ -118,8 +118,9 @@ fn meaning_of_a_difference(
     last_action: Option<NaiveDate>,
 ) -> Option<Symptom> {
     let (case, care) = (&driver.world.stored.cases[&child], driver.world.truth(child)?);
-    let is_match =
-        driver.server.council.panel.as_ref().is_some_and(|it| it.request.ends_with("_match"));
+    let mut requests = driver.records.ledger.requests.iter().filter(|it| it.child == child);
+    let is_match = driver.server.council.panel.as_ref().is_some_and(|it| it.is_match())
+        && !requests.any(|it| it.is_about_next_carers);
     let hearings_count_from = if is_match { care.with_carers_since } else { care.since };
     match (case.work.booked_for, last_action) {
         // Files have no dates of plans. A sync has them, whatever files had the child before or have them beside it.

@@ -3,7 +3,9 @@
 mod children;
 pub mod claims;
 pub mod copies;
+pub mod corrections;
 pub mod damage;
+pub mod decisions;
 mod ends;
 mod open_to;
 pub mod privacy;

@@ -23,17 +23,18 @@ impl World {
             | Application(_)
             | TypeReview(_)
             | UndoImport(_)
+            | Correct(..)
             | CloseEarly(_) => self.today + Days::new(1),
             Use(child, Route::Hand) if self.case(child).is_some() => self.today + Days::new(1),
             // A shorter pause is a weekend, in which files do not take over.
             Pause(Route::Sync) | Drop(_) => self.today + Days::new(4),
             Use(child, Route::Files) if self.uses(child, Route::Sync) => self.today + Days::new(4),
-            Mistake(..) => self.today + Days::new(2),
-            Hear => self.stored.sitting.expect("a sitting"),
+            Mistake(..) | Decide(..) => self.today + Days::new(2),
+            Hear | Refuse => self.stored.sitting.expect("a sitting"),
             _ => self.today,
         });
         self.change(step);
-        if step == Hear || self.stored.sitting < Some(self.today) {
+        if step.hears() || self.stored.sitting < Some(self.today) {
             self.stored.sitting = None;
             self.stored.agenda.clear();
         }
@@ -87,11 +88,13 @@ impl World {
                 self.work(child).remark =
                     Some(format!("{}REMARK{:03}", child.marker(), self.remarks));
             }
-            Book(child) => {
+            Book(child) | Match(child, _) | Urgent(child) => {
                 let day = (today + Days::new(28)).iter_days().find(is_working_day);
                 self.stored.sitting = self.stored.sitting.or(day);
                 self.stored.agenda.insert(child);
+                self.work(child).has_decision |= step == Urgent(child);
             }
+            Decide(child, _) => self.work(child).is_newly_heard = false,
             MoveSitting(days) => {
                 let moved = self.stored.sitting.expect("a sitting") + TimeDelta::days(days.into());
                 self.stored.sitting = moved.iter_days().find(is_working_day);
@@ -122,15 +125,16 @@ impl World {
             Wait(_) | Rehearse(_) | Repeat | Mistake(..) | Damage(_) | UndoImport(_) | DoTasks
             | UseOffers(_) | Hear | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_)
             | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted | TwoOpenRows(_)
-            | MoveDatabase => {}
+            | Refuse | Correct(..) | MoveDatabase => {}
         }
         // What was removed stays removed, also after a restore.
         self.stored.cases.retain(|child, _| !self.disposed.contains_key(child));
         for (child, case) in &mut self.stored.cases {
             if self.stored.agenda.contains(child) {
                 case.work.booked_for = self.stored.sitting;
-                if step == Hear {
+                if step.hears() {
                     case.work.heard_on = Some(today);
+                    (case.work.has_decision, case.work.is_newly_heard) = (true, true);
                 }
             }
             case.work.remark.take_if(|remark| self.redacted.iter().any(|(_, text)| text == remark));

@@ -110,13 +110,20 @@ impl World {
                     && self.stored.merge.is_none()
             }
             BackUp => !self.stored.cases.is_empty() && self.stored.merge.is_none(),
-            Book(child) => is_open(child) && !self.stored.agenda.contains(&child),
+            Book(child) | Match(child, _) => is_open(child) && !self.stored.agenda.contains(&child),
+            Urgent(child) => is_plain(child) && self.fits(Book(child)),
+            Decide(child, _) => {
+                is_open(child) && is_plain(child) && has(child, |case| case.work.is_newly_heard)
+            }
+            Correct(child, _) => {
+                is_open(child) && is_plain(child) && has(child, |case| case.work.has_decision)
+            }
             UseOffers(child) => is_plain(child) && self.stored.agenda.contains(&child),
             MoveSitting(days) => self
                 .stored
                 .sitting
                 .is_some_and(|day| day + TimeDelta::days(days.into()) > self.today),
-            Hear => self.stored.sitting.is_some(),
+            Hear | Refuse => self.stored.sitting.is_some(),
             StandDown(child) => {
                 let heard_on = self.case(child).and_then(|case| case.work.heard_on);
                 heard_on.is_some() && heard_on == self.last_hearing() && self.stored.merge.is_none()

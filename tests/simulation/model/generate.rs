@@ -78,6 +78,7 @@ fn waits(world: &World) -> impl Iterator<Item = Step> {
 fn weight(world: &World, step: Step) -> u32 {
     let is_new = |child: Child| world.lives[&child].turns.is_empty();
     let care = |child: Child| world.lives[&child].in_care().unwrap_or_default();
+    let was_heard = |child: Child| world.case(child).is_some_and(|it| it.work.is_newly_heard);
     match step {
         Wait(_) if world.stored.cases.is_empty() => 1,
         Wait(_) => 24,
@@ -86,6 +87,7 @@ fn weight(world: &World, step: Step) -> u32 {
             60
         }
         Life(child, Turn::Breakdown) if care(child).is_with_adopters => 50,
+        Life(child, Turn::Breakdown) if was_heard(child) => 20,
         Life(Child::A, Turn::Plan(Plan::Adoption)) => 20,
         Life(_, Turn::AdoptionOrder | Turn::LongTermMatch)
         | Application(_)
@@ -110,6 +112,9 @@ fn weight(world: &World, step: Step) -> u32 {
         Damage(_) => 12,
         UndoMerge => 120,
         Resume(_) | Hear => 70,
+        Refuse => 25,
+        Decide(..) | Correct(..) => 12,
+        Match(..) => 3,
         Restore | Redact(_) | EndPlan(_) | DoTasks | MoveSitting(_) | UseOffers(_) => 20,
         Book(_) | Use(..) | Dispose(_) | Unrestrict(_) | Release(_) => 10,
         _ => 5,

@@ -66,6 +66,12 @@ impl Life {
         truth::in_care(&self.turns)
     }
 
+    /// The foster carer. The name has the day of the move, so only siblings who came together have the same.
+    pub fn carer(&self) -> Option<String> {
+        let care = self.in_care().filter(|it| it.is_fostered)?;
+        Some(format!("Robin Heath{}", care.with_carers_since.format("%y%m%d")))
+    }
+
     pub fn left_on(&self) -> Option<NaiveDate> {
         self.invented.episodes().last()?.ended_on
     }
@@ -156,6 +162,11 @@ impl Life {
             _ => (name, day.filter(|day| *day >= care.with_carers_since)),
         })
     }
+}
+
+/// Carers with whom the child does not live. Their names have the child's marker, so they must be hidden and removed with the child.
+pub fn invented_carers(child: Child, day: NaiveDate) -> Vec<String> {
+    ["Sam", "Alex"].map(|name| format!("{name} {}{}", child.marker(), day.format("%y%m%d"))).into()
 }
 
 pub fn episode(episode: &Episode) -> Value {

@@ -2,6 +2,7 @@
 
 mod changes;
 mod conditions;
+pub mod decisions;
 pub mod generate;
 pub mod life;
 pub mod staff;

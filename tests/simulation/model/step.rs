@@ -24,6 +24,31 @@ pub enum Route {
 
 pub const ROUTES: [Route; 3] = [Route::Hand, Route::Sync, Route::Files];
 
+/// Whom a match is with.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Carers {
+    Present,
+    Next,
+    /// The next ones, and no one enters their names.
+    Unnamed,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Verdict {
+    For,
+    Against,
+}
+
+/// What was recorded wrongly.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Slip {
+    Word,
+    /// One action is replaced by another.
+    Action,
+    Outcome,
+    Carers,
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Step {
     /// So many days pass. A child leaves care on their 18th birthday.
@@ -77,12 +102,22 @@ pub enum Step {
 
     /// On the next sitting, with papers. A and B are one item.
     Book(Child),
+    /// The same for a fostering match, if the council has one and the sitting is not another panel's.
+    Match(Child, Carers),
+    /// The request cannot wait, so it is decided outside panel. Then it is booked.
+    Urgent(Child),
     /// Every operation on the child's booking is called. Those that it offers have to succeed, and no others.
     UseOffers(Child),
     /// By so many days.
     MoveSitting(i8),
     /// Time passes until the sitting. The panel decides, and the chair usually approves the minutes.
     Hear,
+    /// The same, and the panel is against the requests of A and B.
+    Refuse,
+    /// Two days pass, and the head of service decides on the panel's recommendation.
+    Decide(Child, Verdict),
+    /// The child's last decision or recommendation is corrected tomorrow.
+    Correct(Child, Slip),
 
     /// The list of the last sitting is corrected: the member stood down for the child.
     StandDown(Child),
@@ -129,7 +164,7 @@ impl Step {
     pub fn all() -> Vec<Self> {
         use Step::*;
         let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
-        all.extend([DeputyChaired, ChairPromotes, OtherPanelSits, SyncAdopted]);
+        all.extend([Refuse, DeputyChaired, ChairPromotes, OtherPanelSits, SyncAdopted]);
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
         let of_records = [
@@ -148,10 +183,14 @@ impl Step {
         let of_privacy =
             [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose, Rehearse];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
+        let slips = [Slip::Word, Slip::Action, Slip::Outcome, Slip::Carers];
         for child in CHILDREN {
             all.extend(Turn::ALL.iter().chain(Turn::RARE).map(|turn| Life(child, *turn)));
             all.extend(mistakes.map(|turn| Mistake(child, turn)));
-            all.extend([StandDown, Cover, Emergency, LateFile].map(|step| step(child)));
+            all.extend([StandDown, Cover, Emergency, LateFile, Urgent].map(|step| step(child)));
+            all.extend([Carers::Present, Carers::Next, Carers::Unnamed].map(|it| Match(child, it)));
+            all.extend([Verdict::For, Verdict::Against].map(|it| Decide(child, it)));
+            all.extend(slips.map(|it| Correct(child, it)));
             all.extend(ROUTES.map(|route| Use(child, route)));
             all.extend(CHILDREN.map(|other| Merge(child, other)));
             all.extend(
@@ -161,6 +200,11 @@ impl Step {
         all
     }
 
+    /// Whether the sitting is held.
+    pub fn hears(self) -> bool {
+        matches!(self, Self::Hear | Self::Refuse)
+    }
+
     /// Whether the routes deliver with this step. They do whenever a day has passed.
     pub fn delivers(self) -> bool {
         use Step::*;
@@ -168,12 +212,15 @@ impl Step {
             Wait(_) | Life(..) | SiblingsEnter | Application(_) | RecordIssue(_)
             | TypeReview(_) | EndPlan(_) | Use(..) | AddFiles(_) | Resume(_) | Resend(_)
             | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_) | WorkerLeaves(_)
-            | CloseEarly(_) | Hear | UndoMerge | Restore => true,
+            | CloseEarly(_) | Hear | Refuse | Decide(..) | Correct(..) | UndoMerge | Restore => {
+                true
+            }
             Pause(_) | Drop(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_)
-            | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
-            | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_)
-            | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_) | Emergency(_)
-            | OtherPanelSits | LateFile(_) | SyncAdopted | TwoOpenRows(_) | MoveDatabase => false,
+            | Match(..) | Urgent(_) | UseOffers(_) | MoveSitting(_) | Restrict(_)
+            | Unrestrict(_) | GiveAccess(_) | Merge(..) | Hold(_) | Release(_) | Redact(_)
+            | Dispose(_) | BackUp | Rehearse(_) | StandDown(_) | DeputyChaired | ChairPromotes
+            | Cover(_) | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted
+            | TwoOpenRows(_) | MoveDatabase => false,
         }
     }
 }

@@ -67,6 +67,10 @@ pub struct Work {
     pub booked_for: Option<NaiveDate>,
     /// The day of the last sitting that has heard the child.
     pub heard_on: Option<NaiveDate>,
+    /// Whether there can be a decision to correct. The model of the council knows no policy, so only the ledger is sure.
+    pub has_decision: bool,
+    /// Whether a recommendation of that sitting can still wait for its decision.
+    pub is_newly_heard: bool,
     /// The people who have had a grant. Lifting the restriction does not end it.
     pub granted: BTreeSet<Person>,
     /// The latest remark before an adoption order.
@@ -181,6 +185,13 @@ impl World {
             Person::Manager(team) if team != case.life.worker % 2 => false,
             _ => case.work.restricted_to.is_none() || case.work.granted.contains(&person),
         }
+    }
+
+    /// The present carers that the server must know; `None` if that depends on which of several sources wins.
+    pub fn known_carers(&self, child: Child) -> Option<Vec<String>> {
+        let case = &self.stored.cases[&child];
+        let carers = case.life.carer().filter(|_| !case.sources.contains(&Route::Files));
+        (case.sources.len() == 1).then(|| carers.into_iter().collect())
     }
 
     /// The day of the last sitting that has heard a child.

@@ -28,7 +28,16 @@ impl Pilot {
         request: &str,
     ) -> Outcome<Attempt> {
         let sitting = self.next_free(person, request).await?;
-        let body = json!({ "caseId": case_id, "sittingId": sitting["id"], "requestType": request, "requestedBy": "social_worker" });
+        let mut body = json!({ "caseId": case_id, "sittingId": sitting["id"], "requestType": request, "requestedBy": "social_worker" });
+        let path = format!("/cases/{}/booking-form?requestType={request}", text(case_id));
+        let form = self.server.get(person, &path).allowing(&[403, 404, 422]).await?.json();
+        // The worker confirms the present carers, and names them if the case does not.
+        if form["schema"]["properties"]["carers"].is_object() {
+            body["carers"] = match items(&form["presentCarers"]) {
+                [] => json!(["Robin Heath"]),
+                present => json!(present),
+            };
+        }
         let response =
             self.server.post(person, "/bookings", body).allowing(&[403, 404, 409, 422]).await?;
         Ok(self.in_time(Refusal::or_body(person, &response), "createBooking"))
@@ -190,6 +199,7 @@ impl Pilot {
                 "caseId": booking["caseId"], "requestType": booking["requestType"], "outcome": outcome["code"],
                 "rationale": "It suits the child.", "reason": "The court sits first.", "timescale": "This month.",
                 "decidedBy": post, "onBehalfOf": "Robin Example",
+                "carers": booking.get("carers").filter(|it| !items(it).is_empty()),
             });
             let response = self
                 .server

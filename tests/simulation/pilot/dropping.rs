@@ -65,7 +65,7 @@ impl Pilot {
         }))
     }
 
-    async fn reopen(&self, person: Person, id: &Value) -> Outcome<Attempt> {
+    pub(super) async fn reopen(&self, person: Person, id: &Value) -> Outcome<Attempt> {
         let path = format!("/follow-ups/{}/reopening", text(id));
         self.attempt(person, &path, json!({ "reason": "It is needed after all." })).await
     }

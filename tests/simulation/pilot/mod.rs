@@ -6,6 +6,7 @@
 mod answers;
 mod bookings;
 mod case_system;
+mod corrections;
 mod dropping;
 mod exception_reports;
 mod feeds;
@@ -146,6 +147,7 @@ impl Pilot {
             }
             if day.weekday() == Weekday::Mon {
                 self.make_mistakes().await?;
+                self.correct_a_word().await?;
                 self.do_rows().await?;
                 self.make_requests().await?;
             }

@@ -108,7 +108,7 @@ impl Pilot {
             && view["booking"]["requestType"] == "permanent_fostering_match"
         {
             let case = text(&made["caseId"]).to_owned();
-            match outcome["favourable"] == true && made["kind"] == "decision" {
+            match outcome["favourable"] == true && made["standing"] == "decided" {
                 true => self.matched.insert(case),
                 false => self.matched.remove(&case),
             };

@@ -192,6 +192,7 @@ impl Pilot {
             (&task["details"], format!("/bookings/{}", text(&task["bookingId"])));
         let minutes = format!("/minutes/{}", text(&details["minutesId"]));
         Ok(Some(match text(&row["nextOperation"]) {
+            _ if task["code"] == "check_sent_letter" => self.check_letter(owner, row).await?,
             "completeTask" => self.complete(owner, row).await?,
             "submitPaperwork" if task["code"] == "approve_paper" && self.random.below(2) == 0 => {
                 self.complete(owner, row).await?
@@ -244,7 +245,9 @@ impl Pilot {
             }
             "draftMinutes" => {
                 let path = format!("/sittings/{}/minutes", text(&task["sittingId"]));
-                self.attempt(owner, &path, json!({})).await?
+                let reason =
+                    (task["code"] == "correct_minutes").then_some("A decision has changed.");
+                self.attempt(owner, &path, json!({ "reason": reason })).await?
             }
             "approveSittingMinutes" => {
                 let body = json!({ "onBehalfOf": (owner == Administrator).then(|| name(Head)) });
@@ -280,7 +283,7 @@ impl Pilot {
         Ok(request)
     }
 
-    async fn complete(&mut self, owner: Person, row: &Value) -> Outcome<Attempt> {
+    pub(super) async fn complete(&mut self, owner: Person, row: &Value) -> Outcome<Attempt> {
         let task = &row["followUp"];
         let mut body = self.filled(&row["schema"]);
         let missing = items(&task["details"]["missingRecipients"]);

@@ -1,6 +1,7 @@
 //! Fixed seeds, short pilots, and the steps that a seed seldom reaches.
 
 mod corrected;
+mod decisions;
 
 use std::collections::BTreeSet;
 
@@ -60,6 +61,7 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
         "signOffExceptionReport",
         "createBooking exception_report",
         "recordDecision",
+        "correctDecision",
         "cancelFollowUp",
         "reopenFollowUp",
     ] {
