@@ -123,7 +123,7 @@ const GROUPS: &[Group] = &[
         operations: "getNextFreeSitting getBookingForm createBooking putExternalBooking listBookings getBooking
             getExternalBooking submitPaperwork putExternalPaper getExternalPaper
             uploadPaperFile downloadPaperFile withdrawPaper
-            recordLegalAdvice listLegalAdvice overridePaperworkRemoval moveBooking deferBooking
+            recordLegalAdvice listLegalAdvice overridePaperworkRemoval setBookingCarers moveBooking deferBooking
             adjournBooking withdrawBooking",
     },
     Group {

@@ -12,7 +12,7 @@ use permanence_core::coverage::By;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::panel::{
     BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpState,
-    FollowUpStatus, SittingStatus,
+    FollowUpStatus, RequestStanding, SittingStatus,
 };
 use permanence_core::retention::RetentionBasis;
 use permanence_core::weekly::Stage;
@@ -107,7 +107,7 @@ macro_rules! names_no_case {
 
 names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
 names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
-names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus);
+names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus, RequestStanding);
 names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, RetentionBasis, SittingStatus);
 names_no_case!(AllowedOutcome, Answer, By, Capability, Certainty, Finding, Stage);
 

@@ -17,6 +17,8 @@ const LEFT_OUT: [&str; 6] = ["etag", "operations", "notOffered", "nextOperation"
 const APPENDED: &[(&str, &str)] = &[
     ("BookingSummary", "heldOn"),
     ("BookingSummary", "about"),
+    ("BookingSummary", "carers"),
+    ("BookingSummary", "standing"),
     ("CareEventView", "counts"),
     ("CareEventView", "warnings"),
     ("CaseFactView", "warnings"),
@@ -24,6 +26,11 @@ const APPENDED: &[(&str, &str)] = &[
     ("CaseView", "warnings"),
     ("DecisionSummary", "requestType"),
     ("DecisionSummary", "rationale"),
+    ("DecisionSummary", "carers"),
+    ("DecisionSummary", "standing"),
+    ("DecisionSummary", "decidedByName"),
+    ("DecisionSummary", "outcomeLabel"),
+    ("DecisionSummary", "summary"),
     ("ExceptionReportView", "writtenByName"),
     ("FollowUpView", "warnings"),
     ("FollowUpView", "title"),
@@ -40,6 +47,9 @@ const APPENDED: &[(&str, &str)] = &[
     ("TaskView", "title"),
     ("TaskView", "followUp.warnings"),
     ("TaskView", "followUp.title"),
+    ("TaskView", "offeredSitting.id"),
+    ("TaskView", "offeredSitting.heldOn"),
+    ("TaskView", "offeredSitting"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

@@ -31,6 +31,7 @@ pub type Sitting = panel::Sitting<RecordIds>;
 pub type Booking = panel::Booking<RecordIds>;
 pub type Attendance = panel::Attendance<RecordIds>;
 pub type Decision = panel::Decision<RecordIds>;
+pub type UrgentDecision = panel::UrgentDecision<RecordIds>;
 pub type Task = panel::Task<RecordIds>;
 
 audited!(Case as CASE, id);

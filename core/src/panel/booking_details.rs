@@ -4,8 +4,8 @@ use chrono::NaiveDate;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Map, Value, value};
 
-use super::OnBehalf;
 use super::members::{Members, stored};
+use super::{Carer, OnBehalf};
 use crate::code::Code;
 use crate::ids::Ids;
 
@@ -25,6 +25,9 @@ pub struct BookingDetails<I: Ids> {
     pub on_behalf: Vec<OnBehalf>,
     /// Id of the panel's recommendation.
     pub recommendation_id: Option<I::Decision>,
+    /// The carers whom the request is about; empty if no one has named them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub carers: Vec<Carer>,
     /// Which siblings have the same carers.
     pub sibling_carers: Option<SiblingCarers<I>>,
     /// The bookings from whose item it was moved. They go on sharing their papers.
@@ -99,6 +102,7 @@ impl<I: Ids> From<Map<String, Value>> for BookingDetails<I> {
             maintained: all.take("maintained"),
             on_behalf: all.take_or_default("onBehalf"),
             recommendation_id: all.take("recommendationId"),
+            carers: all.take_or_default("carers"),
             sibling_carers: all.take("siblingCarers"),
             formerly_with: all.take_or_default("formerlyWith"),
             papers_due_as_for: all.take("papersDueAsFor"),

@@ -5,7 +5,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::{Map, Value, value};
 
 use super::members::{Members, stored};
-use super::{OnBehalf, Recorder};
+use super::{Carer, OnBehalf, Recorder};
 use crate::code::{ClauseId, Code};
 use crate::ids::Ids;
 
@@ -39,6 +39,11 @@ pub struct DecisionDetails<I: Ids> {
     pub recorded_by: Option<Recorder>,
     /// Name of the person who decided, if another user recorded the decision.
     pub on_behalf_of: Option<String>,
+    /// Name of the person in the post that decided.
+    pub decided_by_name: Option<String>,
+    /// The carers whom it is about; empty if no one has named them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub carers: Vec<Carer>,
     /// The posts that decided or ratified, where that user does not hold them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub on_behalf: Vec<OnBehalf>,
@@ -56,6 +61,9 @@ pub struct DecisionDetails<I: Ids> {
     pub ratifies: Option<I::Decision>,
     /// The decision that this one replaces.
     pub corrects: Option<I::Decision>,
+    /// Whether that one had the same outcome and carers.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_outcome: bool,
     /// Only if it was withdrawn or replaced.
     pub withdrawal: Option<Withdrawal<I>>,
     /// All other members.
@@ -81,6 +89,8 @@ impl<I: Ids> DecisionDetails<I> {
             recorded_by: all.take("recordedBy"),
             on_behalf_of: all.take("onBehalfOf"),
             on_behalf: all.take_or_default("onBehalf"),
+            decided_by_name: all.take("decidedByName"),
+            carers: all.take_or_default("carers"),
             review_on: all.take("reviewOn"),
             previous_decision_id: all.take("previousDecisionId"),
             recommendation_id: all.take("recommendationId"),
@@ -88,6 +98,7 @@ impl<I: Ids> DecisionDetails<I> {
             ratification: all.take("ratification"),
             ratifies: all.take("ratifies"),
             corrects: all.take("corrects"),
+            keeps_outcome: all.take_or_default("keepsOutcome"),
             withdrawal: all.take("withdrawal"),
             other: all.rest,
         };
@@ -148,11 +159,14 @@ impl<I: Ids> Ratification<I> {
     }
 }
 
-/// Why a decision was withdrawn.
+/// Why a decision was withdrawn or corrected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Withdrawal<I: Ids> {
     pub reason: String,
     /// Id of the decision that replaces it, if it was corrected.
     pub corrected_by: Option<I::Decision>,
+    /// Whether that one has the same outcome and carers, so that only its words replace these and nothing is undone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_outcome: bool,
 }

@@ -6,6 +6,7 @@
 mod attendance;
 mod booking;
 mod booking_details;
+mod carer;
 mod decision;
 mod decision_details;
 pub mod details;
@@ -15,17 +16,20 @@ mod members;
 mod on_behalf;
 pub mod places;
 mod sitting;
+mod standing;
 mod task;
 mod task_details;
 
 pub use attendance::{Absence, Apology, Attendance, AttendanceDetails, Capacity, Interest};
 pub use booking::{ABOUT, Booking, BookingStatus, WAITING, about_in};
 pub use booking_details::{Adjournment, BookingDetails, Maintained, SiblingCarers, Target};
+pub use carer::{Carer, are_same_carers};
 pub use decision::{Decision, DecisionKind, DecisionStatus, MemberView};
 pub use decision_details::{DecisionDetails, Ratification, RatificationState, Withdrawal};
 pub use due::{Assessment, Due, Notice, SITTING_OVER};
 pub use hours::{Hours, SessionSettings, sessions_of};
 pub use on_behalf::{OnBehalf, Recorder};
 pub use sitting::{Sitting, SittingDetails, SittingSession, SittingStatus};
+pub use standing::{DecisionBrief, RequestStanding, UrgentDecision};
 pub use task::{FollowUpKind, FollowUpState, FollowUpStatus, Task};
 pub use task_details::{DraftedLetter, Escalation, Marks, TaskDetails};

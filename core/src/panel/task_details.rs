@@ -66,6 +66,8 @@ pub struct TaskDetails<I: Ids> {
     pub position: Option<i64>,
     /// Type of request that is to be booked.
     pub request_type: Option<Code>,
+    /// The sent letter that may have to be sent again.
+    pub letter_id: Option<I::FollowUp>,
     /// Operation of the API that resolves it, if completing it is not enough.
     pub operation: Option<String>,
     /// Kind of the record that completed it, if no user did.
@@ -88,7 +90,7 @@ pub struct TaskDetails<I: Ids> {
     pub external_refs: Vec<I::External>,
     /// What no response shows.
     #[serde(skip)]
-    pub marks: Marks,
+    pub marks: Marks<I>,
     /// The policy's own members, and those that the server only writes.
     #[serde(skip)]
     pub other: Map<String, Value>,
@@ -96,12 +98,14 @@ pub struct TaskDetails<I: Ids> {
 
 /// What only the server reads in the details of a task.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Marks {
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct Marks<I: Ids> {
     /// Whether it is about the child's carers, so that siblings with the same carers can share it.
     pub about_carers: Option<bool>,
     /// The digest of an issued letter.
     pub issued_sha256: Option<String>,
+    /// The version of the decision from which that letter was written. Letters from before version 2.0 have none.
+    pub issued_for: Option<I::Decision>,
     /// The digest of the letter that was issued for all siblings.
     pub joint_sha256: Option<String>,
     /// For a sitting's minutes: whether only the approval meets the policy's clauses.
@@ -212,6 +216,7 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
             revision: all.take("revision"),
             position: all.take("position"),
             request_type: all.take("requestType"),
+            letter_id: all.take("letterId"),
             operation: all.take("operation"),
             completed_by_record: all.take("completedByRecord"),
             completed_with_sibling: all.take("completedWithSibling"),
@@ -224,6 +229,7 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
             marks: Marks {
                 about_carers: all.take("aboutCarers"),
                 issued_sha256: all.take("issuedSha256"),
+                issued_for: all.take("issuedFor"),
                 joint_sha256: all.take("jointSha256"),
                 met_by_approval: all.take("metByApproval"),
                 minutes_version: all.take("minutesVersion"),

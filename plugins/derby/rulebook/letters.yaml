@@ -152,8 +152,8 @@ letters:
 
       **Re: {{ child.name }}**
 
-      The Permanency Panel made its decision on {{ decision.decidedOn | date }}, and this letter tells you the outcome.
-      The case came to the panel because the looked-after review had recommended it.
+      {% if decision.heldOn %}The Permanency Panel made its decision on {{ decision.decidedOn | date }}, and this letter tells you the outcome.
+      The case came to the panel because the looked-after review had recommended it.{% else %}This letter tells you the outcome. {{ decision.made }}{% endif %}
 
       We took account of the reports and of the views that were put to us. Our decision is to
       {% if decision.outcomeCode == "approved" %}**approve**{% elif decision.outcomeCode == "rejected" %}**reject**{% else %}**defer**{% endif %}

@@ -2,6 +2,7 @@
 
 pub mod readable;
 pub mod record;
+mod requests;
 pub mod routes;
 pub mod routes_sittings;
 pub mod service;

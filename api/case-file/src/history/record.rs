@@ -2,10 +2,12 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::panel::{Carer, RequestStanding};
+use permanence_panel::decisions::record::Decision;
 use permanence_store::ids::AnyId;
 
 /// A past or future event on a case's timeline.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct TimelineEntry {
     pub on: NaiveDate,
     pub kind: TimelineEntryKind,
@@ -17,6 +19,11 @@ pub struct TimelineEntry {
     pub until: Option<NaiveDate>,
     /// Status, a code.
     pub status: Option<String>,
+    pub standing: Option<RequestStanding>,
+    /// The carers whom a booking or a decision names.
+    pub carers: Vec<Carer>,
+    /// A decision, with whether the policy takes it as a recommendation.
+    pub decision: Option<Box<(Decision, bool)>>,
 }
 
 /// Kind of entry.
@@ -32,4 +39,27 @@ pub enum TimelineEntryKind {
     FollowUp,
     /// An import that changed the case.
     Import,
+    /// A decision that was corrected or withdrawn, on the day on which that was done.
+    EarlierDecision,
+}
+
+impl TimelineEntry {
+    pub(super) const fn new(
+        kind: TimelineEntryKind,
+        subject_id: AnyId,
+        on: NaiveDate,
+        code: String,
+    ) -> Self {
+        Self {
+            on,
+            kind,
+            subject_id,
+            code,
+            until: None,
+            status: None,
+            standing: None,
+            carers: Vec::new(),
+            decision: None,
+        }
+    }
 }

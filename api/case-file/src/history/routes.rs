@@ -4,9 +4,12 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
+use permanence_core::panel::RequestStanding;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{Json, Listing, Page, Path, Query, Reply, Routes};
+use permanence_panel::decisions::wording::Wording;
+use permanence_service::CouncilContext;
 use permanence_store::audit::record::AuditEvent;
 use serde_json::Value;
 use uuid::Uuid;
@@ -35,7 +38,7 @@ pub struct GetCaseAsOf {
 #[dto(query, paged)]
 pub struct GetCaseTimeline {
     /// Only entries of this kind. Repeat the parameter for several.
-    #[rule(items(0, 5))]
+    #[rule(items(0, 6))]
     pub kind: Vec<TimelineEntryKind>,
 }
 
@@ -129,7 +132,7 @@ pub struct StandingRecordView {
 }
 
 /// A past or future event on a case's timeline.
-#[dto(from(entry: &TimelineEntry))]
+#[dto(from(entry: &TimelineEntry, context: &CouncilContext))]
 pub struct TimelineEntryView {
     /// Date.
     #[schema(example = "2026-03-02")]
@@ -146,10 +149,23 @@ pub struct TimelineEntryView {
     /// Last day, or due date.
     #[value(entry.until)]
     pub until_on: Option<NaiveDate>,
-    /// Status. For a decision its type, or `history` if it was imported as history.
+    /// Status. For a decision its type, or `history` if it was imported as history. For an earlier decision `corrected` if the
+    /// outcome stayed, `replaced` or `withdrawn`.
     #[rule(len(1, 80))]
     #[schema(example = "listed")]
     pub status: Option<String>,
+    /// For a booking or a decision, where its request stands; null if it is withdrawn.
+    pub standing: Option<RequestStanding>,
+    /// For a decision, what was decided, by whom and when, as in `getDecision`.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(null))]
+    #[value(entry.decision.as_ref().map(|it| Wording::of(context, &it.0, it.1).summary))]
+    pub summary: Option<String>,
+    /// Names of the carers whom a booking or a decision is about.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    #[value(entry.carers.iter().map(|it| it.name.clone()).collect())]
+    pub carers: Vec<String>,
 }
 
 impl From<Difference> for DifferenceView {
@@ -201,7 +217,7 @@ async fn get_case_as_of(
 
 /// Get a case's timeline
 ///
-/// Returns care events, bookings, decisions, tasks and imports, in date order.
+/// Returns care events, bookings, decisions with their earlier versions, tasks and imports, in date order.
 #[op(get "/v1/councils/{council}/cases/{caseId}/timeline", tag = "Cases")]
 async fn get_case_timeline(
     who: Authz<scope::CasesRead>,
@@ -214,7 +230,8 @@ async fn get_case_timeline(
     let (caller, case_id) = (who.caller(), path.case_id.into());
     let (entries, next) =
         service::timeline(who.services(), &caller, case_id, kinds, after, query.limit).await?;
-    listing.page(entries.iter().map(TimelineEntryView::from), next)
+    let context = who.context()?;
+    listing.page(entries.iter().map(|it| TimelineEntryView::new(it, &context)), next)
 }
 
 /// What the caller's permissions cover of a case.

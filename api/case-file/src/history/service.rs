@@ -166,6 +166,7 @@ pub async fn timeline(
         .shown(async move |conn, caller, seal| {
             let case = case_of(conn, caller, case_id).await?;
             let mut entries = case_timeline(conn, &caller.council, case_id).await?;
+            entries.extend(super::requests::entries(conn, &caller.council, case_id).await?);
             for duplicate in duplicates(&case) {
                 entries.extend(import_entries(conn, &caller.council, duplicate.id).await?);
             }

@@ -14,7 +14,7 @@ use permanence_drift::weekly::views::OverdueReason;
 use permanence_drift::weekly::views_child::ChildStep;
 use permanence_drift::weekly::views_unchecked::NotChecked;
 use permanence_panel::bookings::views_summary::BookingSummary;
-use permanence_panel::decisions::views::DecisionSummary;
+use permanence_panel::decisions::views_summary::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
 use uuid::Uuid;

@@ -31,9 +31,9 @@ use permanence_panel::bookings::lists as bookings;
 use permanence_panel::bookings::record::BookingFilter;
 use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::record::DecisionFilter;
-use permanence_panel::decisions::requests::RequestTypes;
+use permanence_panel::decisions::requests::Requests;
 use permanence_panel::decisions::service as decisions;
-use permanence_panel::decisions::views::DecisionSummary;
+use permanence_panel::decisions::views_summary::DecisionSummary;
 use permanence_panel::follow_ups::record::{FollowUpFilter, Task};
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::record::FormFilter;
@@ -177,7 +177,7 @@ async fn panel_part(
         let filter = BookingFilter { case_id: Some(case.id), ..BookingFilter::default() };
         let (all, _) = bookings::list_as_stored(context, filter, None, MAX_ENTRIES).await?;
         let offers = BookingOffers::of_list(context, &all).await?;
-        let view = |one| BookingSummary::new(one, Some(case), today).checked(&offers);
+        let view = |one| BookingSummary::new(context, one, Some(case)).checked(&offers);
         let to_check = all.iter().filter_map(|it| BookingToCheck::of(it, sheet, policy));
         Ok::<_, ServiceError>((Some(all.iter().map(view).collect()), Some(to_check.collect())))
     };
@@ -186,8 +186,8 @@ async fn panel_part(
         let (all, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
         let offers =
             DecisionOffers::of_list(context, &context.caller.scope, &all, |_| Some(case)).await?;
-        let requests = RequestTypes::load(context, &all).await?;
-        let view = |one| DecisionSummary::new(one, Some(case), &offers, &requests);
+        let requests = Requests::load(context, &all).await?;
+        let view = |one| DecisionSummary::new(one, context, Some(case), &offers, &requests);
         Ok(Some(all.iter().map(view).collect()))
     };
     let tasks = async {

@@ -11,6 +11,7 @@ use permanence_core::contract::record::{
 };
 use permanence_core::contract::record::{DROPPED, UPGRADED};
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, TaskDetails};
+use permanence_core::panel::{DecisionBrief, UrgentDecision};
 use permanence_core::panel::{FollowUpState, RatificationState};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
@@ -90,6 +91,19 @@ impl Found {
             made.filter_map(|(it, _)| Some((it.booking_id?, it.decided_on))).collect();
         for (decision, details) in decisions {
             let Decision { case_id, booking_id, recommends, decided_on, .. } = decision;
+            let outside_panel = decision.kind == DecisionKind::Urgent.as_str();
+            let brief = DecisionBrief {
+                kind: DecisionKind::from_code(&decision.kind).unwrap_or(DecisionKind::Panel),
+                outcome: code(decision.outcome.clone())?,
+                decided_on,
+                decided_by_name: details.name_in(&decision.decided_by),
+                decided_by: decision.decided_by.clone(),
+            };
+            if outside_panel
+                && let Some(it) = UrgentDecision::new(decision.id, case_id, brief.clone(), &details)
+            {
+                self.all.push((case_id, Stated::Urgent(Box::new(it), decision.updated_at.utc())));
+            }
             let is_ratified = details
                 .ratification
                 .as_ref()
@@ -99,7 +113,6 @@ impl Found {
             }
             // Nothing is awaited on a booking that has left the list.
             let recommended = booking_id.filter(|id| recommends && self.placed.contains(id));
-            let outside_panel = decision.kind == DecisionKind::Urgent.as_str();
             let kind = if recommends { RecordKind::Recommendation } else { RecordKind::Decision };
             let history = details.history;
             let panel = details.panel.filter(|_| history);
@@ -128,8 +141,7 @@ impl Found {
                 let outcome = Outcome {
                     booking_id,
                     outside_panel,
-                    outcome: code(decision.outcome)?,
-                    decided_on,
+                    brief,
                     request_type: details.request_type,
                     history,
                     panel,

@@ -6,8 +6,10 @@ use permanence_core::care::Teller;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{HISTORY, Record, RecordKind, THIS_BOOKING, day};
+use permanence_core::panel::DecisionBrief;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_service::fact_sheet::local_day;
+use permanence_service::records::UrgentDecision;
 use permanence_store::ids::BookingId;
 use serde_json::{Map, Value};
 
@@ -24,6 +26,8 @@ pub enum Stated {
     /// A booking that is on the agenda or decided.
     Booking(Heard),
     Decision(Outcome),
+    /// A decision that the panel has to ratify, also while it does not count yet.
+    Urgent(Box<UrgentDecision>, DateTime<Utc>),
     /// Any record, in the form in which a rulebook names it.
     Record(Named),
 }
@@ -59,8 +63,7 @@ pub struct Outcome {
     /// Id of the booking; `None` for a decision outside panel, and for history.
     pub booking_id: Option<BookingId>,
     pub outside_panel: bool,
-    pub outcome: Code,
-    pub decided_on: NaiveDate,
+    pub brief: DecisionBrief,
     /// Type of request, for a decision without a booking.
     pub request_type: Option<Code>,
     /// Whether it was imported as history.
@@ -75,7 +78,7 @@ impl Stated {
     #[must_use]
     pub fn is_of(&self, booking: BookingId) -> bool {
         match self {
-            Self::Form(_) => false,
+            Self::Form(_) | Self::Urgent(..) => false,
             Self::Booking(heard) => heard.id == booking,
             Self::Decision(outcome) => outcome.booking_id == Some(booking),
             Self::Record(named) => {
@@ -89,7 +92,7 @@ impl Stated {
     #[must_use]
     pub fn is_history(&self) -> bool {
         match self {
-            Self::Form(_) | Self::Booking(_) => false,
+            Self::Form(_) | Self::Booking(_) | Self::Urgent(..) => false,
             Self::Decision(outcome) => outcome.history,
             Self::Record(named) => {
                 named.record.kind == RecordKind::Decision
@@ -102,7 +105,9 @@ impl Stated {
     pub const fn source(&self) -> Teller {
         match self {
             Self::Form(_) => Teller::Form,
-            Self::Booking(_) | Self::Decision(_) | Self::Record(_) => Teller::Panel,
+            Self::Booking(_) | Self::Decision(_) | Self::Urgent(..) | Self::Record(_) => {
+                Teller::Panel
+            }
         }
     }
 
@@ -111,6 +116,7 @@ impl Stated {
             Self::Form(form) => form.at,
             Self::Booking(heard) => heard.at,
             Self::Decision(outcome) => outcome.at,
+            Self::Urgent(_, at) => *at,
             Self::Record(named) => named.at,
         }
     }
@@ -156,6 +162,14 @@ impl Child {
     /// The forms, or the records of panels and trackers, of one kind.
     pub fn records_of(&self, kind: RecordKind) -> impl Iterator<Item = &Named> {
         self.stored_records().filter(move |named| named.record.kind == kind)
+    }
+
+    /// The decisions outside panel that the panel has to ratify, or has.
+    pub fn urgent_decisions(&self) -> impl Iterator<Item = &UrgentDecision> {
+        self.stated.iter().filter_map(|stated| match stated {
+            Stated::Urgent(decision, _) => Some(&**decision),
+            _ => None,
+        })
     }
 
     pub(crate) fn stored_records(&self) -> impl Iterator<Item = &Named> + Clone {

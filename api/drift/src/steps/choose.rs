@@ -129,7 +129,7 @@ fn at_panel(booked: Booked, work: Work<'_>) -> Action {
 
 fn after_refusal(requests: &[Code], work: Work<'_>) -> Option<Action> {
     let refusal = work.last_decided(requests, "unfavourable")?;
-    Some(Action::Book(requests.to_vec(), WhyBook::Refused(refusal)))
+    Some(Action::Book(requests.to_vec(), WhyBook::Refused(refusal, work.in_words(refusal)?)))
 }
 
 /// For a warning of drift whose step needs the panel's agreement under this policy.

@@ -113,8 +113,8 @@ enum WhyBook {
     AtHome,
     /// An exception report is signed.
     Report(Written),
-    /// The panel did not agree last time.
-    Refused(Decided),
+    /// The request was refused last time, as these words say.
+    Refused(Decided, String),
 }
 
 /// All that the steps of a child depend on.

@@ -156,9 +156,8 @@ fn of_booking(why: &WhyBook, own: &str) -> String {
         WhyBook::Report(report) => {
             format!("Book the exception report of {} on the panel.", long_date(report.on))
         }
-        WhyBook::Refused(refusal) => format!(
-            "The panel did not agree on {}. Book the child again once its reasons are met, unless the plan or the placement changes.",
-            long_date(refusal.on)
+        WhyBook::Refused(_, words) => format!(
+            "{words} Book the child again once its reasons are met, unless the plan or the placement changes."
         ),
     }
 }

@@ -63,7 +63,7 @@ impl Sight {
             | Action::RecordRecommendation(booked) => {
                 hides(Some(booked.id.untyped()), booked.held_on)
             }
-            Action::AcceptDelay(Some(decided)) | Action::Book(_, WhyBook::Refused(decided)) => {
+            Action::AcceptDelay(Some(decided)) | Action::Book(_, WhyBook::Refused(decided, _)) => {
                 hides(decided.booking.map(BookingId::untyped), decided.on)
             }
             Action::ReopenTask { task, .. } => hides(Some(task.id.untyped()), task.on),

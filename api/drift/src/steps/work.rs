@@ -2,7 +2,7 @@
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::reports::CurrentReport;
-use permanence_cases::facts::stated::Named;
+use permanence_cases::facts::stated::{Named, Stated};
 use permanence_core::care::About;
 use permanence_core::contract::code::postpones;
 use permanence_core::contract::fact;
@@ -11,6 +11,7 @@ use permanence_core::outcomes::allowed;
 use permanence_core::vocabulary::CodeEntry;
 use permanence_core::{Code, Question};
 use permanence_panel::bookings::carers_left::BookedRequest;
+use permanence_panel::decisions::wording::Wording;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_store::ids::{BookingId, ExceptionReportId, FollowUpId};
 
@@ -194,6 +195,16 @@ impl<'a> Work<'a> {
         let is_in_group = *self.given.code_entry("outcomes", &outcome)?.group.as_ref()? == *group;
         let counts_to = last.record.date.checked_add_months(DECISION_COUNTS_FOR);
         (is_in_group && counts_to > Some(self.given.as_of)).then(|| last.into())
+    }
+
+    /// What was decided, by whom and when.
+    pub(super) fn in_words(self, decided: Decided) -> Option<String> {
+        let mut made = self.given.child.stated.iter().filter_map(|stated| match stated {
+            Stated::Decision(it) if it.booking_id == decided.booking => Some(&it.brief),
+            _ => None,
+        });
+        let brief = made.rfind(|it| it.decided_on == decided.on)?;
+        Some(Wording::new(brief, self.given.policy.dictionary().vocabulary()).summary)
     }
 
     /// The panel's last hearing of an exception report since this one was written.

@@ -52,7 +52,7 @@ impl<S: Scope> Authz<S> {
                     .map(|role| role.as_str().to_owned()),
             },
             scope: self.scope_of(S::RIGHT),
-            access: self.access.clone(),
+            access: self.access.clone().opening(self.scope_of(Right::CasesRead)),
             rights: Rights::of(principal),
             request_id: self.request_id.clone(),
             operation: self.operation,

@@ -191,6 +191,7 @@ fn read(child: &Plan<'_>, row: &mut Row) -> Result<Option<Decision>, ServiceErro
         on_behalf_of: None,
         review_on,
         for_siblings: false,
+        carers: None,
     };
     match past(context, PastDecision { case_id: child.case.id, request_type, panel, decision }) {
         Ok(mut decision) => {

@@ -115,7 +115,11 @@ impl Record {
             "decision" => {
                 let mut decision: Decision = document(state)?;
                 if before.is_none() && decision.withdrawn_on.is_none() {
-                    let why = Withdrawal { reason: IMPORT_UNDONE.to_owned(), corrected_by: None };
+                    let why = Withdrawal {
+                        reason: IMPORT_UNDONE.to_owned(),
+                        corrected_by: None,
+                        keeps_outcome: false,
+                    };
                     decision.withdrawn_on = Some(today);
                     decision.details.withdrawal = Some(why);
                 }

@@ -10,6 +10,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::carers_left::warning;
 use super::lists::AgendaItem;
 use super::unknown_papers::is_known;
+use crate::decisions::wording::{carers_line, to_ratify};
 use crate::papers::record::Paper;
 use crate::posts::record::on_behalf_sentence;
 use crate::sittings::page::{INCOMPLETE, hours_text, opened};
@@ -108,6 +109,9 @@ fn row(
     }
     let mut request = label(policy, booking.request_type.as_str());
     request.extend(booking.about().map(|it| format!("\nAbout: {}", label(policy, it.as_str()))));
+    request.extend(carers_line(&item.carers).map(|line| format!("\n{line}")));
+    let urgent = item.urgent.as_ref().map(|it| to_ratify(policy, &it.brief, it.reason.as_deref()));
+    request.extend(urgent.map(|lines| format!("\n{lines}")));
     request.extend(item.carers_left_on.map(|on| format!("\n{}", warning(on))));
     vec![
         Text::bold(&format!("{}\n{time}", item.number)),

@@ -1,6 +1,7 @@
 //! Booking a case again after the panel has postponed it. The new booking takes over the papers and the legal advice of the
 //! earlier one, and refers to it.
 
+use permanence_core::contract::fact;
 use permanence_service::codes::postpones;
 use permanence_service::external::record::set_refs;
 use permanence_service::{CouncilContext, ServiceError, Unit};
@@ -49,6 +50,13 @@ pub(super) async fn carried_over(
     }
     if let Some(about) = before.facts.get(ABOUT) {
         booking.facts.entry(ABOUT).or_insert_with(|| about.clone());
+    }
+    // After a move, or with another subject, the request may be about other carers.
+    let today = context.services.today();
+    let facts = item.child.facts(context.policy(today)?.dictionary(), today)?;
+    let has_moved = facts.date(fact::PLACEMENT_STARTED_ON) > Some(item.sitting.held_on);
+    if !has_moved && booking.about() == before.about() {
+        booking.details.carers.clone_from(&before.details.carers);
     }
     let again = |mut paper: Paper| -> Result<Paper, StoreError> {
         let earlier = paper.id;

@@ -16,9 +16,11 @@ impl Item {
         let booking = Some(&self.booking).filter(|it| it.is_active())?;
         let days = self.child.stated.iter().filter_map(|stated| match stated {
             Stated::Decision(it) if it.outside_panel && !it.history => {
-                let is_later = it.decided_on >= booking.booked_on && it.at >= booking.created_at;
+                let is_later =
+                    it.brief.decided_on >= booking.booked_on && it.at >= booking.created_at;
                 let is_own = it.request_type.as_ref() == Some(&booking.request_type);
-                (is_own && is_later && !postpones(policy, &it.outcome)).then_some(it.decided_on)
+                (is_own && is_later && !postpones(policy, &it.brief.outcome))
+                    .then_some(it.brief.decided_on)
             }
             _ => None,
         });

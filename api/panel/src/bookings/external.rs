@@ -1,10 +1,13 @@
 //! Bookings by their ids in other systems.
 
+use std::sync::Arc;
+
 use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
 use permanence_service::external::service::{find, update_or_create};
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 
+use super::carers;
 use super::moves::move_to;
 use super::record::Booking;
 use super::service::{Judged, NewBooking, SentWith, create, get, load_as_stored};
@@ -60,6 +63,13 @@ async fn update(
     }
     if !admits(booking.version) {
         return Err(ServiceError::Stale);
+    }
+    // The carers of a booking that the panel has heard are corrected with its decision.
+    let (mut booking, mut admits) = (booking, admits);
+    if let Some(sent) = new.carers.as_deref().filter(|_| carers::takes_carers(&booking).is_ok()) {
+        booking = carers::set(context, booking.id, admits, sent).await?.item.booking;
+        let version = booking.version;
+        admits = Arc::new(move |it| it == version);
     }
     if is_there(&booking, &new.place) {
         return get(context, booking.id, None).await;

@@ -188,6 +188,7 @@ impl Item {
         findings.extend(self.decided_outside(policy));
         let carers_left_on = self.carers_left_on(policy, as_of)?;
         findings.extend(carers_left_on.and_then(carers_left::finding));
+        findings.extend(super::carers::question(policy, &self.booking));
         findings.extend(self.question_on_carers(context).await?);
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         let mut rules = policy.rules(Capability::Paperwork);

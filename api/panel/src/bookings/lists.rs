@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::contract::record::RecordKind;
+use permanence_core::panel::RequestStanding;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::pages::one_more;
+use permanence_service::records::UrgentDecision;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, SittingId};
 use permanence_store::of_cases::distinct;
@@ -14,11 +16,13 @@ use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
 use super::approvals::unconfirmed;
+use super::carers;
 use super::loading::OfSitting;
 use super::record::{Booking, BookingFilter, BookingStatus};
 use super::store::{booking_list, booking_list_of_sitting};
 use crate::attendance::record::Capacity;
 use crate::decisions::store_list::decision_ids_of_bookings;
+use crate::decisions::store_standing::{only_recommending, urgent_decisions};
 use crate::due_work::store::sitting_days;
 use crate::due_work::{About, Extent, catch_up};
 use crate::papers::record::{Paper, RECORD};
@@ -39,6 +43,7 @@ pub struct DatedBooking {
     pub booking: Booking,
     pub decision_id: Option<DecisionId>,
     pub held_on: NaiveDate,
+    pub standing: Option<RequestStanding>,
 }
 
 /// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
@@ -64,19 +69,35 @@ pub async fn list_as_stored(
         let (council, scope) = (&caller.council, &caller.scope);
         let bookings = booking_list(conn, council, scope, &filter, after, one_more(limit)).await?;
         let (bookings, next) = seal.page(bookings, limit, |booking| booking.id);
-        let mut decisions = decisions_of(conn, council, &bookings).await?;
-        let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
-        let days = sitting_days(conn, council, &sittings).await?;
-        let dated = |booking: Booking| {
-            let (held_on, _) = *days
-                .get(&booking.sitting_id)
-                .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
-            Ok(DatedBooking { decision_id: decisions.remove(&booking.id), held_on, booking })
-        };
-        let dated: Result<Vec<_>, StoreError> = bookings.into_iter().map(dated).collect();
-        dated.map(|dated| (dated, next))
+        dated(conn, council, bookings).await.map(|dated| (dated, next))
     });
     read.await
+}
+
+/// Adds to each booking its decision, the day of its sitting, and where it stands.
+pub async fn dated(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    bookings: Vec<Booking>,
+) -> Result<Vec<DatedBooking>, StoreError> {
+    let mut decisions = decisions_of(conn, council, &bookings).await?;
+    let ids: Vec<DecisionId> = decisions.values().copied().collect();
+    let recommending = only_recommending(conn, council, &ids).await?;
+    let undecided = bookings.iter().filter(|it| it.status != BookingStatus::Decided);
+    let urgent = urgent_decisions(conn, council, &distinct(undecided.map(|it| it.case_id))).await?;
+    let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
+    let days = sitting_days(conn, council, &sittings).await?;
+    let dated = |booking: Booking| {
+        let (held_on, _) = *days
+            .get(&booking.sitting_id)
+            .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
+        let decision_id = decisions.remove(&booking.id);
+        let brought = UrgentDecision::of_booking(urgent.iter(), &booking, decision_id, held_on);
+        let only_recommends = decision_id.is_some_and(|id| recommending.contains(&id));
+        let standing = booking.standing(only_recommends, brought.is_some());
+        Ok(DatedBooking { booking, decision_id, held_on, standing })
+    };
+    bookings.into_iter().map(dated).collect()
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -94,6 +115,11 @@ pub struct AgendaItem {
     pub presenters: Vec<(Code, Option<String>)>,
     pub social_worker_name: Option<String>,
     pub carers_left_on: Option<NaiveDate>,
+    /// The names of the carers, if the caller can open the case.
+    pub carers: Vec<String>,
+    pub standing: Option<RequestStanding>,
+    /// The decision outside panel that the panel is asked to ratify.
+    pub urgent: Option<UrgentDecision>,
 }
 
 /// Returns the agenda of a sitting in the order of time. Cases outside the caller's scope are left out.
@@ -156,6 +182,13 @@ pub async fn agenda(
                 .collect(),
             social_worker_name: worker.and_then(|it| people.by_reference(it)).map(str::to_owned),
             carers_left_on,
+            carers: carers::shown(
+                &item.booking.details.carers,
+                &context.caller,
+                Some(&item.child.case),
+            ),
+            standing: item.standing(&context.caller),
+            urgent: item.urgent_decision(&context.caller).cloned(),
         });
     }
     entries.sort_by_key(|item| (item.number, item.listed.booking.id));

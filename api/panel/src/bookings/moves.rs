@@ -13,7 +13,7 @@ use permanence_core::tasks::of_booking::{follow_place, leave_sitting};
 use permanence_core::{Answer, Capability};
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::records::RecordIds;
-use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
 use permanence_store::Tx;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::keyed::Update as _;
@@ -266,30 +266,36 @@ pub(crate) async fn change(
         return Err(ServiceError::Stale);
     }
     let seen = item.booking.clone();
-    let booking = context
-        .work()
-        .write(async move |unit| {
-            let mut booking = unchanged_in_txn(unit, &seen).await?;
-            let was = booking.status;
-            change(&mut booking)?;
-            if booking.status == BookingStatus::Listed && was != BookingStatus::Listed {
-                check_return_in_txn(unit, &booking).await?;
-            }
-            booking.status_reason = Some(why.clone());
-            let changed = unit.update(booking, Some(why)).await.map_err(as_slot_taken)?;
-            if !changed.is_active() {
-                let because = format!("booking_{}", changed.status.as_str());
-                let end = |plan: &mut Plan| {
-                    leave_sitting(plan, &changed, &because);
-                    follow_place(plan, Vec::new(), &because);
-                };
-                of_booking_in_txn(unit, changed.id, end).await?;
-            }
-            if was == BookingStatus::Listed {
-                fill_places_in_txn(unit, seen.sitting_id).await?;
-            }
-            Ok(changed)
-        })
-        .await?;
-    judged(context, Item { booking, ..item }, None).await
+    let work = context.work();
+    let write = work.write(async move |unit| change_in_txn(unit, &seen, why, change).await);
+    judged(context, Item { booking: write.await?, ..item }, None).await
+}
+
+/// Changes a booking unless it has changed since it was seen, and follows that in its tasks and the waiting list.
+pub(super) async fn change_in_txn(
+    unit: &mut Unit<'_>,
+    seen: &Booking,
+    why: String,
+    change: impl FnOnce(&mut Booking) -> Result<(), ServiceError>,
+) -> Result<Booking, ServiceError> {
+    let mut booking = unchanged_in_txn(unit, seen).await?;
+    let was = booking.status;
+    change(&mut booking)?;
+    if booking.status == BookingStatus::Listed && was != BookingStatus::Listed {
+        check_return_in_txn(unit, &booking).await?;
+    }
+    booking.status_reason = Some(why.clone());
+    let changed = unit.update(booking, Some(why)).await.map_err(as_slot_taken)?;
+    if !changed.is_active() {
+        let because = format!("booking_{}", changed.status.as_str());
+        let end = |plan: &mut Plan| {
+            leave_sitting(plan, &changed, &because);
+            follow_place(plan, Vec::new(), &because);
+        };
+        of_booking_in_txn(unit, changed.id, end).await?;
+    }
+    if was == BookingStatus::Listed {
+        fill_places_in_txn(unit, seen.sitting_id).await?;
+    }
+    Ok(changed)
 }

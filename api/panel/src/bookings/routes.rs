@@ -26,7 +26,7 @@ use super::service::NewBooking;
 use super::service::load_as_stored;
 use super::views::BookingView;
 use super::views_summary::BookingSummary;
-use super::{adjournment, lists, moves, service};
+use super::{lists, moves, service};
 use crate::offers::bookings::{BookingOffers, checks_of_new};
 use crate::papers::kept::Kept;
 use crate::people::names::Names;
@@ -39,8 +39,9 @@ pub fn configure(routes: &mut Routes) {
         .add(get_booking)
         .add(withdraw_booking)
         .add(defer_booking)
-        .add(adjourn_booking)
         .add(move_booking);
+    super::routes_carers::configure(routes);
+    super::routes_adjournment::configure(routes);
 }
 
 /// Path of a booking.
@@ -123,7 +124,7 @@ pub struct BookingCreate {
     #[rule(items(0, 20), nested)]
     pub external_refs: Vec<ExternalRef>,
     /// Whether the request is about the same carers as that of `withBookingId`. Only then do the children share the carers' papers,
-    /// letter and tasks. Default: whether both cases name the same carer. If they do not say, the booking has the finding
+    /// letter and tasks. Default: whether both bookings, or else both cases, name the same carers. If they do not say, the booking has the finding
     /// `same_carers_unknown`.
     #[schema(example = false)]
     pub same_carers: Option<bool>,
@@ -138,6 +139,12 @@ pub struct BookingCreate {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = json!(null))]
     pub about: Option<String>,
+    /// The carers whom the request is about, by name or by the reference of a person of the kind `carer`. Default: the present
+    /// carers if `about` is `present_carers`, or is absent on a fostering match. `sameCarers` and `continuesId` take those of the
+    /// other booking. Otherwise no one is named.
+    #[rule(items(0, 6))]
+    #[schema(example = json!(null))]
+    pub carers: Option<Vec<String>>,
 }
 
 impl BookingCreate {
@@ -175,19 +182,6 @@ pub struct Relocation {
     pub reason: String,
 }
 
-/// Adjournment of a booking.
-#[dto(input)]
-pub struct BookingAdjournment {
-    /// Reason, recorded in the history.
-    #[rule(len(1, 2000))]
-    #[schema(example = "The carers' report has to be read first.")]
-    pub reason: String,
-    /// What the panel has heard so far.
-    #[rule(len(1, 20000))]
-    #[schema(example = "The social worker presented the plan.")]
-    pub heard: Option<String>,
-}
-
 /// List bookings
 ///
 /// Returns bookings of the cases within the caller's scope, oldest first. `getBooking` adds the checklist of papers and
@@ -213,7 +207,7 @@ async fn list_bookings(
     let offers = BookingOffers::of_list(&context, &found).await?;
     let view = |listed: &DatedBooking| {
         let case = names.case(listed.booking.case_id);
-        BookingSummary::new(listed, case, context.services.today()).checked(&offers)
+        BookingSummary::new(&context, listed, case).checked(&offers)
     };
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
@@ -278,6 +272,7 @@ pub(super) fn new_booking(caller: &Caller, mut body: BookingCreate) -> Reply<New
         request_type: code("/requestType", &body.request_type)?,
         requested_by: code("/requestedBy", requested_by)?,
         facts: body.facts,
+        carers: body.carers,
         external_refs: body.external_refs,
     })
 }
@@ -342,23 +337,6 @@ async fn defer_booking(
     let context = who.context()?;
     let (judged, _) =
         moves::defer(&context, path.booking_id.into(), admits(version), body.0.reason).await?;
-    BookingView::tagged(&context, &judged).await
-}
-
-/// Adjourn a booking
-///
-/// For a case that the panel has begun to hear and will go on with at another sitting. The booking becomes `deferred`, with
-/// `target` as after `deferBooking`, and `adjournments` keeps what was heard. Use `moveBooking` to put it on an agenda again.
-#[op(post "/v1/councils/{council}/bookings/{bookingId}/adjournment", tag = "Panel", also(409, 503))]
-async fn adjourn_booking(
-    who: Authz<scope::PanelRecord>,
-    path: Path<BookingPath>,
-    version: IfMatch,
-    body: Json<BookingAdjournment>,
-) -> Reply<Tagged<BookingView>> {
-    let BookingAdjournment { reason, heard } = body.0;
-    let (context, id) = (who.context()?, path.booking_id.into());
-    let judged = adjournment::adjourn(&context, id, admits(version), reason, heard).await?;
     BookingView::tagged(&context, &judged).await
 }
 

@@ -16,10 +16,13 @@ use permanence_store::ids::CaseId;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
+use super::carers::{self, Request};
 use super::item::Item;
 use super::kin::booked_siblings;
+use super::ratifying::{awaiting, sitting_for};
 use super::service::unplaced;
-use crate::offers::schemas::{add_field, fixed, with};
+use crate::decisions::views_urgent::{OfferedSitting, UrgentDecisionBrief};
+use crate::offers::schemas::{self, add_field, fixed, with};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::views_forms;
@@ -49,6 +52,18 @@ pub struct BookingForm {
     #[rule(items(0, 1000))]
     #[schema(example = json!([]))]
     pub booked_siblings: Option<Vec<Uuid>>,
+    /// Names of the child's present carers, to show for confirmation; empty if the request is not about carers.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Robin Heath", "Sam Heath"]))]
+    pub present_carers: Vec<String>,
+    /// Whether a booking without `about` and `carers` names them.
+    pub carers_by_default: bool,
+    /// The decision outside panel that the panel is asked to ratify; null if there is none.
+    #[schema(example = json!(null))]
+    pub urgent_decision: Option<UrgentDecisionBrief>,
+    /// The sitting for that decision; null without one, or if no sitting can take it.
+    #[schema(example = json!(null))]
+    pub offered_sitting: Option<OfferedSitting>,
 }
 
 /// Get the form of a booking
@@ -66,12 +81,35 @@ async fn get_booking_form(
         child_and_request(&context, path.case_id.into(), &query.request_type).await?;
     let siblings = booked_siblings(&context, &child).await?;
     let cases = siblings.iter().flatten().copied().chain([child.case.id]).collect_vec();
+    let today = context.services.today();
+    let request = Request::new(context.policy(today)?, &kind, None);
+    let (carers_by_default, mut present_carers) = (request.has_present_by_default(), Vec::new());
+    if request.is_about_carers() {
+        let present = carers::present(&context, &child, today).await?;
+        present_carers = carers::shown(&present, &context.caller, Some(&child.case));
+    }
+    let (mut urgent_decision, mut offered_sitting) = (None, None);
+    if let Some(urgent) = awaiting(&child, &context.caller, &kind) {
+        urgent_decision = Some(UrgentDecisionBrief::of(&context, urgent));
+        let offered = Box::pin(sitting_for(&context, &child, urgent)).await?;
+        offered_sitting = offered.as_ref().map(OfferedSitting::from);
+    }
     let schema = match query.sitting_id {
         Some(id) => Some(form(&context, child, sitting(&context, id.into()).await?, kind)?),
         None => None,
     };
     let booked_siblings = siblings.map(|all| all.into_iter().map(Uuid::from).collect());
-    Ok(About::cases(cases, Json(BookingForm { schema, booked_siblings })))
+    Ok(About::cases(
+        cases,
+        Json(BookingForm {
+            schema,
+            booked_siblings,
+            present_carers,
+            carers_by_default,
+            urgent_decision,
+            offered_sitting,
+        }),
+    ))
 }
 
 /// The child in the address of a form, and the type of request in its query.
@@ -100,6 +138,9 @@ fn form(context: &CouncilContext, child: Child, sitting: Sitting, kind: Code) ->
         with(policy.dictionary().choice(std::slice::from_ref(&kind)), "title", "Request"),
         true,
     );
+    if Request::new(policy, &kind, None).is_about_carers() {
+        add_field(&mut form, "carers", schemas::carers(Vec::new()), false);
+    }
     let sessions = sitting.sessions_for(&kind, child.case.service.as_deref());
     let sessions = sessions.into_iter().map(|it| it.session.clone()).collect_vec();
     if sessions.len() > 1 {

@@ -7,6 +7,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use futures_util::future::join;
 use itertools::Itertools as _;
 use permanence_cases::facts::child::Child;
+use permanence_cases::service::visible;
 use permanence_core::care::About;
 use permanence_core::contract::Output;
 use permanence_core::panel::BookingDetails;
@@ -25,6 +26,7 @@ use permanence_store::Tx;
 use permanence_store::ids::{BookingId, CaseId, PaperworkId, SittingId};
 use serde_json::{Map, Value, json};
 
+use super::carers::Request;
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
 use super::due::{complete_in_txn, due};
 use super::item::Item;
@@ -52,6 +54,8 @@ pub struct NewBooking {
     pub requested_by: Code,
     /// Facts about the booking, by their API names.
     pub facts: Map<String, Value>,
+    /// The names or references of the carers; `None` for the default.
+    pub carers: Option<Vec<String>>,
     /// The earlier booking that it continues; its papers and legal advice are taken over.
     pub continues: Option<BookingId>,
     pub external_refs: Vec<ExternalRef>,
@@ -149,7 +153,7 @@ async fn create_once(
 }
 
 /// Returns the new item, what is due for it at once because it is booked late, and its tasks.
-async fn plan(
+pub(super) async fn plan(
     context: &CouncilContext,
     new: NewBooking,
     with: &SentWith,
@@ -193,6 +197,23 @@ async fn plan(
         Some(earlier) => carried_over(context, earlier, &mut booking).await?,
         None => Carried::default(),
     };
+    let sibling = others.iter().find(|it| Some(it.id) == new.place.with);
+    if let Some(sibling) =
+        sibling.filter(|_| with.same_carers == Some(true) && new.carers.is_none())
+        && !sibling.details.carers.is_empty()
+        && visible(&context.services, &context.caller, vec![sibling.case_id])
+            .await?
+            .iter()
+            .any(|it| !it.restricted && context.caller.access.opens(it))
+    {
+        booking.details.carers.clone_from(&sibling.details.carers);
+    }
+    if new.carers.is_some() || booking.details.carers.is_empty() {
+        let about = booking.about();
+        let request = Request::new(policy, &booking.request_type, about.as_ref());
+        let carers = request.sent_or_default(context, &child, new.carers.as_deref(), today).await?;
+        booking.details.carers = carers;
+    }
     for (index, document) in with.papers.iter().enumerate().unique_by(|(_, it)| *it) {
         known_code(policy, "documents", &format!("/papers/{index}"), document)?;
         carried.papers.push(handed_in(&booking, document.clone()));

@@ -97,6 +97,24 @@ impl Item {
         Ok(ids.into_iter().sorted_unstable().dedup().collect())
     }
 
+    /// The items that are heard together with it and are still on the list. One outside the caller's scope looks like one that does
+    /// not exist.
+    pub(crate) async fn listed_siblings(
+        &self,
+        context: &CouncilContext,
+    ) -> Result<Vec<Self>, ServiceError> {
+        let mut siblings = Vec::new();
+        for other in
+            self.others.iter().filter(|it| it.is_listed() && it.is_heard_with(&self.booking))
+        {
+            match super::service::load(context, other.id).await {
+                Err(ServiceError::NotFound) => {}
+                loaded => siblings.push(loaded?),
+            }
+        }
+        Ok(siblings)
+    }
+
     /// Those bookings, each with what is known of its carers. The result does not depend on the caller, because the papers decide
     /// whether an item stays on the agenda.
     async fn households(
@@ -152,7 +170,7 @@ impl Item {
                 && other.holds_place()
         };
         let is_unknown = self.households(context).await?.iter().any(is_open);
-        let message = "Do the children who are heard together have the same carers? Name the carers among the people of each case. Until then each child needs their own papers about the carers, and gets their own letter and tasks.";
+        let message = "Do the children who are heard together have the same carers? Name the carers on each booking. Until then each child needs their own papers about the carers, and gets their own letter and tasks.";
         let code = Code::new(CARERS_UNKNOWN).ok().filter(|_| is_unknown);
         Ok(code.map(|code| Finding::new(code, Effect::Flag, message)))
     }

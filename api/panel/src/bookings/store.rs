@@ -55,22 +55,27 @@ pub async fn booking_list(
     Ok(BookingRow::records(rows))
 }
 
-/// Returns the type of request of each of these bookings.
-pub(crate) async fn booking_request_types(
+/// Returns the type of request and the status of each of these bookings.
+pub(crate) async fn booking_requests(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &[BookingId],
-) -> Result<Vec<(BookingId, String)>, StoreError> {
+) -> Result<Vec<(BookingId, String, BookingStatus)>, StoreError> {
     if ids.is_empty() {
         return Ok(Vec::new());
     }
-    load!(
+    let rows: Vec<(BookingId, String, String)> = load!(
         conn,
         bookings::table
             .filter(bookings::council.eq(council.as_str()))
             .filter(bookings::id.eq_any(ids))
-            .select((bookings::id, bookings::request_type))
-    )
+            .select((bookings::id, bookings::request_type, bookings::status))
+    )?;
+    let read = |(id, kind, status): (BookingId, String, String)| {
+        let status = BookingStatus::from_code(&status);
+        Ok((id, kind, status.ok_or(StoreError::Corrupt("the status of a booking"))?))
+    };
+    rows.into_iter().map(read).collect()
 }
 
 /// Lists the bookings of a sitting on which the place of a case depends, oldest first: its own, and those that have a slot. With

@@ -22,6 +22,7 @@ use super::service::Judged;
 use super::views_checklist::{ChecklistEntryView, paper_forms};
 use super::views_forms::of_booking;
 use super::views_summary::{BookingSummary, operations};
+use crate::decisions::views_urgent::UrgentDecisionBrief;
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::bookings::checks;
@@ -146,20 +147,27 @@ pub struct BookingView {
     /// deferred or withdrawn, or its task `check_booking_after_move` is closed.
     #[schema(example = json!(null))]
     pub carers_left_on: Option<NaiveDate>,
+    /// The decision outside panel that the panel is asked to ratify; null if there is none.
+    #[schema(example = json!(null))]
+    pub urgent_decision: Option<UrgentDecisionBrief>,
 }
 
-impl From<&Judged> for BookingView {
-    fn from(judged: &Judged) -> Self {
+impl BookingView {
+    fn new(context: &CouncilContext, judged: &Judged) -> Self {
         let (item, judgement) = (&judged.item, &judged.judgement);
         let target = item.booking.details.target.clone();
         let today = judgement.as_of;
         let (case, held_on) = (Some(&item.child.case), item.sitting.held_on);
-        let listed =
-            DatedBooking { booking: item.booking.clone(), decision_id: item.decision_id, held_on };
-        let operations = operations(&item.booking, case, (held_on, today), item.awaited.is_some());
+        let listed = DatedBooking {
+            booking: item.booking.clone(),
+            decision_id: item.decision_id,
+            held_on,
+            standing: item.standing(&context.caller),
+        };
+        let operations = operations(context, &item.booking, case, held_on, item.awaited.is_some());
         let entry = |entry| ChecklistEntryView::new(entry, judged);
         let notice = |notice| FollowUpView::new(notice, today).about(&item.child.case);
-        let booking = BookingSummary { operations, ..BookingSummary::new(&listed, case, today) };
+        let booking = BookingSummary { operations, ..BookingSummary::new(context, &listed, case) };
         Self {
             id: booking.id,
             etag: booking.etag.clone(),
@@ -194,13 +202,14 @@ impl From<&Judged> for BookingView {
             offered_outcomes: None,
             forms: None,
             carers_left_on: judgement.carers_left_on,
+            urgent_decision: item
+                .urgent_decision(&context.caller)
+                .map(|it| UrgentDecisionBrief::of(context, it)),
             target: target.map(TargetSitting::from),
             notices: item.notices.iter().map(notice).collect(),
         }
     }
-}
 
-impl BookingView {
     /// Creates a booking, or adds something to one, once for each idempotency key. `checks` must be set before the transaction.
     pub(crate) async fn created_by(
         context: &CouncilContext,
@@ -217,7 +226,7 @@ impl BookingView {
             );
             let forms = paper_forms(context, judged)?;
             let mut view =
-                Self::from(judged).with(forms, checks.get().cloned().unwrap_or_default());
+                Self::new(context, judged).with(forms, checks.get().cloned().unwrap_or_default());
             if !view.notices.is_empty() {
                 view = view.with_notices(&judged.item, &TaskOffers::unread(context));
             }
@@ -254,7 +263,7 @@ impl BookingView {
     async fn checked(context: &CouncilContext, judged: &Judged) -> Result<Self, ServiceError> {
         let (item, case) = (&judged.item, Some(&judged.item.child.case));
         let checks = Box::pin(checks(context, item)).await;
-        let view = Self::from(judged).with(paper_forms(context, judged)?, checks);
+        let view = Self::new(context, judged).with(paper_forms(context, judged)?, checks);
         let offers = TaskOffers::of_list(context, &item.notices, |_| case).await?;
         Ok(view.with_notices(item, &offers))
     }

@@ -5,7 +5,7 @@ use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::rulebook::Policy;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
-use serde_json::Value;
+use serde_json::{Map, Value, json};
 
 use super::views::BookingView;
 use crate::offers::schemas::{day, listed, object, text, tick};
@@ -15,7 +15,19 @@ const ADVISES: &str = "recordLegalAdvice";
 const RECOMMENDS: &str = "recordRecommendation";
 
 /// The fields that a recommendation shares with a decision.
-const OF_RECOMMENDATION: [&str; 3] = ["conditions", "memberViews", "decidedOn"];
+const OF_RECOMMENDATION: [&str; 8] = [
+    "carers",
+    "conditions",
+    "timescale",
+    "consensus",
+    "memberViews",
+    "actions",
+    "decidedOn",
+    "reviewOn",
+];
+
+/// The facts with these words in their names are about the decision on a recommendation.
+const OF_DECISION: [&str; 3] = ["ratif", "recommended", "decision"];
 
 pub(super) fn of_booking(
     context: &CouncilContext,
@@ -65,6 +77,19 @@ pub(crate) fn recommendation(
                 own.entry(name).or_insert_with(|| field.clone());
             }
         }
+        own.extend(facts(outcomes).map(|field| ("facts".to_owned(), field)));
     }
     form
+}
+
+/// The facts that the rules ask of a decision with one of these outcomes. A recommendation may give any, and needs none.
+fn facts(outcomes: &[AllowedOutcome]) -> Option<Value> {
+    let asked = outcomes.iter().filter_map(|it| it.schema.pointer("/properties/facts/properties"));
+    let fields =
+        asked.filter_map(Value::as_object).flatten().map(|(name, it)| (name.clone(), it.clone()));
+    let mut fields: Map<String, Value> = fields.collect();
+    fields.retain(|name, _| !OF_DECISION.iter().any(|word| name.to_lowercase().contains(word)));
+    let title = "What the policy asks for";
+    (!fields.is_empty())
+        .then(|| json!({ "title": title, "type": "object", "properties": fields, "required": [] }))
 }

@@ -7,13 +7,16 @@ use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
 use permanence_core::contract::code::TEAM_MANAGER;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel::RequestStanding;
 use permanence_http::values::time_text;
 use permanence_http::{ETag, Operations};
+use permanence_service::CouncilContext;
 use permanence_service::case_people::staff_in_role;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
+use super::carers::{self, offers_carers};
 use super::lists::DatedBooking;
 use super::offers::{Check, has_begun, takes_advice, takes_recommendation, withdrawn};
 use super::record::{Booking, BookingStatus};
@@ -94,6 +97,12 @@ pub struct BookingSummary {
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
     pub etag: String,
+    /// Names of the carers whom it is about; empty if none are named, or you cannot open the case.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Robin Heath", "Sam Heath"]))]
+    pub carers: Vec<String>,
+    /// Where the request stands; null if it is withdrawn.
+    pub standing: Option<RequestStanding>,
 }
 
 impl BookingSummary {
@@ -104,8 +113,8 @@ impl BookingSummary {
         self
     }
 
-    pub fn new(listed: &DatedBooking, case: Option<&Case>, today: NaiveDate) -> Self {
-        let DatedBooking { booking, decision_id, held_on } = listed;
+    pub fn new(context: &CouncilContext, listed: &DatedBooking, case: Option<&Case>) -> Self {
+        let DatedBooking { booking, decision_id, held_on, standing } = listed;
         Self {
             id: booking.id.into(),
             case_id: booking.case_id.into(),
@@ -126,22 +135,26 @@ impl BookingSummary {
             item_id: booking.item_id.map(Uuid::from),
             continues_id: booking.continues_id.map(Uuid::from),
             external_refs: booking.details.external_refs.clone(),
-            operations: operations(booking, case, (*held_on, today), false),
+            operations: operations(context, booking, case, *held_on, false),
             held_on: *held_on,
             etag: ETag::version(booking.version).as_str().to_owned(),
             created_at: booking.created_at,
             updated_at: booking.updated_at,
+            carers: carers::shown(&booking.details.carers, &context.caller, case),
+            standing: *standing,
         }
     }
 }
 
 /// The operations whose own checks pass. With `is_awaited`, its decision was only a recommendation.
 pub(crate) fn operations(
+    context: &CouncilContext,
     booking: &Booking,
     case: Option<&Case>,
-    (held_on, today): (NaiveDate, NaiveDate),
+    held_on: NaiveDate,
     is_awaited: bool,
 ) -> Operations {
+    let today = context.services.today();
     let can = |wanted: BookingMove| -> Check { Ok(booking.after(wanted).map(drop)?) };
     let is_heard = || not_before_sitting(held_on, held_on, today);
     let moves = can(BookingMove::Relocate).and(case.map_or(Ok(()), refuse_closed));
@@ -151,6 +164,7 @@ pub(crate) fn operations(
         ("recordLegalAdvice", Right::LegalAdvice, takes_advice(booking)),
         ("moveBooking", Right::PanelManage, moves),
         ("withdrawBooking", Right::PanelBook, withdrawn(booking).map(drop)),
+        ("setBookingCarers", Right::PanelBook, offers_carers(context, booking, held_on)),
         ("deferBooking", Right::PanelDecide, can(BookingMove::Defer)),
         (
             "adjournBooking",

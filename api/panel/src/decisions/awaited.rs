@@ -50,7 +50,7 @@ pub(super) async fn make_room_in_txn(
         let mut earlier = load(unit, earlier).await?;
         let reason = "The panel's recommendation was recorded again.".to_owned();
         earlier.withdrawn_on = Some(local_day(unit.now));
-        let withdrawal = Withdrawal { reason, corrected_by: Some(id) };
+        let withdrawal = Withdrawal { reason, corrected_by: Some(id), keeps_outcome: false };
         earlier.details.withdrawal = Some(withdrawal);
         unit.update(earlier, None).await?;
     }

@@ -19,21 +19,11 @@ impl Continued {
         ids: &[Option<FollowUpId>],
         actions: &[NewAction],
     ) -> Result<Vec<Self>, ServiceError> {
-        let mut all: Vec<Self> = Vec::new();
-        for (index, (id, action)) in ids.iter().zip(actions).enumerate() {
-            let Some(id) = *id else { continue };
-            let is_named = |it: &&Task| it.id == id && it.details.set_by_panel == Some(true);
-            let old =
-                earlier.iter().find(is_named).filter(|_| all.iter().all(|it| it.old.id != id));
-            let Some(old) = old else {
-                let pointer = format!("/decision/actions/{index}/continuesId");
-                let message =
-                    "The panel did not set this action with the decision, or it is named twice.";
-                return Err(ServiceError::invalid(pointer, "not_found", message));
-            };
-            all.push(Self { old: old.clone(), action: action.clone() });
-        }
-        Ok(all)
+        let named = continued_among(earlier, ids)?.into_iter().zip(actions);
+        let continued = |(old, action): (Option<&Task>, &NewAction)| {
+            Some(Self { old: old?.clone(), action: action.clone() })
+        };
+        Ok(named.filter_map(continued).collect())
     }
 
     pub(super) fn is_followed_by(&self, new: &Task) -> bool {
@@ -44,4 +34,23 @@ impl Continued {
                 || new.responsible_role == action.responsible_role)
             && (action.due_on.is_none() || new.due_on == action.due_on)
     }
+}
+
+/// The earlier action that each of these ids names.
+pub(super) fn continued_among<'a>(
+    earlier: &'a [Task],
+    ids: &[Option<FollowUpId>],
+) -> Result<Vec<Option<&'a Task>>, ServiceError> {
+    let named = |(index, id): (usize, &Option<FollowUpId>)| {
+        let Some(id) = *id else { return Ok(None) };
+        let old = earlier.iter().find(|it| it.id == id && it.details.set_by_panel == Some(true));
+        let is_first = !ids.iter().take(index).any(|it| *it == Some(id));
+        old.filter(|_| is_first).map(Some).ok_or_else(|| {
+            let pointer = format!("/decision/actions/{index}/continuesId");
+            let message =
+                "The panel did not set this action with the decision, or it is named twice.";
+            ServiceError::invalid(pointer, "not_found", message)
+        })
+    };
+    ids.iter().enumerate().map(named).collect()
 }

@@ -18,8 +18,11 @@ use crate::attendance::terms::all_terms;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, recommendation_of};
 use crate::follow_ups::engine::of_booking_in_txn;
+use crate::follow_ups::judgement::is_approved;
 use crate::follow_ups::record::{Task, Verdict};
+use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::minutes::record::Minutes;
+use crate::minutes::store::minutes_list_of_sitting;
 use crate::people::names::{Names, attendee_names, is_same_name};
 use crate::sittings::service::get as sitting;
 
@@ -78,7 +81,9 @@ pub(super) fn decides_later(
         .filter(|it| it.code == new.outcome)
         .flat_map(|it| it.decided_by)
         .collect::<Vec<_>>();
-    Ok(!posts.is_empty() && posts.iter().all(|it| !means_the_chair(it.as_str())))
+    let is_other = |post: &Code| !means_the_chair(post.as_str());
+    Ok(new.decided_by.as_ref().is_some_and(|post| is_other(post) && posts.contains(post))
+        || (!posts.is_empty() && posts.iter().all(is_other)))
 }
 
 /// Completes the task that the decision maker has had since they received the recommendation.
@@ -97,6 +102,24 @@ pub(super) async fn decided_in_txn(
             .then_some(Verdict::DoneBy(RecordKind::Decision, on))
     };
     of_booking_in_txn(unit, booking.id, |plan| plan.judge(done)).await.map(drop)
+}
+
+/// Whether the chair has approved the minutes of a booking's recommendation. The decision on it then needs none of its own.
+pub(super) async fn is_minuted_in_txn(
+    unit: &mut Unit<'_>,
+    booking: &Booking,
+) -> Result<bool, ServiceError> {
+    if recommendation_of(booking).is_none() {
+        return Ok(false);
+    }
+    let revisions = minutes_list_of_sitting(unit.tx, unit.council, booking.sitting_id).await?;
+    let approved = revisions.iter().filter(|it| it.approved_on.is_some());
+    let mut items = approved.flat_map(|it| &it.content.items);
+    if items.any(|it| it.booking_id == booking.id && it.decision.is_some()) {
+        return Ok(true);
+    }
+    let tasks = follow_up_list_of_booking(unit.tx, unit.council, booking.id).await?;
+    Ok(tasks.iter().any(|it| it.decision_id == recommendation_of(booking) && is_approved(it)))
 }
 
 /// Whether the person who decides is appointed to the panel, or sat on it; `None` unless the panel only recommends. That

@@ -19,6 +19,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::decision_maker::{decides_later, is_member};
 use super::hearing::Hearing;
+use super::maker::after_recommendation;
 use super::outcomes::refuse_unknown;
 use super::preparation::prepare;
 use super::ratification::{RatificationState, note_ratified};
@@ -58,15 +59,13 @@ pub(crate) async fn judge_item(
     item: Item,
     new: &NewDecision,
 ) -> Result<Planned, ServiceError> {
-    let today = context.services.today();
+    let (today, mut new) = (context.services.today(), new.clone());
+    new.decided_by = after_recommendation(context, &item, &new).await?.or(new.decided_by);
+    let new = &new;
     let usual = if decides_later(context, &item, new)? { today } else { item.sitting.held_on };
     let decided_on = new.decided_on.unwrap_or(usual);
     not_before_sitting(decided_on, item.sitting.held_on, today)?;
     check(context, new, decided_on)?;
-    if new.review_on.is_some_and(|day| day < decided_on) {
-        let message = "The date of the review must not be before the date of the decision.";
-        return Err(ServiceError::invalid("/reviewOn", "out_of_order", message));
-    }
     item.booking.after(BookingMove::Decide)?;
     let policy = context.policy(decided_on)?;
     let file = Hearing::file_of(context, &item, false).await?;
@@ -87,6 +86,10 @@ pub(crate) async fn judge_item(
     let mut members: Vec<Member> = MEMBERS.to_vec();
     members.push((AFTER_DISSENT, if lacks_views { "/memberViews" } else { "/chairDecision" }));
     refuse(policy, &[&judged.answer], &members, "/outcome")?;
+    if new.chair_decision.as_ref().is_some_and(|it| *it != new.outcome) {
+        let message = "The outcome must be the chair's decision.";
+        return Err(ServiceError::invalid("/outcome", "chair_decision_differs", message));
+    }
     refuse_unknown(context, decided_on, &judged.facts, &new.outcome)?;
     let (mut decision, drafts) =
         prepare(context, policy, &item, new, decided_on, judged, quorum).await?;
@@ -105,6 +108,10 @@ pub(super) fn check(
     let policy = context.policy(decided_on)?;
     if new.rationale.trim().is_empty() {
         return Err(without_reasons(policy));
+    }
+    if new.review_on.is_some_and(|day| day < decided_on) {
+        let message = "The date of the review must not be before the date of the decision.";
+        return Err(ServiceError::invalid("/reviewOn", "out_of_order", message));
     }
     known_code(policy, "outcomes", "/outcome", &new.outcome)?;
     // `panel` is not a role: policies use it for a decision of the panel as a whole.
@@ -215,7 +222,8 @@ fn timescale(text: &str) -> Option<FactValue> {
     (!text.is_empty()).then(|| day.unwrap_or_else(|_| FactValue::Text(text.to_owned())))
 }
 
-async fn judge(
+/// Asks the policy about a decision on an item.
+pub(super) async fn judge(
     context: &CouncilContext,
     policy: &Policy,
     item: &Item,

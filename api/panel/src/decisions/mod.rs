@@ -1,12 +1,15 @@
 //! Decisions of panels, and urgent decisions outside panel.
 
+mod amendment;
 pub(crate) mod authority;
 mod awaited;
 mod continued;
+mod correction;
 pub(crate) mod decision_maker;
 pub(crate) mod hearing;
 pub mod history;
 pub mod judgement;
+mod maker;
 pub(crate) mod outcomes;
 mod preparation;
 pub mod ratification;
@@ -21,8 +24,12 @@ pub mod routes_withdrawal;
 pub mod service;
 pub mod store;
 pub mod store_list;
+pub mod store_standing;
 pub mod urgent;
 pub mod views;
 mod views_note;
 pub(crate) mod views_status;
+pub mod views_summary;
+pub(crate) mod views_urgent;
 pub mod withdrawal;
+pub mod wording;

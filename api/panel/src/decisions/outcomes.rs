@@ -16,8 +16,10 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 
 use super::awaited::as_recommended;
+use crate::bookings::carers::{self, Request};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
+use crate::offers::schemas::{self, add_field};
 use crate::sittings::record::Sitting;
 
 pub(super) const UNKNOWN_OUTCOME: &str = "unknown_outcome";
@@ -35,7 +37,17 @@ pub(crate) fn outcomes_of(
     }
     let (sitting, booking) = (&item.sitting, &item.booking);
     let sheet = item.facts(context.policy(sitting.held_on)?, sitting.held_on)?;
-    with_facts(context, (sitting, booking), sheet, item.awaited.is_some())
+    let mut outcomes = with_facts(context, (sitting, booking), sheet, item.awaited.is_some())?;
+    let (policy, about) = (context.policy(sitting.held_on)?, booking.about());
+    if Request::new(policy, &booking.request_type, about.as_ref()).is_about_carers()
+        && context.caller.access.opens(&item.child.case)
+    {
+        let field = schemas::carers(carers::names(&booking.details.carers));
+        outcomes
+            .iter_mut()
+            .for_each(|it| add_field(&mut it.schema, "carers", field.clone(), false));
+    }
+    Ok(outcomes)
 }
 
 /// The outcomes that the request allows for some child.

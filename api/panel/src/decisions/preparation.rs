@@ -5,9 +5,10 @@ use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::Output;
 use permanence_core::contract::code::{PANEL, PANEL_ADMINISTRATOR};
 use permanence_core::evaluation::Severity;
+use permanence_core::panel::Carer;
 use permanence_core::panel::DecisionDetails;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, Code, Finding};
+use permanence_core::{Answer, Capability, Code, Facts, Finding};
 use permanence_service::access::chairs::ChairPosts;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, DecisionId};
@@ -16,11 +17,12 @@ use serde_json::{Value, json};
 
 use super::judgement::Judged;
 use super::record::{Decision, DecisionKind, REVIEW};
-use super::recorder::{note_posts, own_post, recorder};
+use super::recorder::{note_posts, recorder};
 use super::service::NewDecision;
 use super::store_list::decision_ids_of_bookings;
+use crate::bookings::carers::{self, Request};
 use crate::bookings::item::Item;
-use crate::bookings::record::recommendation_of;
+use crate::bookings::record::{about_in, recommendation_of};
 use crate::follow_ups::creation::{NewAction, arising};
 use crate::follow_ups::service::Draft;
 use crate::letters::people::without_known_names;
@@ -34,14 +36,6 @@ pub(super) async fn prepare(
     judged: Judged,
     quorum: Answer,
 ) -> Result<(Decision, Vec<Draft>), ServiceError> {
-    let without = item.facts(policy, decided_on)?.into_facts();
-    let mut actions = new.actions.clone();
-    actions.extend(new.review_on.and_then(review));
-    let mut drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
-    for draft in drafts.iter_mut().filter(|it| it.code == *REVIEW && it.responsible_role.is_none())
-    {
-        draft.responsible_role = Code::new(PANEL_ADMINISTRATOR).ok();
-    }
     let mut findings = judged.answer.findings.clone();
     add_new(&mut findings, &quorum.findings);
     // What was still wrong with the booking, such as missing legal advice, stays with the decision.
@@ -57,9 +51,8 @@ pub(super) async fn prepare(
         ChairPosts::of(policy).has(item.sitting.panel.as_str(), post)
             || item.chair_role().is_some_and(|chair| *chair == *post)
     });
-    let own = own_post(context, item, new, decided_on).await?;
-    let named = new.decided_by.as_ref().map(Code::to_string);
-    let decided_by = named.or(said).or(own).unwrap_or_else(|| PANEL.to_owned());
+    let decided_by = new.decided_by.as_ref().map(Code::to_string).or(said);
+    let decided_by = decided_by.unwrap_or_else(|| PANEL.to_owned());
     let kind = if by_chair { DecisionKind::Chair } else { DecisionKind::Panel };
     let mut decision =
         decision(context, item.booking.case_id, kind, new, decided_on, decided_by, &judged);
@@ -73,9 +66,49 @@ pub(super) async fn prepare(
     (details.on_behalf_of, details.review_on) = (new.on_behalf_of.clone(), new.review_on);
     details.previous_decision_id = previous(context, item).await?;
     details.recommendation_id = recommendation_of(&item.booking);
+    decision.details.carers = carers_of(context, item, new).await?;
     note_posts(context, &mut decision, &item.child.case, Some(item)).await?;
-    let drafts = without_known_names(context, &decision, drafts).await?;
+    let drafts = tasks_of(context, item, &decision, &new.actions, judged.facts).await?;
     Ok((decision, drafts))
+}
+
+/// The tasks that the policy requires with a decision on these facts, and the panel's actions in their order.
+pub(super) async fn tasks_of(
+    context: &CouncilContext,
+    item: &Item,
+    decision: &Decision,
+    actions: &[NewAction],
+    facts: Facts,
+) -> Result<Vec<Draft>, ServiceError> {
+    let on = decision.decided_on;
+    let without = item.facts(context.policy(on)?, on)?.into_facts();
+    let mut actions = actions.to_vec();
+    actions.extend(decision.details.review_on.and_then(review));
+    let mut drafts = arising(context, on, without, facts, &actions).await?;
+    for draft in drafts.iter_mut().filter(|it| it.code == *REVIEW && it.responsible_role.is_none())
+    {
+        draft.responsible_role = Code::new(PANEL_ADMINISTRATOR).ok();
+    }
+    // The policy's own tasks follow from the decision on a recommendation.
+    if decision.kind == DecisionKind::Recommendation {
+        drafts.retain(|it| it.details.is_typed_at_panel());
+    }
+    without_known_names(context, decision, drafts).await
+}
+
+/// The carers that a request sends, or else those of the booking.
+pub(super) async fn carers_of(
+    context: &CouncilContext,
+    item: &Item,
+    new: &NewDecision,
+) -> Result<Vec<Carer>, ServiceError> {
+    let (booking, today) = (&item.booking, context.services.today());
+    let Some(sent) = &new.carers else { return Ok(booking.details.carers.clone()) };
+    let about = about_in(&new.facts, &booking.facts);
+    let request = Request::new(item.edition(context)?, &booking.request_type, about.as_ref());
+    let mut known = booking.details.carers.clone();
+    known.extend(carers::present(context, &item.child, today).await?);
+    request.read(context, sent, &known).await
 }
 
 /// The action to review a decision.

@@ -1,31 +1,45 @@
 //! A panel's recommendation on an item, for councils where another role decides. The item stays on the list, and the later
 //! decision refers to the recommendation.
 
-use permanence_core::contract::code::PANEL;
+use std::collections::BTreeSet;
+
+use permanence_core::contract::code::{PANEL, RECOMMENDATION_MISSING};
+use permanence_core::contract::fact;
+use permanence_core::outcomes::AllowedOutcome;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Capability, FactName};
+use permanence_service::access::chairs::{ChairPosts, means_the_chair};
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
 use super::hearing::Hearing;
-use super::judgement::{check, not_before_sitting};
+use super::judgement::{MEMBERS, Planned, check, judge, not_before_sitting};
 use super::outcomes::{outcomes_of, require_among};
-use super::preparation::decision;
+use super::preparation::{carers_of, decision, tasks_of};
+use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{
-    Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom, held_in_txn,
+    Decided, NewDecision, about_sibling, add_follow_ups_in_txn, create_in_txn, decided_by_whom,
+    held_in_txn, siblings_of,
 };
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::offers::takes_recommendation;
-use crate::bookings::record::{Booking, BookingStatus};
+use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
 use crate::bookings::service::load;
+use crate::duties::findings::clauses_reading;
+use crate::refusal::refuse;
+use crate::sittings::record::Sitting;
 
-/// Records what the panel recommends. The council's rules for decisions apply only to the decision that follows.
+/// Records what the panel recommends, also for the siblings if the request says so. Of the council's rules for decisions, only
+/// those that demand a paper apply to it.
 ///
 /// # Errors
-/// [`ServiceError::Refused`] if the panel is not quorate; [`ServiceError::NotFound`]; [`ServiceError::Stale`];
-/// [`ServiceError::Conflict`] if the item is not on the agenda or has a recommendation; [`ServiceError::Invalid`].
+/// [`ServiceError::Refused`] without a quorum or such a paper; [`ServiceError::NotFound`]; [`ServiceError::Stale`];
+/// [`ServiceError::Conflict`] if the item is not on the agenda, has a recommendation or is for the panel to decide;
+/// [`ServiceError::Invalid`].
 pub async fn recommend(
     context: &CouncilContext,
     id: BookingId,
@@ -39,22 +53,39 @@ pub async fn recommend(
         if !admits(item.booking.version) {
             return Err(ServiceError::Stale);
         }
-        plan(context, item, &new).await
+        let (siblings, same) = siblings_of(context, &item, &new).await?;
+        let (own, mut others) = (plan_first(context, item, &new).await?, Vec::new());
+        for sibling in siblings.into_iter().filter(|it| recommendation_of(&it.booking).is_none()) {
+            let (id, new) = (sibling.booking.id, new.for_sibling(&sibling.booking, &same));
+            let planned = plan_first(context, sibling, &new).await;
+            others.push(planned.map_err(|error| about_sibling(error, id))?);
+        }
+        Ok((own, others))
     };
     let planned = planned.await;
-    context.work().create(once, async move |unit| write_in_txn(unit, planned?).await).await
+    let work = context.work();
+    work.create(once, async move |unit| {
+        let (own, siblings) = planned?;
+        let recommended = write_in_txn(unit, own).await?;
+        for sibling in siblings {
+            write_in_txn(unit, sibling).await?;
+        }
+        Ok(recommended)
+    })
+    .await
 }
 
 pub(super) async fn write_in_txn(
     unit: &mut Unit<'_>,
-    (item, recommendation): (Item, Decision),
+    (item, recommendation, actions, _): Planned,
 ) -> Result<Decided, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let recommendation = create_in_txn(unit, recommendation, None).await?;
     booking.details.recommendation_id = Some(recommendation.id);
+    booking.details.carers.clone_from(&recommendation.details.carers);
     unit.update(booking, None).await?;
     held_in_txn(unit, item.sitting.id).await?;
-    add_follow_ups_in_txn(unit, recommendation, item.child.case, Vec::new()).await
+    add_follow_ups_in_txn(unit, recommendation, item.child.case, actions).await
 }
 
 /// The recommendation that replaces another one. The decision maker's time does not start again.
@@ -63,14 +94,10 @@ pub(super) async fn corrected(
     mut item: Item,
     old: &Decision,
     new: &NewDecision,
-) -> Result<(Item, Decision), ServiceError> {
+) -> Result<Planned, ServiceError> {
     let of_decision = [
-        ("/timescale", new.timescale.is_some()),
         ("/chairDecision", new.chair_decision.is_some()),
         ("/decidedBy", new.decided_by.as_ref().is_some_and(|it| *it != *PANEL)),
-        ("/actions", !new.actions.is_empty()),
-        ("/facts", !new.facts.is_empty()),
-        ("/reviewOn", new.review_on.is_some()),
     ];
     if let Some((pointer, _)) = of_decision.into_iter().find(|(_, is_sent)| *is_sent) {
         let message = "A recommendation does not have this field.";
@@ -79,17 +106,47 @@ pub(super) async fn corrected(
     forget(&mut item.booking)?;
     // The head of service can correct what the panel recorded.
     item.decision_id = Some(old.id);
-    let (item, mut made) = plan(context, item, new).await?;
-    made.details.corrects = Some(old.id);
-    made.details.minutes_received_on = old.details.minutes_received_on;
-    Ok((item, made))
+    let mut planned = plan(context, item, new).await?;
+    planned.1.details.minutes_received_on = old.details.minutes_received_on;
+    Ok(planned)
+}
+
+/// Checks that someone else decides a request with these outcomes, so that the panel has something to recommend.
+pub(crate) fn is_for_other_post(
+    policy: &Policy,
+    sitting: &Sitting,
+    outcomes: &[AllowedOutcome],
+) -> Result<(), ServiceError> {
+    let (panel, chairs) = (sitting.panel.as_str(), ChairPosts::of(policy));
+    let is_of_other = |outcome: &AllowedOutcome| {
+        let mut posts = outcome.decided_by.iter().map(|it| it.as_str());
+        outcome.recommendation_first
+            || !posts.any(|post| means_the_chair(post) || chairs.has(panel, post))
+    };
+    let recommends = policy.panel(Some(panel)).is_some_and(|it| it.recommends.is_some());
+    if recommends || outcomes.iter().any(is_of_other) {
+        return Ok(());
+    }
+    let reason = "The panel itself decides this request. Record its decision instead.";
+    Err(ServiceError::Conflict(reason.into()))
+}
+
+async fn plan_first(
+    context: &CouncilContext,
+    item: Item,
+    new: &NewDecision,
+) -> Result<Planned, ServiceError> {
+    takes_recommendation(&item.booking)?;
+    let policy = context.policy(item.sitting.held_on)?;
+    is_for_other_post(policy, &item.sitting, &outcomes_of(context, &item)?)?;
+    plan(context, item, new).await
 }
 
 async fn plan(
     context: &CouncilContext,
     item: Item,
     new: &NewDecision,
-) -> Result<(Item, Decision), ServiceError> {
+) -> Result<Planned, ServiceError> {
     decided_by_whom(context, new)?;
     let today = context.services.today();
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
@@ -98,22 +155,43 @@ async fn plan(
     takes_recommendation(&item.booking)?;
     let file = Hearing::file_of(context, &item, false).await?;
     let hearing = Hearing::of(&item, &file);
-    let judged = hearing.quorum(context, on).await?;
-    hearing.may_decide(context, &judged.answer, on, false)?;
-    let kind = DecisionKind::Recommendation;
-    let by = PANEL.to_owned();
-    let mut made = decision(context, item.booking.case_id, kind, new, on, by, &judged);
+    let quorum = hearing.quorum(context, on).await?;
+    hearing.may_decide(context, &quorum.answer, on, false)?;
+    let (kind, by) = (DecisionKind::Recommendation, PANEL.to_owned());
+    let mut made = decision(context, item.booking.case_id, kind, new, on, by, &quorum);
     made.booking_id = Some(item.booking.id);
     made.sitting_id = Some(item.sitting.id);
-    made.operation = permanence_core::Capability::Quorum.as_str().to_owned();
+    made.operation = Capability::Quorum.as_str().to_owned();
     require_among(&outcomes_of(context, &item)?, &new.outcome)?;
-    made.findings = serde_json::to_value(&judged.answer.findings).map_err(StoreError::from)?;
-    made.quorum = serde_json::to_value(&judged.answer).map_err(StoreError::from)?;
-    made.details.chair = item.chaired_by();
-    made.details.recorded_by = Some(recorder(context).await?);
-    made.details.on_behalf_of.clone_from(&new.on_behalf_of);
+    let policy = context.policy(on)?;
+    let judged = judge(context, policy, &item, new, on).await?;
+    refuse(policy, &[&about_papers(policy, judged.answer)], &MEMBERS, "/outcome")?;
+    made.findings = serde_json::to_value(&quorum.answer.findings).map_err(StoreError::from)?;
+    made.quorum = serde_json::to_value(&quorum.answer).map_err(StoreError::from)?;
+    let details = &mut made.details;
+    (details.chair, details.recorded_by) = (item.chaired_by(), Some(recorder(context).await?));
+    (details.on_behalf_of, details.review_on) = (new.on_behalf_of.clone(), new.review_on);
+    details.carers = carers_of(context, &item, new).await?;
     note_posts(context, &mut made, &item.child.case, Some(&item)).await?;
-    Ok((item, made))
+    let actions = tasks_of(context, &item, &made, &new.actions, judged.facts).await?;
+    Ok((item, made, actions, RatificationState::Awaited))
+}
+
+/// An answer about a decision with only the findings of the clauses that read the papers. Who decides, and on which
+/// recommendation, is no question yet.
+fn about_papers(policy: &Policy, mut answer: Answer) -> Answer {
+    const ABOUT_DECIDER: [&str; 3] =
+        [RECOMMENDATION_MISSING, "decision_maker_not_authorised", "decided_by_panel_member"];
+    let papers: BTreeSet<FactName> = [fact::DOCUMENTS, fact::CONTENTS]
+        .into_iter()
+        .filter_map(|it| FactName::new(it).ok())
+        .collect();
+    let clauses = clauses_reading(policy, Capability::Decision, &papers);
+    answer.findings.retain(|it| {
+        it.clauses.iter().any(|id| clauses.contains(id))
+            && !ABOUT_DECIDER.contains(&it.code.as_str())
+    });
+    answer
 }
 
 /// Removes a withdrawn recommendation from its booking.

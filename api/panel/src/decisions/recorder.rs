@@ -12,11 +12,11 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
+use super::maker::name_of;
 use super::outcomes::outcomes_of;
 use super::record::Decision;
 use super::service::NewDecision;
 use crate::bookings::item::Item;
-use crate::bookings::record::recommendation_of;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::record::check_posts;
@@ -30,27 +30,6 @@ pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, Servi
     let names = Names::load(context, [], [], [actor.id.clone()]).await?;
     let name = names.by_reference(&actor.id).map(str::to_owned);
     Ok(Recorder { id: actor.id.clone(), role: actor.role.clone(), name })
-}
-
-/// The post in which the caller decides on a recommendation, if they name no role and do not speak for the panel.
-pub(super) async fn own_post(
-    context: &CouncilContext,
-    item: &Item,
-    new: &NewDecision,
-    on: NaiveDate,
-) -> Result<Option<String>, ServiceError> {
-    let names_decider = new.decided_by.is_some() || new.on_behalf_of.is_some();
-    if names_decider || recommendation_of(&item.booking).is_none() {
-        return Ok(None);
-    }
-    let posts = Posts::of(context, on).await?.hearing(item);
-    let case = Some(&item.child.case);
-    if posts.holds(PANEL, case) {
-        return Ok(None);
-    }
-    let outcome = outcomes_of(context, item)?.into_iter().find(|it| it.code == new.outcome);
-    let mut deciders = outcome.into_iter().flat_map(|it| it.decided_by);
-    Ok(deciders.find(|post| posts.holds(post.as_str(), case)).map(String::from))
 }
 
 /// The caller's post among those that may give an outcome, if the request names no one. Chairing the sitting gives none.
@@ -69,7 +48,8 @@ pub(super) async fn deciding_post(
     Ok(deciders.find(|post| *post != *PANEL && posts.holds(post.as_str(), Some(&item.child.case))))
 }
 
-/// Notes the posts that decided and ratified, where the caller does not hold them. A decision outside panel has no `item`.
+/// Notes who decided, and the posts that decided and ratified where the caller does not hold them.
+/// A decision outside panel has no `item`.
 pub(super) async fn note_posts(
     context: &CouncilContext,
     decision: &mut Decision,
@@ -89,8 +69,8 @@ pub(super) async fn note_posts(
     };
     let sent = decision.details.facts.clone().unwrap_or_default();
     let ratifier = sent.get(&camel(fact::RATIFIED_BY)).and_then(Value::as_str);
-    let ratifier = ratifier.filter(|post| *post != decision.decided_by);
-    let named = [Some(decision.decided_by.as_str()), ratifier].into_iter().flatten();
+    let other = ratifier.filter(|post| *post != decision.decided_by);
+    let named = [Some(decision.decided_by.as_str()), other].into_iter().flatten();
     let is_correction = item.is_some_and(|it| it.decision_id.is_some());
     let note = |post: Code| match declared.is_some() {
         true => {
@@ -117,5 +97,6 @@ pub(super) async fn note_posts(
         findings.extend(notes.iter().filter_map(post_warning).map(|finding| json!(finding)));
     }
     decision.details.on_behalf = notes;
+    decision.details.decided_by_name = name_of(context, decision, item).await?;
     Ok(())
 }

@@ -22,11 +22,12 @@ use super::history::is_history;
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus, MemberView,
 };
-use super::requests::RequestTypes;
+use super::requests::Requests;
 use super::service;
 use super::service::{Decided, NewDecision};
-use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
+use super::views::{ActionSet, Consensus, DecisionView, MemberViewRecord};
 use super::views_note::CaseNoteView;
+use super::views_summary::DecisionSummary;
 use crate::bookings::routes::BookingPath;
 use crate::bookings::service::load_as_stored;
 use crate::follow_ups::creation::NewAction;
@@ -104,12 +105,12 @@ pub struct DecisionRecord {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = json!(null))]
     pub chair_decision: Option<String>,
-    /// Role that decided. Default: as in the council's policy.
+    /// Role that decided. Default: as in the council's policy; after a recommendation, the post that decides on it.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "panel_chair")]
     pub decided_by: Option<String>,
-    /// Date of the decision, not in the future and not before the sitting. Default: the date of the sitting. If the panel only
-    /// recommends, the default for the decision on its recommendation is today, and a correction keeps the date.
+    /// Date of the decision, not in the future and not before the sitting. Default: the date of the sitting, but today if
+    /// another post decides on the panel's recommendation. A correction with the same outcome keeps the date.
     #[schema(example = "2026-02-25")]
     pub decided_on: Option<NaiveDate>,
     /// Actions set by the panel, in addition to those required by the policy.
@@ -131,6 +132,11 @@ pub struct DecisionRecord {
     /// of their own, or the response is an error and none is recorded. Cases outside your scope stay undecided.
     #[schema(example = false)]
     pub for_siblings: Option<bool>,
+    /// The carers whom it is about, by name or by the reference of a person of the kind `carer`. Default: those of
+    /// the booking, or of the decision that is corrected.
+    #[rule(items(0, 6))]
+    #[schema(example = json!(null))]
+    pub carers: Option<Vec<String>>,
 }
 
 impl DecisionRecord {
@@ -170,11 +176,12 @@ impl DecisionRecord {
             on_behalf_of: self.on_behalf_of,
             review_on: self.review_on,
             for_siblings: self.for_siblings.unwrap_or_default(),
+            carers: self.carers,
         })
     }
 }
 
-pub(super) fn member_views(views: Vec<MemberViewRecord>) -> Reply<Vec<MemberView>> {
+fn member_views(views: Vec<MemberViewRecord>) -> Reply<Vec<MemberView>> {
     let views = views.into_iter().enumerate().map(|(index, one)| {
         let role = code(&format!("/memberViews/{index}/role"), &one.role)?;
         Ok(MemberView { role, view: one.view, dissents: one.dissents })
@@ -189,12 +196,12 @@ pub(super) async fn record_once(
     origin: Origin,
     record: impl AsyncFnOnce(Idempotent<Decided>) -> Result<Creation<Decided>, ServiceError>,
 ) -> Reply<Created<DecisionView>> {
-    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let (council, own_context) = (context.caller.council.clone(), context.clone());
     let offers = Arc::new(Box::pin(DecisionOffers::of_new(context, origin)).await?);
     let answer = move |decided: &Decided| {
         let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
         let (own, tasks) = &*offers;
-        let mut view = DecisionView::new(decided, today, tasks);
+        let mut view = DecisionView::new(&own_context, decided, tasks);
         view.operations.require(own.checks(&decided.decision, Some(&decided.case)));
         Ok(Created::new(view, location, decided.decision.version))
     };
@@ -266,9 +273,10 @@ async fn list_decisions(
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
     let readable = who.scope_of(Right::CasesRead);
     let offers = DecisionOffers::of_list(&context, &readable, &found, |id| names.case(id)).await?;
-    let requests = RequestTypes::load(&context, &found).await?;
-    let view =
-        |one: &Decision| DecisionSummary::new(one, names.case(one.case_id), &offers, &requests);
+    let requests = Requests::load(&context, &found).await?;
+    let view = |one: &Decision| {
+        DecisionSummary::new(one, &context, names.case(one.case_id), &offers, &requests)
+    };
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 
@@ -290,7 +298,7 @@ async fn get_decision(
         .filter(|_| !is_history(&decided.decision))
         .map_or_else(|| context.policy(today), Ok)?;
     let (booking, panel) = service::heard_at(&context, &decided.decision).await?;
-    let case_note = Some(CaseNoteView::new(policy, &decided, booking.as_ref(), panel));
+    let case_note = Some(CaseNoteView::new(&context, policy, &decided, booking.as_ref(), panel));
     let view = DecisionView::checked(&context, &who.scope_of(Right::CasesRead), &decided).await?;
     Ok(Tagged::computed(DecisionView { case_note, ..view }, decided.decision.version))
 }

@@ -19,6 +19,7 @@ use super::service::NewDecision;
 use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
+use crate::bookings::carers::{self, Request};
 use crate::bookings::routes_form::child_and_request;
 use crate::offers::decisions::Origin;
 use crate::offers::views_urgent;
@@ -78,6 +79,10 @@ pub struct UrgentDecisionRecord {
     #[rule(len(1, 200))]
     #[schema(example = json!(null))]
     pub on_behalf_of: Option<String>,
+    /// The carers whom it is about, by name or by the reference of a person of the kind `carer`. Default: as for a booking.
+    #[rule(items(0, 6))]
+    #[schema(example = json!(null))]
+    pub carers: Option<Vec<String>>,
 }
 
 /// The panel's decision that ratifies or refuses an urgent decision.
@@ -131,6 +136,7 @@ impl UrgentDecisionRecord {
                 on_behalf_of: self.on_behalf_of,
                 review_on: None,
                 for_siblings: false,
+                carers: self.carers,
             },
             decided_by,
         })
@@ -150,7 +156,11 @@ async fn get_urgent_decision_form(
     let context = who.context()?;
     let (child, kind) =
         child_and_request(&context, path.case_id.into(), &query.request_type).await?;
-    let outcomes = views_urgent::outcomes(&context, &child, &kind)?;
+    let today = context.services.today();
+    let request = Request::new(context.policy(today)?, &kind, None);
+    let usual = request.sent_or_default(&context, &child, None, today).await?;
+    let usual = carers::shown(&usual, &context.caller, Some(&child.case));
+    let outcomes = views_urgent::outcomes(&context, &child, &kind, &usual)?;
     Ok(About::cases([child.case.id], Json(UrgentDecisionForm { outcomes })))
 }
 

@@ -14,7 +14,7 @@ use super::record::Decision;
 use super::routes::{DecisionPath, DecisionRecord, record_once};
 use super::service::get;
 use super::views::DecisionView;
-use super::withdrawal;
+use super::{correction, withdrawal};
 use crate::offers::decisions::Origin;
 use permanence_service::access::chairs::not_in_the_chair;
 
@@ -72,12 +72,16 @@ async fn withdraw_decision(
 
 /// Correct a decision
 ///
-/// Withdraws a panel's decision and records another one on the same booking, with its own tasks. The council's policy checks it
-/// like any other decision; if it forbids the correction, nothing changes. `getHearing` has its form, with what was recorded.
+/// Replaces a decision by another one on the same booking. The council's policy checks it like any other decision; if it forbids
+/// the correction, nothing changes. `getHearing` has its form, with what was recorded.
 /// A recommendation is corrected in the same way, until it is decided. So is a decision outside panel, until the panel has
 /// ratified or refused it. It keeps its request and its reason, and the date, post and facts that you do not send.
 ///
-/// The panel's actions are replaced by `actions`. Send one again with `continuesId` to keep what has been done on it.
+/// With the same outcome and carers, nothing is undone: the tasks, drafts and sent letters pass to the new decision, and only
+/// those of a changed action, day or fact change. If the words of a sent letter change, its writer gets the task
+/// `check_sent_letter`. With another outcome or other carers, the earlier decision is withdrawn, and the new one has its own tasks.
+///
+/// The panel's actions are replaced by `actions`. Send a changed one with `continuesId` to keep what has been done on it.
 ///
 /// If the decision was imported as `history`, its correction is history too, and is not checked. The correction keeps the date,
 /// the panel and the type of request, unless you send `decidedOn`, `facts.panel` or `facts.requestType`.
@@ -116,7 +120,7 @@ async fn correct_decision(
     let origin = Origin::Sitting(old.sitting_id);
     let readable = who.scope_of(Right::CasesRead);
     let record = |once| {
-        withdrawal::correct(
+        correction::correct(
             &context,
             &readable,
             id,

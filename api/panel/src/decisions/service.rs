@@ -4,7 +4,10 @@
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
-use permanence_core::contract::code::is_about_carers;
+use permanence_core::code::camel;
+use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::contract::code::{MINUTES, is_about_carers};
+use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::rights::Right;
@@ -16,7 +19,7 @@ use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::awaited::{as_recommended, make_room_in_txn};
-use super::decision_maker::decided_in_txn;
+use super::decision_maker::{decided_in_txn, is_minuted_in_txn};
 use super::judgement::{Planned, judge_item};
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionPage, MemberView,
@@ -25,7 +28,8 @@ use super::store::{decision_create_in_txn, decision_get};
 use super::store_list::decision_list;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::additions::unchanged_in_txn;
-use crate::bookings::record::Booking;
+use crate::bookings::item::Item;
+use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::due_work::{About, Extent, catch_up};
@@ -51,7 +55,7 @@ pub struct NewDecision {
     pub chair_decision: Option<Code>,
     /// Role that decided. Default: as in the policy.
     pub decided_by: Option<Code>,
-    /// Date of the decision. Default: the date of the sitting; today for the decision maker of a panel that only recommends.
+    /// Date of the decision. Default: the date of the sitting; today if another post decides on the panel's recommendation.
     pub decided_on: Option<NaiveDate>,
     /// Actions set by the panel.
     pub actions: Vec<NewAction>,
@@ -63,6 +67,8 @@ pub struct NewDecision {
     pub review_on: Option<NaiveDate>,
     /// Whether it also applies to the siblings who are heard as one item with the child.
     pub for_siblings: bool,
+    /// The names or references of the carers; `None` for the default.
+    pub carers: Option<Vec<String>>,
 }
 
 /// A decision with its follow-ups.
@@ -71,6 +77,45 @@ pub struct Decided {
     pub decision: Decision,
     pub follow_ups: Vec<Task>,
     pub case: Case,
+    /// The status of a recommendation's booking.
+    pub(crate) booking_status: Option<BookingStatus>,
+}
+
+impl NewDecision {
+    /// What was sent for a stored decision, without its actions.
+    pub(crate) fn of(decision: &Decision) -> Self {
+        let was_sent = |name: &str| Code::new(decision.facts.get(camel(name))?.as_str()?).ok();
+        Self {
+            outcome: decision.outcome.clone(),
+            rationale: decision.rationale.clone(),
+            conditions: decision.conditions.clone(),
+            timescale: decision.timescale.clone(),
+            consensus: decision.consensus,
+            member_views: decision.dissent.clone(),
+            chair_decision: was_sent(fact::CHAIR_DECISION),
+            decided_by: was_sent(fact::DECIDED_BY),
+            decided_on: Some(decision.decided_on),
+            actions: Vec::new(),
+            facts: decision.details.facts.clone().unwrap_or_default(),
+            on_behalf_of: decision.details.on_behalf_of.clone(),
+            review_on: decision.details.review_on,
+            for_siblings: false,
+            carers: None,
+        }
+    }
+
+    /// The same for a sibling, who keeps the carers of their own booking unless both have the same.
+    pub(super) fn for_sibling(&self, sibling: &Booking, with_same_carers: &[Booking]) -> Self {
+        let has_same = with_same_carers.iter().any(|it| it.id == sibling.id);
+        Self { carers: self.carers.clone().filter(|_| has_same), ..self.clone() }
+    }
+}
+
+impl Decided {
+    /// Whether the policy takes it as a recommendation, although it was sent as the decision.
+    pub(crate) fn only_recommends(&self) -> bool {
+        self.follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION)
+    }
 }
 
 /// Records the decision on an item.
@@ -108,7 +153,7 @@ pub async fn record_decision(
 /// Stores a decision and its follow-ups if the item has not changed since it was assessed.
 pub(crate) async fn write_in_txn(
     unit: &mut Unit<'_>,
-    (item, decision, drafts, state): Planned,
+    (item, decision, mut drafts, state): Planned,
 ) -> Result<Decided, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let attendance = attendance_list_of_sitting(unit.tx, unit.council, item.sitting.id).await?;
@@ -121,8 +166,12 @@ pub(crate) async fn write_in_txn(
     let decision = create_in_txn(unit, decision, None).await?;
     booking.status = booking.after(BookingMove::Decide)?;
     booking.status_reason = Some(decision.outcome.to_string());
+    booking.details.carers.clone_from(&decision.details.carers);
     let booking = unit.update(booking, None).await?;
     decided_in_txn(unit, &booking, decision.decided_on).await?;
+    if is_minuted_in_txn(unit, &booking).await? {
+        drafts.retain(|it| it.code != *MINUTES);
+    }
     held_in_txn(unit, item.sitting.id).await?;
     add_follow_ups_in_txn(unit, decision, item.child.case, drafts).await
 }
@@ -169,24 +218,28 @@ async fn plan(
         return Err(ServiceError::Stale);
     }
     decided_by_whom(context, new)?;
-    let heard_together = |other: &&Booking| {
-        new.for_siblings && other.is_listed() && other.is_heard_with(&item.booking)
-    };
-    let siblings: Vec<BookingId> =
-        item.others.iter().filter(heard_together).map(|other| other.id).collect();
+    let (siblings, same) = siblings_of(context, &item, new).await?;
     let mut own = judge_item(context, as_recommended(item)?, new).await?;
     let mut planned = Vec::new();
-    for id in siblings {
-        let sibling = match load(context, id).await {
-            // A sibling outside the caller's scope looks like one that does not exist.
-            Err(ServiceError::NotFound) => continue,
-            loaded => loaded,
-        };
-        let of_sibling = async { judge_item(context, sibling?, new).await };
-        planned.push(of_sibling.await.map_err(|error| about_sibling(error, id))?);
+    for sibling in siblings {
+        let (id, new) = (sibling.booking.id, new.for_sibling(&sibling.booking, &same));
+        let judged = judge_item(context, sibling, &new).await;
+        planned.push(judged.map_err(|error| about_sibling(error, id))?);
     }
     warn_of_other_carers(context, &mut own, &planned).await?;
     Ok((own, planned))
+}
+
+/// The siblings to whom a decision applies too, and the bookings of those who have the same carers.
+pub(super) async fn siblings_of(
+    context: &CouncilContext,
+    item: &Item,
+    new: &NewDecision,
+) -> Result<(Vec<Item>, Vec<Booking>), ServiceError> {
+    if !new.for_siblings {
+        return Ok(Default::default());
+    }
+    Ok((item.listed_siblings(context).await?, item.with_same_carers(context).await?))
 }
 
 /// Adds a finding if one decision with a letter or a task about the carers is recorded for children who may live apart.
@@ -225,7 +278,7 @@ pub(super) fn decided_by_whom(
 }
 
 /// Says which booking an error is about.
-fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
+pub(super) fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
     let named = |faults: Vec<Fault>| {
         let named = |fault: Fault| Fault {
             pointer: "/forSiblings".into(),
@@ -251,7 +304,8 @@ pub(super) async fn add_follow_ups_in_txn(
     drafts: Vec<Draft>,
 ) -> Result<Decided, ServiceError> {
     let follow_ups = add_in_txn(unit, Origin::from(&decision), drafts).await?;
-    Ok(Decided { decision, follow_ups, case })
+    // A recommendation is recorded or corrected only before the decision on it.
+    Ok(Decided { decision, follow_ups, case, booking_status: None })
 }
 
 pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, ServiceError> {
@@ -261,7 +315,11 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
         let case = case_get(conn, council, scope, decision.case_id).await?;
         let case = case.ok_or(ServiceError::NotFound)?;
         let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
-        Ok::<_, ServiceError>(Decided { decision, follow_ups, case })
+        let mut booking_status = None;
+        if let (DecisionKind::Recommendation, Some(id)) = (decision.kind, decision.booking_id) {
+            booking_status = booking_get(conn, council, id).await?.map(|it| it.status);
+        }
+        Ok::<_, ServiceError>(Decided { decision, follow_ups, case, booking_status })
     };
     context.services.store.read(read).await
 }

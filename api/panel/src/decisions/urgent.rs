@@ -4,12 +4,13 @@
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::closure::refuse_after_closure;
-use permanence_cases::facts::child::child_load;
+use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::posts::NO_POST;
 use permanence_cases::posts::roles_in_post;
 use permanence_cases::record::Case;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
+use permanence_core::panel::Carer;
 use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Code, Effect, Facts, Finding};
 use permanence_service::access::chairs::means_the_chair;
@@ -19,6 +20,7 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
+use serde_json::Map;
 
 use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
 use super::outcomes::refuse_unknown;
@@ -27,6 +29,8 @@ use super::ratification::{asked_for, at_next_sitting};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom};
+use crate::bookings::carers::Request;
+use crate::bookings::record::about_in;
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
 use crate::posts::record::NOT_HELD;
@@ -97,12 +101,13 @@ pub(super) async fn in_own_post(
     Ok(accepted.into_iter().exactly_one().unwrap_or(new))
 }
 
-/// The decision that replaces an earlier one. It keeps that one's request and reason, and the date, post and facts that it lacks.
+/// The decision that replaces an earlier one, with the tasks that the earlier one would have today. It keeps that one's request and
+/// reason, and the date, post, facts and carers that it lacks.
 pub(super) async fn corrected(
     context: &CouncilContext,
     old: &Decision,
     mut new: NewDecision,
-) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
+) -> Result<((Decision, Case, Vec<Draft>), Vec<Draft>), ServiceError> {
     let (details, corrupt) = (old.details.clone(), || StoreError::Corrupt("an urgent decision"));
     let decided_by =
         new.decided_by.clone().or(Code::new(&old.decided_by).ok()).ok_or_else(corrupt)?;
@@ -119,32 +124,36 @@ pub(super) async fn corrected(
         reason: details.reason,
         decision: new,
     };
-    let mut planned = plan(context, new).await?;
-    planned.0.details.corrects = Some(old.id);
-    Ok(planned)
+    let earlier = NewUrgentDecision {
+        decided_by: Code::new(&old.decided_by).map_err(|_| corrupt())?,
+        decision: NewDecision::of(old),
+        ..new.clone()
+    };
+    let (child, keeps_carers) =
+        (child_of(context, old.case_id).await?, new.decision.carers.is_none());
+    let (without, with, _) = questions(context, &child, &earlier, old.decided_on)?;
+    let before = tasks_of(context, &earlier, old, without, with).await?;
+    let carers = keeps_carers.then(|| old.details.carers.clone());
+    Ok((plan_with(context, new, carers).await?, before))
 }
 
-async fn plan(
-    context: &CouncilContext,
-    new: NewUrgentDecision,
-) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
-    let today = context.services.today();
-    decided_by_whom(context, &new.decision)?;
-    let (case_id, scope) = (new.case_id, &context.caller.scope);
-    let read = context.read(async |conn, council| child_load(conn, council, scope, case_id).await);
-    let Some(child) = read.await? else {
-        let message = "The case does not exist or is outside your scope.";
-        return Err(ServiceError::invalid("/caseId", "not_found", message));
-    };
-    let decided_on: NaiveDate = new.decision.decided_on.unwrap_or(today);
-    not_ahead(decided_on, today)?;
-    refuse_after_closure(&child.case, "/decidedOn", Some(decided_on))?;
+async fn child_of(context: &CouncilContext, id: CaseId) -> Result<Child, ServiceError> {
+    let scope = &context.caller.scope;
+    let read = context.read(async |conn, council| child_load(conn, council, scope, id).await);
+    let message = "The case does not exist or is outside your scope.";
+    read.await?.ok_or_else(|| ServiceError::invalid("/caseId", "not_found", message))
+}
+
+/// The facts without the decision and with it, and the panel whose business it is.
+fn questions<'a>(
+    context: &'a CouncilContext,
+    child: &Child,
+    new: &NewUrgentDecision,
+    decided_on: NaiveDate,
+) -> Result<(Facts, Facts, Option<&'a Code>), ServiceError> {
     let policy = context.policy(decided_on)?;
-    known_code(policy, "request_types", "/requestType", &new.request_type)?;
-    known_code(policy, "roles", "/decidedBy", &new.decided_by)?;
-    known_code(policy, "outcomes", "/outcome", &new.decision.outcome)?;
     let sent = read_sent("/facts", &new.decision.facts, policy.dictionary())?;
-    let panel = panel_of(context, &new, sent.code(fact::PANEL), decided_on)?;
+    let panel = panel_of(context, new, sent.code(fact::PANEL), decided_on)?;
     let code = panel.map(|panel| &panel.code);
     let mut without = FactSheet::from(child.facts(policy.dictionary(), decided_on)?);
     without
@@ -155,7 +164,53 @@ async fn plan(
     let mut with = without.clone();
     add_decision(&mut with, &new.decision, decided_on, policy);
     with.code(fact::DECIDED_BY, Some(&new.decided_by)).code(fact::PANEL, code);
-    let with = with.into_facts();
+    Ok((without.into_facts(), with.into_facts(), code))
+}
+
+/// The tasks that the policy requires with a decision, apart from its ratification.
+async fn tasks_of(
+    context: &CouncilContext,
+    new: &NewUrgentDecision,
+    decision: &Decision,
+    without: Facts,
+    with: Facts,
+) -> Result<Vec<Draft>, ServiceError> {
+    let mut drafts =
+        arising(context, decision.decided_on, without, with, &new.decision.actions).await?;
+    // No panel sat, so there are no minutes, and the person who decided does the work of its chair.
+    for post in drafts.iter_mut().filter_map(|it| it.responsible_role.as_mut()) {
+        if means_the_chair(post.as_str()) {
+            post.clone_from(&new.decided_by);
+        }
+    }
+    drafts.retain(|draft| !draft.code.as_str().split('_').any(|word| word == MINUTES));
+    Ok(drafts)
+}
+
+async fn plan(
+    context: &CouncilContext,
+    new: NewUrgentDecision,
+) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
+    plan_with(context, new, None).await
+}
+
+/// `carers` are those that a correction keeps.
+async fn plan_with(
+    context: &CouncilContext,
+    new: NewUrgentDecision,
+    carers: Option<Vec<Carer>>,
+) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
+    let (today, case_id) = (context.services.today(), new.case_id);
+    decided_by_whom(context, &new.decision)?;
+    let child = child_of(context, case_id).await?;
+    let decided_on: NaiveDate = new.decision.decided_on.unwrap_or(today);
+    not_ahead(decided_on, today)?;
+    refuse_after_closure(&child.case, "/decidedOn", Some(decided_on))?;
+    let policy = context.policy(decided_on)?;
+    known_code(policy, "request_types", "/requestType", &new.request_type)?;
+    known_code(policy, "roles", "/decidedBy", &new.decided_by)?;
+    known_code(policy, "outcomes", "/outcome", &new.decision.outcome)?;
+    let (without, with, code) = questions(context, &child, &new, decided_on)?;
     let judged = ask(context, Capability::UrgentDecision, decided_on, with.clone()).await?;
     let outcomes = context.ask(Capability::Decision, decided_on, with.clone()).await?;
     let mut members = MEMBERS.to_vec();
@@ -164,22 +219,12 @@ async fn plan(
     refuse_unknown(context, decided_on, &with, &new.decision.outcome)?;
     let is_named = names_posts(context, (&with, decided_on), &new.decided_by, &members).await?;
     refuse_unnamed(context, &new.decided_by, is_named)?;
-    let actions = &new.decision.actions;
     let needs_panel = code.filter(|_| !is_named);
     let mut ratification = asked_for([&judged.answer, &outcomes]);
     if let Some(panel) = needs_panel.filter(|_| ratification.is_none()) {
         ratification = at_next_sitting(context, panel, decided_on).await?;
     }
     let (ratification, action) = ratification.unzip();
-    let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
-    // No panel sat, so there are no minutes, and the person who decided does the work of its chair.
-    for post in drafts.iter_mut().filter_map(|it| it.responsible_role.as_mut()) {
-        if means_the_chair(post.as_str()) {
-            post.clone_from(&new.decided_by);
-        }
-    }
-    drafts.retain(|draft| !draft.code.as_str().split('_').any(|word| word == MINUTES));
-    drafts.extend(action.map(|it| it.with(|it| it.request_type = Some(new.request_type.clone()))));
     let (kind, by_role) = (DecisionKind::Urgent, new.decided_by.to_string());
     let mut decided = decision(context, case_id, kind, &new.decision, decided_on, by_role, &judged);
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
@@ -193,7 +238,16 @@ async fn plan(
     let findings: Vec<_> =
         judged.answer.findings.iter().chain(&outcomes.findings).chain(&warning).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
+    let mut drafts = tasks_of(context, &new, &decided, without, with).await?;
+    drafts.extend(action.map(|it| it.with(|it| it.request_type = Some(new.request_type.clone()))));
+    let about = about_in(&new.decision.facts, &Map::new());
+    let (request, sent) =
+        (Request::new(policy, &new.request_type, about.as_ref()), &new.decision.carers);
     let details = &mut decided.details;
+    details.carers = match carers {
+        Some(kept) => kept,
+        None => request.sent_or_default(context, &child, sent.as_deref(), today).await?,
+    };
     (details.request_type, details.panel) = (Some(new.request_type), code.cloned());
     (details.reason, details.on_behalf_of) = (new.reason, new.decision.on_behalf_of);
     (details.results, details.silent) = (Some(judged.answer.results), Some(judged.answer.silent));

@@ -2,10 +2,10 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
 use permanence_core::Finding;
 use permanence_core::contract::Quorum;
+use permanence_core::panel::RequestStanding;
 use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
@@ -16,11 +16,12 @@ use uuid::Uuid;
 use super::history::is_history;
 use super::ratification::ratifiable;
 use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
-use super::requests::RequestTypes;
 use super::service::Decided;
 use super::views_note::CaseNoteView;
-use super::views_status::{RatificationStatus, RatificationView, WithdrawalView};
+use super::views_status::{RatificationView, WithdrawalView};
 use super::withdrawal::{is_own_slip, withdrawable};
+use super::wording::Wording;
+use crate::bookings::carers;
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW};
@@ -113,71 +114,6 @@ pub struct JudgedBy {
     pub request_hash: String,
 }
 
-/// A decision in a list.
-#[dto(from(decision: &Decision, case: Option<&Case>, offers: &DecisionOffers, requests: &RequestTypes))]
-pub struct DecisionSummary {
-    /// Unique id.
-    pub id: Uuid,
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// Id of the booking; null for a decision outside panel, and for history.
-    pub booking_id: Option<Uuid>,
-    /// Id of the sitting; null for a decision outside panel, and for history.
-    pub sitting_id: Option<Uuid>,
-    /// Type of decision.
-    pub kind: DecisionKind,
-    /// Whether it was imported as history. It then has no booking, sitting or tasks, and no rule checked it.
-    #[schema(example = false)]
-    #[value(is_history(decision))]
-    pub history: bool,
-    /// Outcome.
-    #[rule(len(1, 80))]
-    #[schema(example = "approved")]
-    pub outcome: String,
-    /// Role that decided, or `panel`.
-    #[rule(len(1, 80))]
-    #[schema(example = "panel")]
-    pub decided_by: String,
-    /// Date of the decision.
-    #[schema(example = "2026-02-25")]
-    pub decided_on: NaiveDate,
-    /// The posts that decided or ratified, if another user recorded it on their behalf.
-    #[rule(items(0, 2))]
-    #[schema(example = json!([]))]
-    #[value(OnBehalfView::all(&decision.details.on_behalf))]
-    pub on_behalf: Vec<OnBehalfView>,
-    /// Status of the ratification of a decision made outside panel; null if the policy requires none.
-    #[value(decision.details.ratification.as_ref().map(|it| it.state.into()))]
-    pub ratification_status: Option<RatificationStatus>,
-    /// Status of the decision.
-    #[value(decision.status())]
-    pub status: DecisionStatus,
-    /// The child.
-    #[value(case.map(ChildName::from))]
-    pub child: Option<ChildName>,
-    /// Operations that the caller may call next.
-    #[rule(items(0, 50))]
-    #[schema(value_type = Vec<String>, example = json!(["withdrawDecision"]))]
-    #[value(operations(decision, Right::PanelDecide, offers.checks(decision, case)).on(case))]
-    pub operations: Operations,
-    /// Time of recording.
-    pub created_at: DateTime<Utc>,
-    /// Version, to send as `If-Match` when changing the decision.
-    #[rule(len(1, 100))]
-    #[schema(example = "\"v1\"")]
-    #[value(ETag::version(decision.version).into())]
-    pub etag: String,
-    /// Type of request that was decided; null if none was recorded.
-    #[rule(len(1, 80))]
-    #[schema(example = "permanent_fostering_match")]
-    #[value(requests.of(decision))]
-    pub request_type: Option<String>,
-    /// Reasons for the decision.
-    #[rule(len(1, 20000))]
-    #[schema(example = "The carers meet the child's needs, and the child wants to stay.")]
-    pub rationale: String,
-}
-
 /// A decision with its tasks.
 #[dto]
 pub struct DecisionView {
@@ -243,7 +179,7 @@ pub struct DecisionView {
     pub status: DecisionStatus,
     /// Withdrawal of the decision; null while it is in force.
     pub withdrawal: Option<WithdrawalView>,
-    /// Id of the withdrawn decision that this decision corrects, if any.
+    /// Id of the earlier decision that this decision corrects, if any.
     pub corrects: Option<Uuid>,
     /// Id of the decision that postponed the case, if the panel heard it again.
     pub previous_decision_id: Option<Uuid>,
@@ -292,10 +228,28 @@ pub struct DecisionView {
     #[rule(len(1, 2000))]
     #[schema(example = "The court decides before the next panel.")]
     pub reason: Option<String>,
+    /// Names of the carers whom it is about; empty if none are named, or you cannot open the case.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Robin Heath", "Sam Heath"]))]
+    pub carers: Vec<String>,
+    /// Where the request stands; null if it is withdrawn.
+    pub standing: Option<RequestStanding>,
+    /// Name of the person in the post that decided; null for the panel, or if it is not on record.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub decided_by_name: Option<String>,
+    /// The outcome in words.
+    #[rule(len(1, 400))]
+    #[schema(example = "Approved")]
+    pub outcome_label: String,
+    /// What was decided, by whom and when, in the words of the minutes and the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Decision: Approved. Decided on 25 February 2026 by the panel.")]
+    pub summary: String,
 }
 
 /// `to_change` is the permission with which the caller can withdraw or correct it.
-fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operations {
+pub(super) fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operations {
     let in_force = withdrawable(decision);
     let mut all = Operations::checked([
         (WITHDRAW, to_change, in_force.clone()),
@@ -316,7 +270,7 @@ impl DecisionView {
     ) -> Result<Self, ServiceError> {
         let tasks =
             TaskOffers::of_list(context, &decided.follow_ups, |_| Some(&decided.case)).await?;
-        let mut view = Self::new(decided, context.services.today(), &tasks);
+        let mut view = Self::new(context, decided, &tasks);
         let rights = context.caller.rights;
         let changes = rights.has(Right::PanelDecide) || is_own_slip(context, decided).await?;
         if changes || (rights.has(Right::PanelRecord) && ratifiable(&decided.decision).is_ok()) {
@@ -330,8 +284,9 @@ impl DecisionView {
         Ok(view)
     }
 
-    pub(crate) fn new(decided: &Decided, today: NaiveDate, tasks: &TaskOffers) -> Self {
-        let decision = &decided.decision;
+    pub(crate) fn new(context: &CouncilContext, decided: &Decided, tasks: &TaskOffers) -> Self {
+        let (decision, today) = (&decided.decision, context.services.today());
+        let wording = Wording::of(context, decision, decided.only_recommends());
         let details = decision.details.clone();
         let follow_up = |one| {
             FollowUpView::new(one, today).about(&decided.case).checked(
@@ -392,6 +347,11 @@ impl DecisionView {
             not_offered: None,
             follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
             created_at: decision.created_at,
+            carers: carers::shown(&details.carers, &context.caller, Some(&decided.case)),
+            standing: decision.standing(decided.only_recommends(), decided.booking_status),
+            decided_by_name: decision.details.name_in(&decision.decided_by),
+            outcome_label: wording.outcome,
+            summary: wording.summary,
         }
     }
 }

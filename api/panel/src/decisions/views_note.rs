@@ -6,12 +6,15 @@ use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL;
 use permanence_core::rulebook::Policy;
+use permanence_service::CouncilContext;
 use permanence_service::codes::label;
 use permanence_service::external::record::ExternalRef;
 
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
 use super::service::Decided;
+use super::wording::{Wording, carers_line, ratification};
+use crate::bookings::carers;
 use crate::bookings::record::Booking;
 use crate::minutes::record::{MinutesAction, MinutesDecision};
 use crate::minutes::{draft, facts};
@@ -30,7 +33,7 @@ pub enum DecisionEffect {
     NotRatified,
     /// It was withdrawn.
     Withdrawn,
-    /// It was withdrawn, and the decision in `withdrawal.correctedBy` replaces it.
+    /// It was corrected, and the decision in `withdrawal.correctedBy` replaces it.
     Corrected,
 }
 
@@ -82,6 +85,10 @@ pub struct CaseNoteView {
     /// The actions that follow, without cancelled ones.
     #[rule(items(0, 200))]
     pub actions: Vec<CaseNoteAction>,
+    /// Names of the carers whom it is about; empty if none are named, or you cannot open the case.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Robin Heath", "Sam Heath"]))]
+    pub carers: Vec<String>,
 }
 
 /// An action in a case note.
@@ -107,6 +114,7 @@ pub struct CaseNoteAction {
 impl CaseNoteView {
     /// `panel` is that of the decision's sitting.
     pub(super) fn new(
+        context: &CouncilContext,
         policy: &Policy,
         decided: &Decided,
         booking: Option<&Booking>,
@@ -122,9 +130,8 @@ impl CaseNoteView {
             (true, Some(panel)) => named(panel),
             _ => label(policy, &decision.decided_by),
         };
-        // The name beside a decision of the whole panel is that of its chair.
-        let name = made.decided_by.as_ref().and_then(|who| who.name.as_ref());
-        let name = name.filter(|_| decision.decided_by != PANEL);
+        let name = decision.details.name_in(&decision.decided_by);
+        let wording = Wording::of(context, decision, decided.only_recommends());
         let action = |one: &MinutesAction| CaseNoteAction {
             label: named(&one.action),
             description: one.description.clone(),
@@ -132,10 +139,11 @@ impl CaseNoteView {
             due_on: one.due_on,
         };
         let mut note = Self {
-            effect: effect(decision),
+            effect: effect(decided),
             title: String::new(),
             text: String::new(),
-            outcome_label: named(&decision.outcome),
+            outcome_label: wording.outcome,
+            carers: carers::shown(&details.carers, &context.caller, Some(&decided.case)),
             request_type_label: request_type.as_ref().map(named),
             request_type: request_type.map(String::from),
             panel_label: panel.as_ref().map(named),
@@ -148,13 +156,16 @@ impl CaseNoteView {
             actions: made.actions.iter().map(action).collect(),
         };
         note.title = note.title(decision);
-        let parts = [note.head(decision), note.body(policy, &made)];
+        let parts = [note.head(decided, wording.made), note.body(policy, &made)];
         note.text = parts.map(|lines| lines.join("\n")).join("\n\n");
         note
     }
 
     fn title(&self, decision: &Decision) -> String {
+        let is_kept = decision.details.withdrawal.as_ref().is_some_and(|it| it.keeps_outcome);
         let what = match (self.effect, decision.kind) {
+            (_, DecisionKind::Recommendation) if is_kept => "Earlier version of a recommendation",
+            _ if is_kept => "Earlier version of a decision",
             (DecisionEffect::Withdrawn, DecisionKind::Recommendation) => "Withdrawn recommendation",
             (DecisionEffect::Withdrawn | DecisionEffect::Corrected, _) => "Withdrawn decision",
             (DecisionEffect::Recommended, _) => "Recommendation",
@@ -167,28 +178,28 @@ impl CaseNoteView {
     }
 
     /// Who decided when, and whether it applies.
-    fn head(&self, decision: &Decision) -> Vec<String> {
-        let (on, by) = (date_text(decision.decided_on), &self.decided_by_label);
-        let mut lines = vec![self.title.clone()];
-        lines.push(match decision.kind {
-            DecisionKind::Recommendation => {
-                format!("Recommended on {on} by {by}. This is not a decision.")
-            }
-            DecisionKind::Urgent => format!("Decided outside panel on {on} by {by}."),
-            DecisionKind::Panel | DecisionKind::Chair => format!("Decided on {on} by {by}."),
-        });
-        if decision.kind != DecisionKind::Urgent && decision.decided_by != PANEL {
+    fn head(&self, decided: &Decided, mut made: String) -> Vec<String> {
+        let decision = &decided.decision;
+        if decided.only_recommends() || decision.kind == DecisionKind::Recommendation {
+            made.push_str(" This is not a decision.");
+        }
+        let mut lines = vec![self.title.clone(), made];
+        lines.extend(carers_line(&self.carers));
+        if decision.kind != DecisionKind::Urgent {
             lines.extend(self.panel_label.as_ref().map(|panel| format!("Heard by {panel}.")));
         }
-        lines.extend(decision.ratified_on.map(|on| format!("Ratified on {}.", date_text(on))));
-        if decision.details.corrects.is_some() {
-            lines.push("It replaces a decision that was withdrawn.".to_owned());
-        }
-        if let Some((on, withdrawal)) =
-            decision.withdrawn_on.zip(decision.details.withdrawal.as_ref())
-        {
-            let replaced = if withdrawal.corrected_by.is_some() { " and replaced" } else { "" };
-            lines.push(format!("Withdrawn{replaced} on {}: {}", date_text(on), withdrawal.reason));
+        lines.extend(ratification(decision));
+        lines.extend(decision.details.corrects.map(|_| match decision.details.keeps_outcome {
+            true => "It corrects an earlier version, and the outcome is the same.".to_owned(),
+            false => "It replaces a decision that was withdrawn.".to_owned(),
+        }));
+        if let Some((on, why)) = decision.withdrawn_on.zip(decision.details.withdrawal.as_ref()) {
+            let what = match (why.keeps_outcome, why.corrected_by) {
+                (true, _) => "Corrected",
+                (false, Some(_)) => "Withdrawn and replaced",
+                (false, None) => "Withdrawn",
+            };
+            lines.push(format!("{what} on {}: {}", date_text(on), why.reason));
         }
         lines
     }
@@ -224,13 +235,16 @@ impl CaseNoteAction {
     }
 }
 
-fn effect(decision: &Decision) -> DecisionEffect {
+fn effect(decided: &Decided) -> DecisionEffect {
+    let decision = &decided.decision;
     let is_replaced =
         decision.details.withdrawal.as_ref().is_some_and(|it| it.corrected_by.is_some());
     match decision.details.ratification.as_ref().map(|it| it.state) {
         _ if is_replaced => DecisionEffect::Corrected,
         _ if decision.withdrawn_on.is_some() => DecisionEffect::Withdrawn,
-        _ if decision.kind == DecisionKind::Recommendation => DecisionEffect::Recommended,
+        _ if decision.kind == DecisionKind::Recommendation || decided.only_recommends() => {
+            DecisionEffect::Recommended
+        }
         Some(RatificationState::Awaited) => DecisionEffect::AwaitsRatification,
         Some(RatificationState::Refused) => DecisionEffect::NotRatified,
         Some(RatificationState::Ratified) | None => DecisionEffect::Decided,

@@ -61,6 +61,9 @@ pub struct WithdrawalView {
     pub reason: String,
     /// Id of the decision that replaces it, if it was corrected.
     pub corrected_by: Option<Uuid>,
+    /// Whether that decision has the same outcome and carers. Then nothing was undone: it has taken over the tasks and letters.
+    #[schema(example = false)]
+    pub keeps_outcome: bool,
 }
 
 impl WithdrawalView {
@@ -70,6 +73,7 @@ impl WithdrawalView {
             withdrawn_on: decision.withdrawn_on?,
             reason: withdrawal.reason.clone(),
             corrected_by: withdrawal.corrected_by.map(Uuid::from),
+            keeps_outcome: withdrawal.keeps_outcome,
         })
     }
 }

@@ -177,11 +177,11 @@ impl Request<'_> {
         let since = self.diary.held_on(self.booking);
         let decided = self.child.into_iter().flat_map(|it| &it.stated).filter_map(|it| match it {
             Stated::Decision(it)
-                if it.booking_id.is_none() && !postpones(self.policy, &it.outcome) =>
+                if it.booking_id.is_none() && !postpones(self.policy, &it.brief.outcome) =>
             {
                 (it.request_type.as_ref() == Some(&self.booking.request_type)
-                    && it.decided_on > since?)
-                    .then_some(it.decided_on)
+                    && it.brief.decided_on > since?)
+                    .then_some(it.brief.decided_on)
             }
             _ => None,
         });

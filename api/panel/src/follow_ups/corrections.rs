@@ -8,40 +8,26 @@ use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
 use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
+use permanence_store::ids::DecisionId;
 use serde_json::json;
 
 use super::engine::{add_in_txn, apply_in_txn};
 use super::judgement::is_approved;
 use super::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use super::service::{Draft, Origin};
-use super::store::follow_up_list_of_sittings;
-use crate::decisions::record::Decision;
-use crate::minutes::record::Minutes;
+use super::store::{
+    follow_up_list_of_booking, follow_up_list_of_decision, follow_up_list_of_sittings,
+};
+use crate::decisions::record::{Decision, DecisionKind};
+use crate::minutes::record::{Minutes, MinutesItem};
 use crate::minutes::store::minutes_list_of_sitting;
+
+/// The member of a task's details with the id of the decision that was withdrawn.
+const WITHDRAWN: &str = "withdrawnDecisionId";
 
 /// The day by which a mistake is to be put right.
 pub(crate) fn due_after(today: NaiveDate) -> NaiveDate {
     today.checked_add_days(Days::new(7)).unwrap_or(today)
-}
-
-/// Whether a user has closed an action, and the corrected decision asks for the same one.
-pub(crate) fn is_closed_as(old: &Task, new: &Task) -> bool {
-    let is_closed = (old.completed_on.is_some() && !old.is_completed_by_record())
-        || old.details.cancelled_by.is_some();
-    is_closed
-        && old.status != FollowUpState::Open
-        && [old.kind, new.kind] == [FollowUpKind::Action; 2]
-        && (&old.code, &old.details.description) == (&new.code, &new.details.description)
-}
-
-/// Closes the new action in the same way.
-pub(crate) async fn close_as_in_txn(
-    unit: &mut Unit<'_>,
-    old: &Task,
-    new: Task,
-) -> Result<Task, ServiceError> {
-    let Task { status, completed_on, completed_by, note, details, .. } = old.clone();
-    unit.update(Task { status, completed_on, completed_by, note, details, ..new }, None).await
 }
 
 /// Gives the action of a corrected decision all that was done on the one that it continues. An open action for another post begins again.
@@ -81,7 +67,7 @@ pub(crate) async fn put_right_in_txn(
     let due_on = due_after(today);
     let own = |code: &str| {
         let mut draft = Draft::own(code, PANEL_ADMINISTRATOR, due_on)?;
-        draft.details.other.insert("withdrawnDecisionId".to_owned(), json!(decision.id));
+        draft.details.other.insert(WITHDRAWN.to_owned(), json!(decision.id));
         Some(draft)
     };
     let by_user = |one: &&Task| one.completed_on.is_some() && !one.is_completed_by_record();
@@ -99,26 +85,66 @@ pub(crate) async fn put_right_in_txn(
         }));
     }
     let is_step = |one: &Task| matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record);
-    if done().any(|one| is_step(one) && one.code != *MINUTES) {
+    if done()
+        .any(|one| is_step(one) && ![MINUTES, task::CHECK_SENT_LETTER].contains(&one.code.as_str()))
+    {
         drafts.extend(own(task::REVIEW_ACTIONS));
     }
-    let revisions = match decision.sitting_id {
-        Some(id) => minutes_list_of_sitting(unit.tx, unit.council, id).await?,
-        None => Vec::new(),
+    add_in_txn(unit, Origin { decision_id: None, ..Origin::from(decision) }, drafts).await?;
+    correct_minutes_in_txn(unit, decision, follow_ups, Some(decision.id)).await
+}
+
+/// Creates the task to correct approved minutes that have a decision with these tasks, unless it is open already.
+pub(crate) async fn correct_minutes_in_txn(
+    unit: &mut Unit<'_>,
+    decision: &Decision,
+    follow_ups: &[Task],
+    withdrawn: Option<DecisionId>,
+) -> Result<(), ServiceError> {
+    let (Some(sitting_id), Some(booking_id)) = (decision.sitting_id, decision.booking_id) else {
+        return Ok(());
     };
-    let has_it = |minutes: &Minutes| {
-        let mut items = minutes.content.items.iter();
-        items.any(|item| Some(item.booking_id) == decision.booking_id && item.decision.is_some())
-    };
-    if revisions.iter().any(|minutes| minutes.approved_on.is_some() && has_it(minutes)) {
-        let draft = own(task::CORRECT_MINUTES);
-        drafts.extend(draft.map(|it| it.done_by("draftMinutes")));
-    } else if follow_ups.iter().any(is_approved) {
+    let revisions = minutes_list_of_sitting(unit.tx, unit.council, sitting_id).await?;
+    let draft =
+        Draft::own(task::CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
+    let draft = match is_in_approved_minutes(decision, &revisions) {
+        true => draft.map(|it| it.done_by("draftMinutes")),
         // These minutes are kept in another system.
-        drafts.extend(own(task::CORRECT_MINUTES));
-    }
+        false => draft.filter(|_| follow_ups.iter().any(is_approved)),
+    };
+    let Some(mut draft) = draft else { return Ok(()) };
+    draft.details.other.extend(withdrawn.map(|id| (WITHDRAWN.to_owned(), json!(id))));
+    let others = follow_up_list_of_booking(unit.tx, unit.council, booking_id).await?;
+    let is_asked = others.iter().any(|it| it.is_open() && it.code == draft.code);
     let origin = Origin { decision_id: None, ..Origin::from(decision) };
-    add_in_txn(unit, origin, drafts).await.map(drop)
+    add_in_txn(unit, origin, (!is_asked).then_some(draft)).await.map(drop)
+}
+
+/// Whether an approved revision has a decision, or an earlier version of it. A decision maker decides after the minutes of the
+/// recommendation, so those do not have their decision.
+pub(crate) fn is_in_approved_minutes(decision: &Decision, revisions: &[Minutes]) -> bool {
+    let has_it = |item: &MinutesItem| {
+        Some(item.booking_id) == decision.booking_id
+            && item.decision.as_ref().is_some_and(|it| {
+                it.kind != DecisionKind::Recommendation
+                    || decision.details.recommendation_id.is_none()
+            })
+    };
+    revisions.iter().any(|it| it.approved_on.is_some() && it.content.items.iter().any(has_it))
+}
+
+/// Completes the question whether to send a corrected letter, when the letter is opened again.
+pub(super) async fn sends_again_in_txn(
+    unit: &mut Unit<'_>,
+    letter: &Task,
+) -> Result<(), ServiceError> {
+    let Some(id) = letter.decision_id.filter(|_| letter.kind == FollowUpKind::Letter) else {
+        return Ok(());
+    };
+    let mut asked = follow_up_list_of_decision(unit.tx, unit.council, id).await?;
+    asked.retain(|it| it.details.letter_id == Some(letter.id));
+    let answer = Verdict::Complete { on: local_day(unit.now), by: unit.caller.actor.id.clone() };
+    apply_in_txn(unit, asked, answer, None).await
 }
 
 /// Completes the tasks to correct the minutes of a sitting, when the chair has approved a new revision.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::CouncilCode;
-use permanence_core::panel::SiblingCarers;
+use permanence_core::panel::{SiblingCarers, are_same_carers};
 use permanence_service::case_people;
 use permanence_service::signs::moves::Moves;
 use permanence_service::signs::store::signs_of_cases;
@@ -43,13 +43,28 @@ pub(crate) enum Household {
     Unknown,
 }
 
-/// Compares the carers whom the cases name, and what the bookings say. One sign of different carers is enough. A move ends the
-/// evidence, but a booking's statement stays if both children moved on the same day.
+/// Compares the carers whom the bookings name. Without them, it compares those of the cases, and what the bookings say. One sign
+/// of different carers is enough. A move ends the evidence, but a booking's statement stays if both children moved on the same day.
 pub(crate) async fn household(
     conn: &mut Conn,
     council: &CouncilCode,
     [one, other]: [(&Case, &Booking); 2],
 ) -> Result<Household, StoreError> {
+    let said = stated(one.1, other.1).or_else(|| stated(other.1, one.1));
+    let (own, theirs) = (&one.1.details.carers, &other.1.details.carers);
+    if !own.is_empty() && !theirs.is_empty() {
+        let is_same = are_same_carers(own, theirs) && said != Some(false);
+        return Ok(if is_same { Household::Same } else { Household::Different });
+    }
+    // The cases have only the present carers.
+    let is_about_next = |it: &Booking| it.about().is_some_and(|about| about == *"next_carers");
+    if is_about_next(one.1) || is_about_next(other.1) {
+        return Ok(match said {
+            Some(true) => Household::Same,
+            Some(false) => Household::Different,
+            None => Household::Unknown,
+        });
+    }
     // A planned move counts too, because a letter may be sent after it.
     let (ids, ever) = ([one.0.id, other.0.id], super::store::NO_DAY);
     let signs = signs_of_cases(conn, council, &ids, &ids, ever).await?;
@@ -68,7 +83,7 @@ pub(crate) async fn household(
         0 => Some(false),
         common => (common == own.len().min(theirs.len()) && is_one_home).then_some(true),
     };
-    Ok(match (named, stated(one.1, other.1).or_else(|| stated(other.1, one.1))) {
+    Ok(match (named, said) {
         (Some(false), _) | (_, Some(false)) => Household::Different,
         (Some(true), _) => Household::Same,
         (None, Some(true)) if stay_together(one.1.booked_on.max(other.1.booked_on)) => {
@@ -111,11 +126,19 @@ fn alias(booking: &Booking) -> BookingId {
 
 /// The reference and the name of each present carer.
 fn carers(case: &Case, moves: &Moves) -> BTreeSet<(Option<String>, Option<String>)> {
-    let plain = |name: String| name.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "");
     case_people::stored(&case.details)
         .into_iter()
         .filter(|it| it.is_carer() && moves.end_of(it).is_none())
-        .map(|it| (it.person, it.name.map(plain).filter(|name| !NO_NAMES.contains(&name.as_str()))))
+        .map(|it| (it.person, it.name.filter(|name| is_name(name)).as_deref().map(plain)))
         .filter(|(person, name)| person.is_some() || name.is_some())
         .collect()
+}
+
+/// Whether a text is a name, and not a note that stands in for one.
+pub(crate) fn is_name(text: &str) -> bool {
+    !NO_NAMES.contains(&plain(text).as_str())
+}
+
+fn plain(name: &str) -> String {
+    name.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "")
 }

@@ -2,6 +2,7 @@
 
 pub mod approval;
 mod assignees;
+pub(crate) mod carried_over;
 pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;

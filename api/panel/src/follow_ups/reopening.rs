@@ -6,6 +6,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
+use super::corrections::sends_again_in_txn;
 use super::for_post::check_change;
 use super::judgement::load_any;
 use super::minutes_steps::Step;
@@ -37,6 +38,7 @@ pub async fn reopen(
         (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
         follow_up.details.reopened_on = Some(today);
         letters.follow_in_txn(unit, &follow_up).await?;
+        sends_again_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, Some(reason)).await
     })
     .await

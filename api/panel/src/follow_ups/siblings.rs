@@ -9,6 +9,7 @@ use permanence_core::contract::code::is_about_carers;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
 use permanence_service::{Caller, ServiceError, Unit};
+use permanence_store::ids::DecisionId;
 use permanence_store::{Conn, StoreError};
 
 use super::engine::end_notices_in_txn;
@@ -31,6 +32,13 @@ pub(super) fn marked(policy: &Policy, mut drafts: Vec<Draft>) -> Vec<Draft> {
 
 pub(crate) fn was_done_with_sibling(one: &Task) -> bool {
     one.is_completed_by_record() && one.details.completed_with_sibling.is_some()
+}
+
+/// The decision of a task. For a sent letter it is the version from which that was written.
+pub(crate) fn written_from(task: &Task) -> Option<DecisionId> {
+    let sent_for =
+        task.details.marks.issued_for.filter(|_| task.status == FollowUpState::Completed);
+    sent_for.or(task.decision_id)
 }
 
 /// The same follow-up for a sibling.
@@ -109,6 +117,9 @@ async fn twin(
         decision = decision_get(conn, &caller.council, id).await?;
     }
     let is_withdrawn = decision.as_ref().is_some_and(|it| it.withdrawn_on.is_some());
+    if let Some(id) = written_from(&follow_up).filter(|id| Some(*id) != follow_up.decision_id) {
+        decision = decision_get(conn, &caller.council, id).await?;
+    }
     let case = case.filter(|case| !case.restricted && !is_withdrawn);
     Ok(case.map(|case| Twin { follow_up, case, decision }))
 }

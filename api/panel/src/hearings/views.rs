@@ -19,7 +19,7 @@ use crate::attendance::service::takes_attendance;
 use crate::attendance::views::StoodDownView;
 use crate::bookings::item::Item;
 use crate::bookings::record::recommendation_of;
-use crate::decisions::outcomes::outcomes_of;
+use crate::decisions::outcomes::{outcomes_of, outcomes_of_request};
 use crate::decisions::service as decisions;
 use crate::offers::views::{OperationForm, form};
 use crate::people::names::Names;
@@ -58,7 +58,7 @@ pub struct HearingView {
     /// Id of the panel's recommendation, for `getDecision`; null if it has made none.
     #[schema(example = json!(null))]
     pub recommendation_id: Option<Uuid>,
-    /// The outcomes that the policy refuses with the present papers and attendance.
+    /// The outcomes that the policy refuses with the present papers, attendance and recommendation.
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
     pub obstacles: Vec<ObstacleView>,
@@ -169,7 +169,13 @@ fn decided_by_others(context: &CouncilContext, item: &Item) -> Result<Vec<String
             || item.chairing().as_ref() == Some(post)
     };
     let all = outcomes_of(context, item)?.into_iter();
-    Ok(all.filter(|it| !it.decided_by.iter().any(is_chair)).map(|it| it.code.to_string()).collect())
+    // Once the panel has recommended, a post that may decide has the last word.
+    let is_recommended = recommendation_of(&item.booking).is_some() || item.awaited.is_some();
+    let is_of_other = |it: &AllowedOutcome| {
+        !it.decided_by.iter().any(is_chair)
+            || (is_recommended && it.decided_by.iter().any(|post| !means_the_chair(post.as_str())))
+    };
+    Ok(all.filter(is_of_other).map(|it| it.code.to_string()).collect())
 }
 
 fn chair_name(
@@ -192,6 +198,17 @@ fn chair_name(
 impl ObstacleView {
     async fn all(context: &CouncilContext, item: &Item) -> Result<Vec<Self>, ServiceError> {
         let (outcomes, mut all) = (outcomes_of(context, item)?, Vec::new());
+        if item.booking.is_listed() && recommendation_of(&item.booking).is_some() {
+            let mut barred = outcomes_of_request(context, &item.sitting, &item.booking)?;
+            barred.retain(|it| {
+                it.favourable
+                    && !outcomes.iter().any(|own| own.code == it.code && !own.recommendation_first)
+            });
+            all.extend(barred.iter().map(|it| Self {
+                outcome: it.code.to_string(),
+                message: "The policy allows this only if the panel has recommended it. If its recommendation was recorded wrongly, correct that first.".to_owned(),
+            }));
+        }
         let item = item.with_all_papers(context, context.services.today()).await?;
         for outcome in outcomes {
             let messages = obstacles::of_outcome(context, &item, &outcome).await?.into_iter();
@@ -211,7 +228,7 @@ impl CorrectionForm {
         Ok(Some(Self {
             decision_id: id.into(),
             outcomes: views_correction::outcomes(context, item, &decided).await?,
-            recorded: views_correction::recorded(item, &decided),
+            recorded: views_correction::recorded(&context.caller, item, &decided),
         }))
     }
 }

@@ -1,19 +1,19 @@
 //! The form of `correctDecision`, which begins with what was recorded.
 
 use itertools::Itertools as _;
-use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::rulebook::Policy;
 use permanence_http::fixed_fields;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError};
 use serde_json::{Map, Value, json};
 
+use crate::bookings::carers;
 use crate::bookings::item::Item;
 use crate::bookings::views_forms::recommendation;
 use crate::decisions::outcomes::outcomes_of;
 use crate::decisions::record::{DecisionKind, REVIEW, on_behalf_of};
-use crate::decisions::service::Decided;
+use crate::decisions::service::{Decided, NewDecision};
 use crate::follow_ups::record::{FollowUpState, Task};
 use crate::offers::forms::outcomes_for_caller;
 use crate::offers::schemas::add_field;
@@ -41,22 +41,17 @@ pub(super) async fn outcomes(
             it.code == decided.decision.outcome || offered.iter().any(|code| it.code == **code)
         };
         all = allowed.into_iter().filter(is_offered).collect_vec();
-        for outcome in &mut all {
-            if let Some(action) = outcome.schema.pointer_mut("/properties/actions/items") {
-                let kept = json!({ "type": "string", "readOnly": true });
-                add_field(action, "continuesId", kept.clone(), false);
-                add_field(action, "assignedTo", kept, false);
-            }
-            if outcome.code == decided.decision.outcome {
-                add_facts(
-                    &mut outcome.schema,
-                    policy,
-                    &decided.decision.details.facts.clone().unwrap_or_default(),
-                );
-            }
-        }
     }
     for outcome in &mut all {
+        if let Some(action) = outcome.schema.pointer_mut("/properties/actions/items") {
+            let kept = json!({ "type": "string", "readOnly": true });
+            add_field(action, "continuesId", kept.clone(), false);
+            add_field(action, "assignedTo", kept, false);
+        }
+        let sent = decided.decision.details.facts.as_ref();
+        if let Some(sent) = sent.filter(|_| outcome.code == decided.decision.outcome) {
+            add_facts(&mut outcome.schema, policy, sent);
+        }
         fixed_fields::mark(&mut outcome.schema);
     }
     Ok(all)
@@ -91,7 +86,11 @@ fn add_facts(form: &mut Value, policy: &Policy, sent: &Map<String, Value>) {
 }
 
 /// The body with which the decision would be recorded again. The policy's own tasks are not in it.
-pub(super) fn recorded(item: &Item, Decided { decision, follow_ups, .. }: &Decided) -> Value {
+pub(super) fn recorded(
+    caller: &Caller,
+    item: &Item,
+    Decided { decision, follow_ups, case, .. }: &Decided,
+) -> Value {
     let is_typed = |it: &&Task| {
         it.details.is_typed_at_panel()
             && it.code != *REVIEW
@@ -104,13 +103,14 @@ pub(super) fn recorded(item: &Item, Decided { decision, follow_ups, .. }: &Decid
             "responsibleRole": it.responsible_role, "assignedTo": details.assigned_to, "dueOn": it.due_on,
         })
     };
-    let (details, judged) = (&decision.details, &decision.facts);
-    let was_sent = |name: &str| judged.get(permanence_core::code::camel(name)).cloned();
+    let (details, sent) = (&decision.details, NewDecision::of(decision));
+    let carers =
+        Some(carers::shown(&details.carers, caller, Some(case))).filter(|it| !it.is_empty());
     let consensus = decision.consensus.map(|agreed| if agreed { "reached" } else { "not_reached" });
     let mut body = json!({
         "outcome": decision.outcome, "rationale": decision.rationale, "conditions": decision.conditions,
         "timescale": decision.timescale, "consensus": consensus, "memberViews": decision.dissent,
-        "chairDecision": was_sent(fact::CHAIR_DECISION), "decidedBy": was_sent(fact::DECIDED_BY),
+        "chairDecision": sent.chair_decision, "decidedBy": sent.decided_by, "carers": carers,
         "decidedOn": Some(decision.decided_on).filter(|on| *on != item.sitting.held_on),
         "actions": follow_ups.iter().filter(is_typed).map(action).collect_vec(),
         "onBehalfOf": on_behalf_of(decision), "reviewOn": details.review_on,

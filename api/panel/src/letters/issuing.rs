@@ -205,8 +205,8 @@ async fn keep_text_in_txn(
     };
     let digest = issued.digest().map_err(StoreError::from)?;
     let marks = &mut letter.details.marks;
-    marks.issued_sha256 = Some(digest);
-    marks.joint_sha256 = joint.map(str::to_owned).or(marks.joint_sha256.take());
+    (marks.issued_sha256, marks.issued_for) = (Some(digest), letter.decision_id);
+    marks.joint_sha256 = joint.map(str::to_owned);
     Ok(issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?)
 }
 

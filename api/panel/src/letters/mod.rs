@@ -1,5 +1,6 @@
 //! Letters: the council's templates, drafting and issuing, and the letters as they were issued.
 
+mod carers;
 pub mod issuing;
 pub(crate) mod people;
 pub mod record;

@@ -3,14 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use chrono::NaiveDate;
-use permanence_cases::facts::child::{Child, child_load};
+use itertools::Itertools as _;
+use permanence_cases::facts::child::child_load;
 use permanence_cases::service::visible;
 use permanence_core::code::camel;
-use permanence_core::contract::code::{PANEL_CHAIR, is_favourable};
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, fact};
 use permanence_core::facts::{Dictionary, FactValue};
-use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Facts};
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::fact_sheet::FactSheet;
@@ -18,6 +17,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use serde_json::{Map, Value, json};
 
+use super::carers::Heard;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
@@ -32,6 +32,10 @@ use crate::posts::chair::chair_of;
 pub(crate) struct People {
     pub(super) child: Option<String>,
     pub(super) addressees: Vec<String>,
+    /// The carers whom the decision is about, if this letter may name them.
+    pub(super) carers: Vec<String>,
+    /// Whether it goes to the carers of a decision that names none.
+    lacks_carers: bool,
     pub(super) chair: Option<String>,
     pub(super) chair_post: Option<Code>,
     /// The roles that get a copy, each with the names that are on record.
@@ -50,7 +54,7 @@ impl People {
         let all = CaseScope::all();
         let mut people = Self::default();
         let mut by_role: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        let (case, facts, on) = if let Some(id) = decision.booking_id {
+        let (child, facts, booking) = if let Some(id) = decision.booking_id {
             let item = Item::load(context, &all, id).await?;
             let item = item.with_siblings(context, policy).await?.unwrap_or(item);
             let names = attendee_names(context, &item.attendance).await?;
@@ -77,35 +81,31 @@ impl People {
                 let known = by_role.entry(entry.role.to_string()).or_default();
                 known.extend(names.get(&entry.id).cloned());
             }
-            let on = day_of_carers(&item.child, decision, policy, today)?;
-            let facts = item.facts(policy, on)?.into_facts();
-            (item.child.case, facts, on)
+            let facts = item.facts(policy, today)?.into_facts();
+            (item.child, facts, Some(item.booking))
         } else {
             let id = decision.case_id;
             let read =
                 context.read(async |conn, council| child_load(conn, council, &all, id).await);
             let child = read.await?.ok_or(ServiceError::NotFound)?;
-            let on = day_of_carers(&child, decision, policy, today)?;
-            let facts = child.facts(policy.dictionary(), on)?;
-            (child.case, facts, on)
+            let facts = child.facts(policy.dictionary(), today)?;
+            (child, facts, None)
         };
+        let (case, attended) = (&child.case, by_role.clone());
         for (role, name) in policy.rulebook.letter(code).into_iter().flat_map(|it| &it.names) {
             let found = named(&facts, name.as_str());
             if !found.is_empty() {
                 by_role.insert(role.to_string(), found);
             }
         }
-        let references = case_people::of(&case).into_iter().filter_map(|one| one.person);
+        let references = case_people::of(case).into_iter().filter_map(|one| one.person);
         let known = Names::load(context, [], [], references).await?;
         let placed_on = facts.date("placement_started_on");
-        for role in
-            [Output::Addressees, Output::Copies].into_iter().flat_map(|it| roles_in(details, it))
-        {
-            let mut named = case_people::in_role(&case, role.as_str(), today);
-            named.retain(|one| {
-                !one.is_former_carer(placed_on)
-                    && (!one.ends_with_placement() || one.from <= Some(on))
-            });
+        let (addressees, copies) =
+            (roles_in(details, Output::Addressees), roles_in(details, Output::Copies));
+        for role in addressees.iter().chain(&copies) {
+            let mut named = case_people::in_role(case, role.as_str(), today);
+            named.retain(|one| !one.is_former_carer(placed_on));
             let name = |one: CasePerson| {
                 one.name.or_else(|| Some(known.by_reference(&one.person?)?.to_owned()))
             };
@@ -114,10 +114,16 @@ impl People {
                 by_role.insert(role.to_string(), named);
             }
         }
+        // Such a letter went to the case's carers. It is written again only to see whether it is the one that was sent.
+        let is_earlier = is_of_earlier_version(details);
+        let heard = Heard::of(context, decision, booking.as_ref(), &child, placed_on).await?;
+        if let Some(heard) = heard.filter(|_| !is_earlier) {
+            people.lacks_carers = heard.lacks(policy, &addressees);
+            people.carers = heard.address(policy, &addressees, &copies, &attended, &mut by_role);
+        }
         let of = |role: &Code| by_role.get(role.as_str()).cloned().unwrap_or_default();
-        people.addressees = roles_in(details, Output::Addressees).iter().flat_map(of).collect();
-        people.copies =
-            roles_in(details, Output::Copies).iter().map(|it| (it.clone(), of(it))).collect();
+        people.addressees = addressees.iter().flat_map(of).unique().collect();
+        people.copies = copies.iter().map(|it| (it.clone(), of(it))).collect();
         people.child =
             (case.given_name.is_some() || case.family_name.is_some()).then(|| case.full_name());
         people.chair = people.chair.take().or_else(|| chair_who_decided(decision));
@@ -170,21 +176,15 @@ impl People {
     }
 }
 
-/// The day whose carers a letter is for. A child may move to the carers whom the panel approved, but any other outcome is not for
-/// those who took the child afterwards.
-fn day_of_carers(
-    child: &Child,
-    decision: &Decision,
-    policy: &Policy,
-    today: NaiveDate,
-) -> Result<NaiveDate, ServiceError> {
-    let (dictionary, decided_on) = (policy.dictionary(), decision.decided_on);
-    let has_moved = !is_favourable(dictionary, &decision.outcome)
-        && child.facts(dictionary, today)?.date(fact::PLACEMENT_STARTED_ON) > Some(decided_on);
-    Ok(if has_moved { decided_on } else { today })
+/// Whether a letter was issued before decisions named their carers and their maker, and has not been opened again.
+pub(super) fn is_of_earlier_version(letter: &TaskDetails) -> bool {
+    letter.marks.issued_sha256.is_some()
+        && letter.marks.issued_for.is_none()
+        && letter.reopened_on.is_none()
+        && letter.sent_to.is_some()
 }
 
-/// Takes the names that are on record off the list of what the letters of a new decision lack.
+/// Takes the names that are on record off the list of what the letters of a new decision lack, and adds carers whom no one has named.
 pub(crate) async fn without_known_names(
     context: &CouncilContext,
     decision: &Decision,
@@ -194,7 +194,16 @@ pub(crate) async fn without_known_names(
         if draft.kind != FollowUpKind::Letter {
             continue;
         }
-        let known = People::load(context, decision, &draft.code, &draft.details).await?.facts();
+        let people = People::load(context, decision, &draft.code, &draft.details).await?;
+        let known = people.facts();
+        if people.lacks_carers && people.addressees.is_empty() {
+            let missing = draft.details.other.entry(Output::MissingContent.name());
+            if let Value::Array(missing) = missing.or_insert_with(|| json!([]))
+                && !missing.contains(&json!(fact::ADDRESSEE_NAMES))
+            {
+                missing.push(json!(fact::ADDRESSEE_NAMES));
+            }
+        }
         if let Some(Value::Array(missing)) =
             draft.details.other.get_mut(Output::MissingContent.name())
         {
@@ -219,7 +228,8 @@ pub(super) fn with_printable_names(facts: &Map<String, Value>) -> Map<String, Va
 fn chair_who_decided(decision: &Decision) -> Option<String> {
     let recorder = decision.details.recorded_by.clone();
     let chair = recorder.filter(|it| it.role.as_deref() == Some(PANEL_CHAIR));
-    on_behalf_of(decision).or_else(|| chair?.name)
+    let name = decision.details.decided_by_name.clone();
+    name.or_else(|| on_behalf_of(decision)).or_else(|| chair?.name)
 }
 
 fn named(facts: &Facts, name: &str) -> Vec<String> {

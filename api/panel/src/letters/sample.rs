@@ -51,6 +51,8 @@ fn values(policy: &Policy, is_complete: bool) -> Value {
             "outcomeCode": "approved",
             "decidedOn": "2026-03-25",
             "decidedBy": "Panel",
+            "made": text("Decided on 25 March 2026 by the panel."),
+            "carers": text("Robin Heath and Sam Heath"),
             "rationale": "The carers meet the child's needs, and the child wants to stay.",
             "conditions": list(json!("Contact is reviewed in six months.")),
             "timescale": text("Before the summer."),

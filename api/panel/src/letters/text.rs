@@ -11,15 +11,16 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::{Map, Value, json};
 
-use super::people::People;
+use super::people::{People, is_of_earlier_version};
 use super::record::LetterTemplate;
 use super::sample::filled;
 use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
+use crate::decisions::wording::{Wording, listed};
 use crate::follow_ups::record::{FollowUpState, Task};
-use crate::follow_ups::siblings::{Twin, twins};
+use crate::follow_ups::siblings::{Twin, twins, written_from};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
@@ -33,6 +34,7 @@ pub(super) fn standard<'a>(policy: &'a Policy, code: &Code) -> &'a str {
 }
 
 /// What a letter is about.
+#[derive(Clone)]
 struct About {
     decision: Option<Decision>,
     case: Option<Case>,
@@ -103,6 +105,38 @@ pub(crate) async fn letter(
 ) -> Result<Document, ServiceError> {
     let mut about = about(context, letter).await?;
     about.add(siblings);
+    written(context, letter, about, today).await
+}
+
+/// Whether a sent letter would read differently after a correction, and also differently from the version for which it was sent.
+pub(crate) async fn changes_words(
+    context: &CouncilContext,
+    letter: &Task,
+    old: &Decision,
+    new: &Decision,
+) -> Result<bool, ServiceError> {
+    let (sent, today) = (about(context, letter).await?, context.services.today());
+    let mut letter = letter.clone();
+    letter.details.marks.issued_for = Some(old.id);
+    let with = async |decision: Option<Decision>| {
+        // A template that cannot be filled must not stop a correction.
+        match written(context, &letter, About { decision, ..sent.clone() }, today).await {
+            Err(ServiceError::Conflict(_)) => Ok(None),
+            page => page.map(Some),
+        }
+    };
+    let corrected = with(Some(new.clone())).await?;
+    Ok(corrected.is_none()
+        || (corrected != with(Some(old.clone())).await?
+            && corrected != with(sent.decision.clone()).await?))
+}
+
+async fn written(
+    context: &CouncilContext,
+    letter: &Task,
+    about: About,
+    today: NaiveDate,
+) -> Result<Document, ServiceError> {
     let policy = context.policy(about.decision.as_ref().map_or(today, |it| it.decided_on))?;
     let people = match &about.decision {
         Some(decision) => People::load(context, decision, &letter.code, &letter.details).await?,
@@ -142,7 +176,7 @@ pub(super) fn error_text(error: &TemplateError) -> String {
 }
 
 async fn about(context: &CouncilContext, letter: &Task) -> Result<About, ServiceError> {
-    let (id, case_id, code) = (letter.decision_id, letter.case_id, letter.code.clone());
+    let (id, case_id, code) = (written_from(letter), letter.case_id, letter.code.clone());
     let work = context.work();
     work.list(async move |conn, caller| {
         let council = &caller.council;
@@ -190,6 +224,10 @@ fn values(
     let chair = people.chair.clone().or_else(|| post.clone()).or_else(|| decided_by.clone());
     let copy = |(role, names): &(Code, Vec<String>)| json!({ "post": text(role.as_str()), "name": listed(names) });
     let timescale = decision.and_then(|decision| decision.timescale.clone());
+    let wording =
+        decision.map(|it| Wording::new(&it.brief(false), policy.dictionary().vocabulary()));
+    let made =
+        wording.as_ref().map(|it| &it.made).filter(|_| !is_of_earlier_version(&letter.details));
     let case = about.case.as_ref();
     let named = case.filter(|case| case.given_name.is_some() || case.family_name.is_some());
     let child = named.map(Case::full_name).or(people.child.take());
@@ -206,10 +244,12 @@ fn values(
             "panel": panel.unwrap_or_else(|| "Decision outside panel".to_owned()),
             "heldOn": about.sitting.as_ref().map(|sitting| sitting.held_on),
             "requestType": about.request_type.as_ref().map(|code| text(code.as_str())),
-            "outcome": decision.map(|decision| text(decision.outcome.as_str())),
+            "outcome": wording.as_ref().map(|it| &it.outcome),
             "outcomeCode": decision.map(|decision| decision.outcome.as_str()),
             "decidedOn": decision.map(|decision| decision.decided_on),
             "decidedBy": decided_by,
+            "made": made,
+            "carers": listed(&people.carers),
             "rationale": decision.map(|decision| decision.rationale.clone()),
             "conditions": decision.map(|it| it.conditions.clone()).unwrap_or_default(),
             "timescale": timescale.as_deref().and_then(in_words).or(timescale),
@@ -225,14 +265,6 @@ fn values(
             "facts": facts,
         },
     })
-}
-
-/// Names as a sentence has them, such as `Ash, Robin and Sam`.
-fn listed(names: &[String]) -> Option<String> {
-    match names.split_last()? {
-        (last, []) => Some(last.clone()),
-        (last, others) => Some(format!("{} and {last}", others.join(", "))),
-    }
 }
 
 /// Every fact that a draft may state, without a value.

@@ -11,7 +11,7 @@ use super::state::State;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use crate::decisions::store_list::decision_list;
 
-/// The recent decisions in force that followed a recommendation.
+/// The recent decisions in force that followed a recommendation. A correction of their words is no news.
 pub(super) async fn load(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -21,7 +21,7 @@ pub(super) async fn load(
         DecisionFilter { from: today.checked_sub_days(FRESH), ..DecisionFilter::default() };
     let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
     let mut found = decision_list(conn, council, &CaseScope::all(), &recent, page).await?;
-    found.retain(|it| it.details.recommendation_id.is_some());
+    found.retain(|it| it.details.recommendation_id.is_some() && !it.details.keeps_outcome);
     Ok(found)
 }
 

@@ -4,11 +4,12 @@ use std::collections::HashMap;
 
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
-use permanence_core::contract::code::PANEL_CHAIR;
-use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::contract::code::task::{CHECK_SENT_LETTER, OBTAIN_DECISION};
+use permanence_core::contract::code::{PANEL, PANEL_CHAIR};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::codes::label;
+use permanence_service::records::UrgentDecision;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AttendanceId, BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
@@ -16,7 +17,7 @@ use permanence_store::{Conn, StoreError};
 use super::facts;
 use super::record::{
     Minutes, MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson,
-    MinutesStatus,
+    MinutesStatus, MinutesUrgentDecision,
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
@@ -27,6 +28,7 @@ use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, re
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionKind, on_behalf_of};
 use crate::decisions::store::decision_get;
+use crate::decisions::store_standing::urgent_decisions;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::store::follow_up_list_of_decision;
@@ -47,6 +49,7 @@ struct Heard {
     booking: Booking,
     decision: Option<Made>,
     recommendation: Option<Made>,
+    urgent: Option<UrgentDecision>,
 }
 
 /// The sitting with those who attended, and their names.
@@ -167,13 +170,18 @@ async fn heard(
         let ids: Vec<CaseId> = bookings.iter().map(|booking| booking.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let decisions = decisions_of(conn, council, &bookings).await?;
+        let urgent = urgent_decisions(conn, council, &ids).await?;
         let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
         for booking in bookings.iter().cloned() {
             let Some(&number) = numbers.get(&booking.id) else { continue };
-            let decision = load_made(conn, council, decisions.get(&booking.id).copied()).await?;
+            let decision_id = decisions.get(&booking.id).copied();
+            let urgent =
+                UrgentDecision::of_booking(urgent.iter(), &booking, decision_id, sitting.held_on)
+                    .cloned();
+            let decision = load_made(conn, council, decision_id).await?;
             let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
             let item = booking.item_among(&bookings);
-            heard.push(Heard { number, item, booking, decision, recommendation });
+            heard.push(Heard { number, item, booking, decision, recommendation, urgent });
         }
         let cases: HashMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
         Ok::<_, StoreError>((heard, cases))
@@ -247,6 +255,12 @@ fn item(
         privileged: known.and_then(|known| known.privileged.clone()),
         about,
         discussed_with: known.and_then(|known| known.discussed_with),
+        urgent_decision: heard.urgent.map(|it| MinutesUrgentDecision {
+            decision_id: it.id,
+            brief: it.brief,
+            reason: it.reason,
+        }),
+        later_decision: None,
         earlier_wordings: Vec::new(),
     }
 }
@@ -272,8 +286,11 @@ pub(crate) fn made(
     (decision, follow_ups): Made,
     chair: Option<&MinutesPerson>,
 ) -> MinutesDecision {
-    let is_open =
-        |one: &&Task| one.kind == FollowUpKind::Action && one.status != FollowUpState::Cancelled;
+    let is_open = |one: &&Task| {
+        one.kind == FollowUpKind::Action
+            && one.status != FollowUpState::Cancelled
+            && one.code != *CHECK_SENT_LETTER
+    };
     let action = |one: &Task| MinutesAction {
         action: one.code.clone(),
         description: one.details.description.clone(),
@@ -288,6 +305,8 @@ pub(crate) fn made(
     MinutesDecision {
         decision_id: Some(decision.id),
         withdrawn_on: None,
+        corrected_on: None,
+        carers: details.carers.clone(),
         decided_by: decider(&decision, chair),
         decided_on: Some(decision.decided_on),
         review_on: details.review_on,
@@ -307,11 +326,13 @@ pub(crate) fn made(
 fn decider(decision: &Decision, chair: Option<&MinutesPerson>) -> Option<MinutesPerson> {
     let role = Code::new(decision.decided_by.as_str()).ok()?;
     let chair = chair.filter(|chair| chair.role == role || role == *PANEL_CHAIR);
-    let recorder = decision.details.recorded_by.clone();
-    let holder = recorder.filter(|recorder| recorder.role.as_deref() == Some(role.as_str()));
-    let name = on_behalf_of(decision).or_else(|| holder?.name).or_else(|| chair?.name.clone());
+    // The name beside a decision of the whole panel is that of the person for whom it was recorded.
+    let name = match role == *PANEL {
+        true => on_behalf_of(decision),
+        false => decision.details.name_in(role.as_str()),
+    };
     // The note on the page says who was named instead of a holder.
     let is_misnamed = decision.details.on_behalf.iter().any(|note| note.names_worker);
-    let name = name.filter(|_| !is_misnamed);
+    let name = name.or_else(|| chair?.name.clone()).filter(|_| !is_misnamed);
     Some(MinutesPerson { role, name, booking_id: None, capacity: None })
 }

@@ -15,4 +15,5 @@ pub mod sign_off;
 pub mod store;
 pub(crate) mod views;
 pub(crate) mod views_decision;
+mod views_item;
 mod withdrawn;

@@ -11,7 +11,9 @@ use super::presence::Seat;
 use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
 use crate::attendance::record::Capacity;
+use crate::bookings::carers;
 use crate::decisions::record::DecisionKind;
+use crate::decisions::wording::{Wording, carers_line, to_ratify};
 use crate::posts::record::on_behalf_sentence;
 use crate::sittings::page::{INCOMPLETE, date_text, day_text, in_words, opened};
 use crate::sittings::record::Sitting;
@@ -197,8 +199,16 @@ fn heard(
         }
     }
     for item in together {
+        if let Some(urgent) = &item.urgent_decision {
+            document.heading(3, format!("Decision outside panel{}", whose(item)));
+            document.paragraph(to_ratify(policy, &urgent.brief, urgent.reason.as_deref()));
+        }
         for made in item.recommendation.iter().chain(&item.decision) {
             decision(document, policy, made, &whose(item));
+        }
+        if let Some(later) = &item.later_decision {
+            let summary = Wording::new(later, policy.dictionary().vocabulary()).summary;
+            document.paragraph(Text::bold(&format!("Note added later. {summary}")));
         }
         if let Some(reason) = &item.postponed {
             document.heading(3, format!("Postponed{}", whose(item)));
@@ -210,24 +220,25 @@ fn heard(
 }
 
 fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, whose: &str) {
-    let (title, verb) = match made.kind {
-        DecisionKind::Recommendation => ("Recommendation", "Recommended"),
-        _ => ("Decision", "Decided"),
-    };
+    let title =
+        if made.kind == DecisionKind::Recommendation { "Recommendation" } else { "Decision" };
     document.heading(3, format!("{title}{whose}"));
-    if let Some(on) = made.withdrawn_on {
-        let (what, on) = (title.to_lowercase(), date_text(on));
-        let note = format!("Note added later: this {what} was withdrawn on {on}.");
-        document.paragraph(Text::bold(&note));
+    let what = title.to_lowercase();
+    let note = match (made.withdrawn_on.map(date_text), made.corrected_on.map(date_text)) {
+        (Some(on), _) => Some(format!("this {what} was withdrawn on {on}.")),
+        (None, Some(on)) => {
+            Some(format!("this {what} was corrected on {on}. Its outcome is the same."))
+        }
+        (None, None) => None,
+    };
+    if let Some(note) = note {
+        document.paragraph(Text::bold(&format!("Note added later: {note}")));
     }
     document
         .paragraph(Text::bold(&label(policy, made.outcome.as_str())))
         .paragraph(format!("Reasons: {}", made.rationale));
-    let mut lines: Vec<String> = Vec::new();
-    if let (Some(who), Some(on)) = (&made.decided_by, made.decided_on) {
-        let who = if who.role == *"panel" { "the panel".to_owned() } else { named(policy, who) };
-        lines.push(format!("{verb} on {} by {who}", date_text(on)));
-    }
+    let mut lines = Vec::from_iter(carers_line(&carers::names(&made.carers)));
+    lines.extend(made.brief().map(|it| Wording::new(&it, policy.dictionary().vocabulary()).made));
     for note in &made.on_behalf {
         let holder = made.decided_by.as_ref().filter(|it| it.role == note.post);
         lines.push(on_behalf_sentence(policy, note, holder.and_then(|it| it.name.as_deref())));

@@ -4,6 +4,7 @@ use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::life_cycle::{LifeCycle as _, MinutesMove, MinutesState};
+use permanence_core::panel::{Carer, DecisionBrief};
 use permanence_store::ids::{BookingId, CaseId, DecisionId, MinutesId, SittingId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -149,9 +150,25 @@ pub struct MinutesItem {
     /// The booking of the sibling for which the discussion was typed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) discussed_with: Option<BookingId>,
+    /// The decision outside panel that the panel was asked to ratify.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) urgent_decision: Option<MinutesUrgentDecision>,
+    /// The decision on a recommendation, if it was made after these minutes were approved. It is looked up for each reader.
+    #[serde(skip)]
+    pub(crate) later_decision: Option<DecisionBrief>,
     /// The privileged texts that were replaced during a hold, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) earlier_wordings: Vec<EarlierWording>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct MinutesUrgentDecision {
+    pub decision_id: DecisionId,
+    #[serde(flatten)]
+    pub brief: DecisionBrief,
+    /// Why it could not wait.
+    pub reason: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -170,6 +187,9 @@ pub struct MinutesDecision {
     /// Looked up for each reader and never stored, because approved minutes do not change.
     #[serde(skip)]
     pub withdrawn_on: Option<NaiveDate>,
+    /// The same for its last correction that kept the outcome.
+    #[serde(skip)]
+    pub corrected_on: Option<NaiveDate>,
     pub kind: DecisionKind,
     pub outcome: Code,
     pub rationale: String,
@@ -186,6 +206,8 @@ pub struct MinutesDecision {
     /// The facts that were sent with it, by their API names.
     #[serde(default)]
     pub facts: Map<String, Value>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub carers: Vec<Carer>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -198,10 +220,29 @@ pub struct MinutesAction {
     pub due_on: Option<NaiveDate>,
 }
 
+impl MinutesDecision {
+    /// `None` in the earliest minutes, which have neither the day nor the maker.
+    pub(super) fn brief(&self) -> Option<DecisionBrief> {
+        let maker = self.decided_by.as_ref()?;
+        Some(DecisionBrief {
+            kind: self.kind,
+            outcome: self.outcome.clone(),
+            decided_on: self.decided_on?,
+            decided_by: maker.role.to_string(),
+            decided_by_name: maker.name.clone(),
+        })
+    }
+}
+
 impl MinutesItem {
     /// Whether a user has typed anything for it.
     pub(super) fn has_text(&self) -> bool {
         self.discussion.is_some() || self.privileged.is_some() || !self.earlier_wordings.is_empty()
+    }
+
+    /// Leaves out the carers, for a reader who cannot open the case.
+    pub(super) fn remove_carers(&mut self) {
+        self.decision.iter_mut().chain(&mut self.recommendation).for_each(|it| it.carers.clear());
     }
 
     pub fn remove_privileged(&mut self) {

@@ -142,7 +142,7 @@ pub(super) async fn tagged(
     found: &MinutesForCaller,
 ) -> Tagged<MinutesView> {
     let checks = Box::pin(checks(context, &found.shown.minutes)).await;
-    Tagged::computed(MinutesView::checked(found, checks), found.shown.minutes.version)
+    Tagged::computed(MinutesView::checked(context, found, checks), found.shown.minutes.version)
 }
 
 /// List the minutes of a sitting
@@ -191,10 +191,11 @@ async fn draft_minutes(
     let context = who.context()?;
     let council = context.caller.council.clone();
     let checks = of_draft(&context, path.sitting_id.into()).await;
+    let own = context.clone();
     let answer = move |found: &MinutesForCaller| {
         let location = format!("/v1/councils/{council}/minutes/{}", found.shown.minutes.id);
         Ok(Created::new(
-            MinutesView::checked(found, checks.clone()),
+            MinutesView::checked(&own, found, checks.clone()),
             location,
             found.shown.minutes.version,
         ))

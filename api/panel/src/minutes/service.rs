@@ -199,6 +199,9 @@ pub(super) async fn shown(
         if !may_read {
             item.remove_privileged();
         }
+        if !caller.access.opens(&case) {
+            item.remove_carers();
+        }
         if case.restricted {
             restricted.insert(case.id);
         }

@@ -4,15 +4,16 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::contract::Output;
-use permanence_http::values::{texts, time_text};
+use permanence_http::values::texts;
 use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
+use permanence_service::CouncilContext;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::{Minutes, MinutesContent, MinutesItem, MinutesPerson, MinutesStatus};
+use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::{MinutesForCaller, editable, refuse_second_draft};
 use super::sign_off::{after_approval, not_to_send};
-use super::views_decision::MinutesDecisionView;
+use super::views_item::MinutesItemView;
 use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::minutes_steps::Step;
 use crate::offers::Checks;
@@ -172,75 +173,6 @@ pub struct MinutesPersonView {
     pub name: Option<String>,
 }
 
-/// A case in minutes.
-#[dto(from(item: &MinutesItem, restricted: bool, content: &MinutesContent))]
-pub struct MinutesItemView {
-    /// Number on the agenda; null in minutes of earlier versions.
-    #[schema(minimum = 1, example = 1)]
-    pub number: Option<u32>,
-    /// Who chaired this part of the sitting.
-    pub chair: Option<MinutesPersonView>,
-    /// Id of the booking.
-    pub booking_id: Uuid,
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// The council's reference for the case.
-    #[rule(len(1, 100))]
-    #[schema(example = "CH-20417")]
-    pub reference: String,
-    /// Name of the child.
-    #[rule(len(1, 500))]
-    #[schema(example = "Wren Finch")]
-    pub child_name: String,
-    /// Type of request.
-    #[rule(len(1, 80))]
-    #[schema(example = "permanent_fostering_match")]
-    pub request_type: String,
-    /// The option or the carers that the hearing is about; null if the booking does not say.
-    #[rule(len(1, 80))]
-    #[schema(example = "next_carers")]
-    #[value(item.about.as_ref().map(ToString::to_string))]
-    pub about: Option<String>,
-    /// Start of the slot, in local time.
-    #[rule(len(5, 5))]
-    #[schema(example = "13:30")]
-    #[value(time_text(item.starts_at))]
-    pub slot_start_time: Option<String>,
-    /// Interests that people declared.
-    #[rule(items(0, 100))]
-    #[schema(example = json!([]))]
-    pub interests: Vec<String>,
-    /// What was said.
-    #[rule(len(1, 20000))]
-    #[schema(example = "The social worker presented the plan.")]
-    pub discussion: Option<String>,
-    /// The decision or recommendation; null if the panel made none.
-    pub decision: Option<MinutesDecisionView>,
-    /// The panel's recommendation, if `decision` was made on it.
-    pub recommendation: Option<MinutesDecisionView>,
-    /// Reason why the case was postponed without a decision.
-    #[rule(len(1, 2000))]
-    #[schema(example = "The carers asked for more time.")]
-    pub postponed: Option<String>,
-    /// Legally privileged text; null for callers who may not read it.
-    #[rule(len(1, 20000))]
-    #[schema(example = json!(null))]
-    pub privileged: Option<String>,
-    /// Whether the case is restricted. It is then not on the main page of the minutes.
-    #[schema(example = false)]
-    #[value(restricted)]
-    pub restricted: bool,
-    /// The workers and guests who came for this case.
-    #[rule(items(0, 500))]
-    #[schema(example = json!([]))]
-    #[value(content.visitors(std::slice::from_ref(item)).iter().map(Into::into).collect())]
-    pub also_present: Vec<MinutesPersonView>,
-    /// Whether a sibling has the same `discussion`, because it was typed once for both.
-    #[schema(example = false)]
-    #[value(item.discussed_with.is_some() || content.items.iter().any(|it| it.discussed_with == Some(item.booking_id)))]
-    pub shares_discussion: bool,
-}
-
 fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Operations {
     let is_to_send = minutes.after_sending(&[]).is_some() || lacks_recipients;
     Operations::checked([
@@ -260,21 +192,24 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
 
 impl MinutesView {
     /// Keeps the operations whose further checks pass.
-    pub(super) fn checked(found: &MinutesForCaller, checks: Checks) -> Self {
-        let mut view = Self::from(found);
+    pub(super) fn checked(
+        context: &CouncilContext,
+        found: &MinutesForCaller,
+        checks: Checks,
+    ) -> Self {
+        let mut view = Self::new(context, found);
         view.minutes.operations.require(checks);
         view.not_offered = Some(view.minutes.operations.not_offered());
         view
     }
-}
 
-impl From<&MinutesForCaller> for MinutesView {
-    fn from(
+    fn new(
+        context: &CouncilContext,
         MinutesForCaller { shown, has_draft, is_complete, progress }: &MinutesForCaller,
     ) -> Self {
         let content = &shown.minutes.content;
         let item = |item: &MinutesItem| {
-            MinutesItemView::new(item, shown.restricted.contains(&item.case_id), content)
+            MinutesItemView::new(item, context, shown.restricted.contains(&item.case_id), content)
         };
         let mut missing: Vec<MissingRecipient> = Vec::new();
         for one in &shown.unsent {

@@ -2,16 +2,19 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_service::CouncilContext;
 use serde_json::{Map, Value};
 
 use super::record::{MinutesAction, MinutesDecision};
 use super::views::MinutesPersonView;
+use crate::bookings::carers;
 use crate::decisions::record::DecisionKind;
 use crate::decisions::views::MemberViewRecord;
+use crate::decisions::wording::Wording;
 use crate::posts::views::OnBehalfView;
 
 /// A decision or recommendation in minutes.
-#[dto(from(decision: &MinutesDecision))]
+#[dto(from(decision: &MinutesDecision, context: &CouncilContext))]
 pub struct MinutesDecisionView {
     /// Type.
     pub kind: DecisionKind,
@@ -56,6 +59,19 @@ pub struct MinutesDecisionView {
     /// Facts that were sent with it, such as the plan that was chosen. Legal advice is left out.
     #[schema(value_type = Object, example = json!({}))]
     pub facts: Map<String, Value>,
+    /// Names of the carers whom it is about; empty if none are named, or you cannot open the case.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Robin Heath", "Sam Heath"]))]
+    #[value(carers::names(&decision.carers))]
+    pub carers: Vec<String>,
+    /// What was decided, by whom and when, as in `getDecision`; null in the earliest minutes.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Decision: Approved. Decided on 25 March 2026 by the panel.")]
+    #[value(decision.brief().map(|it| Wording::in_council(context, &it).summary))]
+    pub summary: Option<String>,
+    /// Date on which it was last corrected with the same outcome, after these minutes copied it.
+    #[schema(example = json!(null))]
+    pub corrected_on: Option<NaiveDate>,
 }
 
 /// An action in minutes.

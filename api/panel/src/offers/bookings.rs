@@ -21,6 +21,7 @@ use crate::bookings::store::booking_get;
 use crate::decisions::hearing::Hearing;
 use crate::decisions::judgement::not_before_sitting;
 use crate::decisions::outcomes::{outcomes_of, outcomes_of_request};
+use crate::decisions::recommendation::is_for_other_post;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::papers::service::{Keeping, judge_keeping, keeping_posts};
 use crate::posts::record::check_posts;
@@ -178,7 +179,12 @@ impl Heard {
                 Some(item) => outcomes_of(context, item)?,
                 None => outcomes_of_request(context, hearing.sitting, hearing.booking)?,
             };
-            let recommends = deciding.can(false).and(deciding.speaks_for([PANEL]));
+            let mut recommends = deciding.can(false).and(deciding.speaks_for([PANEL]));
+            // One that was recorded can be corrected.
+            if recommendation_of(hearing.booking).is_none() {
+                let policy = context.policy(hearing.sitting.held_on)?;
+                recommends = is_for_other_post(policy, hearing.sitting, &outcomes).and(recommends);
+            }
             Ok(Self { recommends, decides: deciding.gives_any(&outcomes) })
         };
         heard.await.unwrap_or_else(Self::failed)

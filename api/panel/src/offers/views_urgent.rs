@@ -13,13 +13,15 @@ use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::json;
 
-use super::schemas::{add_field, fixed, require};
+use super::schemas::{add_field, carers, fixed, require};
+use crate::bookings::carers::Request;
 
-/// Those of a decision that is made today.
+/// Those of a decision that is made today. `present` are the carers whom it names by default.
 pub(crate) fn outcomes(
     context: &CouncilContext,
     child: &Child,
     kind: &Code,
+    present: &[String],
 ) -> Result<Vec<AllowedOutcome>, ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
@@ -38,6 +40,9 @@ pub(crate) fn outcomes(
     for AllowedOutcome { schema, .. } in &mut all {
         add_field(schema, "caseId", fixed("Case", json!(child.case.id)), true);
         add_field(schema, "requestType", fixed("Request", json!(kind)), true);
+        if Request::new(policy, kind, None).is_about_carers() {
+            add_field(schema, "carers", carers(present.to_vec()), false);
+        }
         if !context.caller.rights.has(Right::PanelDecide) {
             require(schema, "onBehalfOf");
         }

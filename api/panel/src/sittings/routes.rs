@@ -306,14 +306,15 @@ pub(super) async fn agenda(
         try_join(removed, with_draft(&context, std::slice::from_ref(&sitting))).await?;
     let names = Names::load(&context, removed.iter().map(|it| it.booking.case_id), [], []).await?;
     let today = context.services.today();
-    let summary =
-        |it: &lists::DatedBooking| BookingSummary::new(it, names.case(it.booking.case_id), today);
+    let summary = |it: &lists::DatedBooking| {
+        BookingSummary::new(&context, it, names.case(it.booking.case_id))
+    };
     let offers = BookingOffers::of_agenda(
         &context,
         entries.iter().map(|it| (&it.listed.booking, sitting.held_on)),
     )
     .await?;
-    let entry = |item| AgendaEntry::new(item, sitting.held_on, today, &offers);
+    let entry = |item| AgendaEntry::new(&context, item, sitting.held_on, &offers);
     let view = SittingView::new(&sitting, &drafts, today);
     let agenda = Agenda {
         id: view.id,

@@ -3,14 +3,17 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::Code;
+use permanence_core::panel::RequestStanding;
 use permanence_http::values::{texts, time_text};
 use permanence_http::{ETag, Operations};
+use permanence_service::CouncilContext;
 use uuid::Uuid;
 
 use super::views::SittingView;
 use crate::bookings::lists::AgendaItem;
 use crate::bookings::record::BookingStatus;
 use crate::bookings::views_summary::{BookingSummary, operations as booking_operations};
+use crate::decisions::views_urgent::UrgentDecisionBrief;
 use crate::offers::bookings::BookingOffers;
 use crate::papers::views::PaperView;
 
@@ -118,6 +121,15 @@ pub struct AgendaEntry {
     /// The day on which the child left the carers whom the booking may be about, as in `getBooking`.
     #[schema(example = json!(null))]
     pub carers_left_on: Option<NaiveDate>,
+    /// Names of the carers whom it is about; empty if none are named, or you cannot open the case.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Robin Heath", "Sam Heath"]))]
+    pub carers: Vec<String>,
+    /// Where the request stands; null if it is withdrawn.
+    pub standing: Option<RequestStanding>,
+    /// The decision outside panel that the panel is asked to ratify; null if there is none.
+    #[schema(example = json!(null))]
+    pub urgent_decision: Option<UrgentDecisionBrief>,
 }
 
 /// A person who presents a case.
@@ -135,9 +147,9 @@ pub struct PresenterView {
 
 impl AgendaEntry {
     pub(crate) fn new(
+        context: &CouncilContext,
         item: &AgendaItem,
         held_on: NaiveDate,
-        today: NaiveDate,
         offers: &BookingOffers,
     ) -> Self {
         let (listed, case) = (&item.listed, &item.case);
@@ -145,7 +157,7 @@ impl AgendaEntry {
         let decided = booking.status == BookingStatus::Decided;
         let presenter = |(role, name): (Code, _)| PresenterView { role: role.into(), name };
         let submitted = item.received.iter().filter(|paper| paper.record().is_none());
-        let mut operations = booking_operations(booking, Some(case), (held_on, today), false);
+        let mut operations = booking_operations(context, booking, Some(case), held_on, false);
         operations.require(offers.checks(booking.id));
         Self {
             number: item.number,
@@ -169,6 +181,9 @@ impl AgendaEntry {
             decision_id: listed.decision_id.map(Uuid::from),
             operations,
             carers_left_on: item.carers_left_on,
+            carers: item.carers.clone(),
+            standing: item.standing,
+            urgent_decision: item.urgent.as_ref().map(|it| UrgentDecisionBrief::of(context, it)),
             etag: ETag::version(booking.version).into(),
             paper_details: submitted
                 .map(|paper| PaperView::new(paper, booking).about(case))

@@ -12,7 +12,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId, SittingId};
 use permanence_store::of_cases::distinct;
 
-use crate::bookings::store::booking_request_types;
+use crate::bookings::store::booking_requests;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
 use crate::follow_ups::instruction::instruction;
@@ -160,7 +160,8 @@ impl Records {
                 let found = sitting_list_by_ids(conn, council, &sittings).await?;
                 all.sittings.extend(found.into_iter().map(|it| (it.id, it)));
             }
-            all.requests.extend(booking_request_types(conn, council, &bookings).await?);
+            let requests = booking_requests(conn, council, &bookings).await?;
+            all.requests.extend(requests.into_iter().map(|(id, kind, _)| (id, kind)));
             if !decisions.is_empty() {
                 let found = decision_list_by_ids(conn, council, &decisions).await?;
                 all.decisions.extend(found.into_iter().map(|it| (it.id, it)));

@@ -1,5 +1,7 @@
 //! A task as the to-do list has it: with its child, its form and its next step.
 
+use std::collections::HashMap;
+
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::record::CaseStatus;
@@ -18,7 +20,9 @@ use uuid::Uuid;
 use super::service::ListedTask;
 use super::titles::Titles;
 use super::views_schema::schema;
+use crate::bookings::ratifying::sitting_for_task;
 use crate::decisions::ratification::steps_to_ratify;
+use crate::decisions::views_urgent::OfferedSitting;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpState, Task};
@@ -70,6 +74,9 @@ pub struct TaskView {
     #[rule(len(0, 4000))]
     #[schema(example = "Write the minutes of 25 February")]
     pub title: String,
+    /// For a decision outside panel that is still to be booked for ratification: the next sitting that can take it.
+    #[schema(example = json!(null))]
+    pub offered_sitting: Option<OfferedSitting>,
 }
 
 impl TaskView {
@@ -93,6 +100,10 @@ impl TaskView {
         let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
         let to_draft = without_minutes(context, &follow_ups).await?;
         let titles = Box::pin(Titles::load(context, &follow_ups)).await?;
+        let mut offered = HashMap::new();
+        for task in follow_ups.iter().filter(|it| to_book.contains(&it.id)) {
+            offered.insert(task.id, Box::pin(sitting_for_task(context, task)).await?);
+        }
         let view = |task: &ListedTask| {
             let mut view = Self::new(policy, task, today, &names, &offers, &titles);
             if to_book.contains(&task.follow_up.id) {
@@ -101,6 +112,8 @@ impl TaskView {
                     task.case.as_ref().is_some_and(|it| it.status == CaseStatus::Closed);
                 let step = if is_closed { "reopenCase" } else { "createBooking" };
                 step.clone_into(&mut view.next_operation);
+                let sitting = offered.get(&task.follow_up.id).and_then(Option::as_ref);
+                view.offered_sitting = sitting.map(OfferedSitting::from);
             } else if to_draft.contains(&task.follow_up.id) {
                 "draftMinutes".clone_into(&mut view.next_operation);
             }
@@ -158,6 +171,7 @@ impl TaskView {
             title: titles.of(follow_up),
             follow_up: view,
             operation: String::new(),
+            offered_sitting: None,
             next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),

@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 use permanence_core::code::{camel, snake};
-use permanence_core::contract::Output;
+use permanence_core::contract::{Output, fact};
 use permanence_core::facts::FactType;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, FactName};
@@ -54,10 +54,19 @@ pub(super) fn schema(policy: &Policy, task: &Task) -> Value {
         let missing = missing_facts(policy, task);
         let names: Vec<String> = missing.keys().cloned().collect();
         required.extend((!names.is_empty()).then_some("facts"));
-        let facts: Map<String, Value> = drafted.chain(missing).collect();
+        let mut facts: Map<String, Value> = drafted.chain(missing).collect();
+        facts.entry(camel(fact::ADDRESSEE_NAMES)).or_insert_with(addressees);
         members.insert("facts".into(), json!({ "title": "What the letter states", "type": "object", "properties": facts, "required": names }));
     }
     json!({ "type": "object", "properties": members, "required": required })
+}
+
+/// The records may name no one, or someone else, whatever the policy demands.
+fn addressees() -> Value {
+    json!({
+        "title": "Addressed to", "description": "Only if the letter names no one, or the wrong people.",
+        "type": "array", "items": with(text(200), "title", "Name"),
+    })
 }
 
 /// The policy's recipients are chosen already. A document can also go to the posts of the panels and those that rules name.

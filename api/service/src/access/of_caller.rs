@@ -2,12 +2,15 @@
 
 use std::sync::Arc;
 
+use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
 
 use super::Limits;
 use super::chairs::Chairing;
 use super::cover::Covering;
+use super::is_in_scope;
 use super::sealed::Seal;
+use crate::records::Case;
 
 /// It has no default, so that whoever makes a caller must say what they may see.
 #[derive(Debug, Clone)]
@@ -16,19 +19,26 @@ pub struct CallerAccess {
     /// `None` unless the caller is a chair whose role does not cover every case.
     pub chairing: Option<Arc<Chairing>>,
     pub(super) covering: Covering,
+    /// The cases that the caller can open. A permission on the records of a panel can reach further.
+    readable: CaseScope,
 }
 
 impl CallerAccess {
     /// For the server itself, from which nothing is sealed.
     #[must_use]
     pub fn of_server() -> Self {
-        Self { seal: Seal::nothing(), ..Self::unread() }
+        Self { seal: Seal::nothing(), readable: CaseScope::all(), ..Self::unread() }
     }
 
     /// For a user whose limits have not been read. Everything counts as sealed until [`Work::seal`](crate::Work::seal) reads it.
     #[must_use]
     pub fn unread() -> Self {
-        Self { seal: Seal::unknown(), chairing: None, covering: Covering::default() }
+        Self {
+            seal: Seal::unknown(),
+            chairing: None,
+            covering: Covering::default(),
+            readable: CaseScope::default(),
+        }
     }
 
     /// Adds the limits of a further permission that the same request uses.
@@ -38,7 +48,20 @@ impl CallerAccess {
             seal: self.seal.and(&limits.sealed),
             chairing: limits.chairing.clone().or_else(|| self.chairing.clone()),
             covering: self.covering.and(&limits.claims),
+            readable: self.readable.clone(),
         }
+    }
+
+    /// The same for a caller who can open these cases.
+    #[must_use]
+    pub fn opening(self, readable: CaseScope) -> Self {
+        Self { readable, ..self }
+    }
+
+    /// Whether the caller can open a case, and so may read whom it names.
+    #[must_use]
+    pub fn opens(&self, case: &Case) -> bool {
+        is_in_scope(&self.readable, case)
     }
 
     /// Whether the caller has, as a chair, a record without a case: that of a sitting, or of the council.
@@ -55,7 +78,7 @@ impl CallerAccess {
 
 impl From<&Limits> for CallerAccess {
     fn from(limits: &Limits) -> Self {
-        Self::of_server().and(limits)
+        Self::of_server().opening(CaseScope::default()).and(limits)
     }
 }
 

@@ -14,7 +14,7 @@ fn a_note_on_a_decision_keeps_null_and_unknown_members() {
     let own = json!({ "details": { "chair": null, "other": 1 } });
     let mut decision: Decision<Numbers> = record(usual, own);
     decision.details.withdrawal =
-        Some(Withdrawal { reason: "Mistake.".into(), corrected_by: Some(2) });
+        Some(Withdrawal { reason: "Mistake.".into(), corrected_by: Some(2), keeps_outcome: false });
     let withdrawal = json!({ "reason": "Mistake.", "correctedBy": 2 });
     let stored = json!({ "chair": null, "other": 1, "withdrawal": withdrawal });
     assert_eq!(json!(decision.details), stored);

@@ -25,6 +25,8 @@ impl Panel<'_> {
             };
             self.body("putExternalBooking", body(case));
             self.body("createBooking", body(next.unwrap_or(case)));
+            // Not every panel's first request is about carers.
+            self.body("setBookingCarers", json!({ "carers": [] }));
         }
         for operation in ["deferBooking", "withdrawBooking", "moveBooking"] {
             let Some(case) = self.spare() else { break };

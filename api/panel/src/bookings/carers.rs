@@ -1,0 +1,238 @@
+//! The carers whom a booking or a decision names. They are stored with it, because the child's present carers may be others.
+
+use chrono::NaiveDate;
+use permanence_cases::facts::child::Child;
+use permanence_cases::record::Case;
+use permanence_core::care::About;
+use permanence_core::contract::fact;
+use permanence_core::panel::Carer;
+use permanence_core::rulebook::Policy;
+use permanence_core::scope::{Scope, Scoped};
+use permanence_core::{Code, Effect, Finding};
+use permanence_service::case_people::{self, CasePerson};
+use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
+use permanence_store::ids::BookingId;
+
+use super::additions::unchanged_in_txn;
+use super::item::Item;
+use super::record::{Booking, BookingStatus};
+use super::service::{Judged, judged, load};
+use crate::follow_ups::household::is_name;
+use crate::people::names::Names;
+use crate::people::record::PersonKind;
+use crate::people::store::person_list_known;
+
+/// The most carers that a request can name.
+pub(crate) const MOST_CARERS: u32 = 6;
+
+/// A type of request, with what its booking or decision says that it is about.
+#[derive(Clone, Copy)]
+pub(crate) struct Request<'a> {
+    kind: &'a Code,
+    scope: Option<Scope>,
+    about: About<'a>,
+}
+
+impl<'a> Request<'a> {
+    pub(crate) fn new(policy: &Policy, kind: &'a Code, about: Option<&'a Code>) -> Self {
+        let scope = policy.dictionary().scope(Scoped::Requests, kind.as_str());
+        Self { kind, scope, about: about.map_or(About::Unsaid, |it| About::from_code(it.as_str())) }
+    }
+
+    pub(crate) fn is_about_carers(self) -> bool {
+        self.is_match()
+            || self.scope.is_some_and(Scope::is_about_carers)
+            || matches!(self.about, About::PresentCarers | About::NextCarers)
+    }
+
+    /// Whether it is about the present carers unless it names others.
+    pub(crate) fn has_present_by_default(self) -> bool {
+        let is_fostering = self.scope == Some(Scope::LongTermPlacement);
+        matches!(self.about, About::PresentCarers)
+            || (is_fostering && matches!(self.about, About::Unsaid))
+    }
+
+    pub(crate) fn is_about_next_carers(self) -> bool {
+        matches!(self.about, About::NextCarers)
+    }
+
+    /// Whether its carers are to adopt the child, at once or after fostering them.
+    pub(crate) fn is_about_adopters(self) -> bool {
+        matches!(self.scope, Some(Scope::AdoptivePlacement | Scope::EarlyPermanencePlacement))
+            || self.kind.as_str().contains("adopt")
+            || matches!(self.about, About::Plan(option) if option.contains("adopt"))
+    }
+
+    /// Whether its carers foster the child, or are to.
+    pub(crate) fn is_about_foster_carers(self) -> bool {
+        !self.is_about_adopters() || self.scope == Some(Scope::EarlyPermanencePlacement)
+    }
+
+    fn is_match(self) -> bool {
+        self.kind.as_str().ends_with("_match") || self.scope == Some(Scope::LongTermPlacement)
+    }
+
+    /// The carers that a user sends. Those who are `known` keep their references.
+    pub(crate) async fn read(
+        self,
+        context: &CouncilContext,
+        sent: &[String],
+        known: &[Carer],
+    ) -> Result<Vec<Carer>, ServiceError> {
+        if sent.is_empty() {
+            return Ok(Vec::new());
+        }
+        if !self.is_about_carers() {
+            let message = "This request is not about carers. If it is, say so with `about`.";
+            return Err(ServiceError::invalid("/carers", "not_allowed", message));
+        }
+        let sent: Vec<String> = sent.iter().map(|it| it.trim().to_owned()).collect();
+        let people =
+            context.read(async |conn, council| person_list_known(conn, council, &[], &sent).await);
+        let (people, mut all) = (people.await?, Vec::<Carer>::new());
+        for (index, text) in sent.into_iter().enumerate() {
+            if !is_name(&text) || text.chars().count() > 200 || text.contains(char::is_control) {
+                let message = "Give one carer's name, on one line and in at most 200 characters. If it is not known yet, leave it out.";
+                return Err(ServiceError::invalid(
+                    format!("/carers/{index}"),
+                    "not_a_name",
+                    message,
+                ));
+            }
+            let person = people
+                .iter()
+                .find(|it| it.kind == PersonKind::Carer && it.reference.as_ref() == Some(&text));
+            let mut carer = match person {
+                Some(person) => Carer { name: person.name.clone(), person_ref: Some(text) },
+                None => Carer { name: text, person_ref: None },
+            };
+            if let Some(same) = known.iter().find(|it| it.is_same_as(&carer)) {
+                carer.person_ref = carer.person_ref.or_else(|| same.person_ref.clone());
+            }
+            if !all.iter().any(|it| it.is_same_as(&carer)) {
+                all.push(carer);
+            }
+        }
+        Ok(all)
+    }
+
+    /// The carers of a new request: those that were sent, or else the present ones if they are the default.
+    pub(crate) async fn sent_or_default(
+        self,
+        context: &CouncilContext,
+        child: &Child,
+        sent: Option<&[String]>,
+        on: NaiveDate,
+    ) -> Result<Vec<Carer>, ServiceError> {
+        match sent {
+            Some(sent) => self.read(context, sent, &present(context, child, on).await?).await,
+            None if self.has_present_by_default() => present(context, child, on).await,
+            None => Ok(Vec::new()),
+        }
+    }
+}
+
+/// The carers with whom the case says that the child lives on a day.
+pub(crate) async fn present(
+    context: &CouncilContext,
+    child: &Child,
+    on: NaiveDate,
+) -> Result<Vec<Carer>, ServiceError> {
+    let mut named = case_people::stored(&child.case.details);
+    named.retain(|it| it.is_carer() && it.role != *"previous_carer" && it.from <= Some(on));
+    if named.is_empty() {
+        return Ok(Vec::new());
+    }
+    let placed_on =
+        child.facts(context.policy(on)?.dictionary(), on)?.date(fact::PLACEMENT_STARTED_ON);
+    named.retain(|it| !it.is_former_carer(placed_on));
+    let references: Vec<String> = named.iter().filter_map(|it| it.person.clone()).collect();
+    let names = match references.is_empty() {
+        true => Names::default(),
+        false => Names::load(context, [], [], references).await?,
+    };
+    let carer = |one: CasePerson| {
+        let known = || Some(names.by_reference(one.person.as_ref()?)?.to_owned());
+        let name = one.name.clone().or_else(known).filter(|it| is_name(it))?;
+        Some(Carer { name, person_ref: one.person })
+    };
+    Ok(named.into_iter().filter_map(carer).collect())
+}
+
+pub(crate) fn names(carers: &[Carer]) -> Vec<String> {
+    carers.iter().map(|it| it.name.clone()).collect()
+}
+
+/// The names for a caller. One who keeps the records of a panel, but cannot open the case, gets none.
+#[must_use]
+pub fn shown(carers: &[Carer], caller: &Caller, case: Option<&Case>) -> Vec<String> {
+    if case.is_some_and(|it| caller.access.opens(it)) { names(carers) } else { Vec::new() }
+}
+
+pub(super) fn takes_carers(booking: &Booking) -> Result<(), ServiceError> {
+    let reason = match booking.status {
+        BookingStatus::Withdrawn => "The booking is withdrawn.",
+        BookingStatus::Decided => "The booking is decided. Correct the decision instead.",
+        _ if booking.details.recommendation_id.is_some() => {
+            "The panel has recommended. Correct the recommendation instead."
+        }
+        _ => return Ok(()),
+    };
+    Err(ServiceError::Conflict(reason.into()))
+}
+
+/// The same for a form, which is of use only if the request is about carers.
+pub(super) fn offers_carers(
+    context: &CouncilContext,
+    booking: &Booking,
+    held_on: NaiveDate,
+) -> Result<(), ServiceError> {
+    takes_carers(booking)?;
+    let about = booking.about();
+    match Request::new(context.policy(held_on)?, &booking.request_type, about.as_ref())
+        .is_about_carers()
+    {
+        true => Ok(()),
+        false => Err(ServiceError::Conflict("This request is not about carers.".into())),
+    }
+}
+
+/// Names the carers of a booking that the panel has not heard yet.
+pub(super) async fn set(
+    context: &CouncilContext,
+    id: BookingId,
+    admits: Admits,
+    sent: &[String],
+) -> Result<Judged, ServiceError> {
+    let (item, today) = (load(context, id).await?, context.services.today());
+    if !admits(item.booking.version) {
+        return Err(ServiceError::Stale);
+    }
+    takes_carers(&item.booking)?;
+    let (seen, about) = (item.booking.clone(), item.booking.about());
+    let mut known = seen.details.carers.clone();
+    known.extend(present(context, &item.child, today).await?);
+    let request = Request::new(item.edition(context)?, &seen.request_type, about.as_ref());
+    let carers = request.read(context, sent, &known).await?;
+    let work = context.work();
+    let write = work.write(async move |unit| {
+        let mut booking = unchanged_in_txn(unit, &seen).await?;
+        if booking.details.carers == carers {
+            return Ok(booking);
+        }
+        booking.details.carers = carers;
+        unit.update(booking, None).await
+    });
+    judged(context, Item { booking: write.await?, ..item }, None).await
+}
+
+/// The question on a match that does not say with whom.
+pub(super) fn question(policy: &Policy, booking: &Booking) -> Option<Finding> {
+    let is_open = booking.details.carers.is_empty()
+        && booking.is_active()
+        && takes_carers(booking).is_ok()
+        && Request::new(policy, &booking.request_type, None).is_match();
+    let message = "With whom is the match? Name the carers on the booking or in the decision, so that the minutes and the letter have them.";
+    let code = Code::new("carers_not_named").ok().filter(|_| is_open)?;
+    Some(Finding::new(code, Effect::Flag, message))
+}

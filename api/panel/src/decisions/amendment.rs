@@ -1,0 +1,189 @@
+//! A correction that keeps the outcome and the carers. The new record takes the place of the earlier one, and nothing is undone.
+
+use permanence_core::contract::code::task::CHECK_SENT_LETTER;
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, RATIFY};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::ids::{FollowUpId, PersonId};
+
+use super::continued::continued_among;
+use super::correction::Replacement;
+use super::record::{Decision, DecisionKind};
+use super::service::{Decided, create_in_txn};
+use super::store::decision_get;
+use super::withdrawal::Withdrawal;
+use crate::bookings::additions::unchanged_in_txn;
+use crate::follow_ups::carried_over::CarriedOver;
+use crate::follow_ups::corrections::{correct_minutes_in_txn, due_after};
+use crate::follow_ups::engine::{self, add_in_txn, apply_in_txn};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, Verdict};
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::letters::text::changes_words;
+use crate::people::names::Names;
+
+/// Why a task was cancelled that the corrected decision no longer has.
+const DECISION_CORRECTED: &str = "decision_corrected";
+
+/// The sent letters whose words a correction changes, each with its writer if the council has a record of them.
+#[derive(Clone)]
+pub(super) struct Amendment(Vec<(Task, Option<PersonId>)>);
+
+impl Amendment {
+    /// Gives the replacement what a correction of words must not change, and compares the sent letters.
+    pub(super) async fn of(
+        context: &CouncilContext,
+        old: &Decision,
+        replacement: &mut Replacement,
+    ) -> Result<Self, ServiceError> {
+        keep_maker(old, &mut replacement.decision);
+        keep_ratification(old, replacement);
+        let (id, new) = (old.id, &replacement.decision);
+        let tasks =
+            context.read(async |conn, council| follow_up_list_of_decision(conn, council, id).await);
+        let mut letters = tasks.await?;
+        letters
+            .retain(|it| it.kind == FollowUpKind::Letter && it.status == FollowUpState::Completed);
+        let mut changed = Vec::new();
+        for letter in letters {
+            if changes_words(context, &letter, old, new).await? {
+                let writer = letter.completed_by.clone();
+                let known = Names::load(context, [], [], writer.clone()).await?;
+                let writer = writer.filter(|it| !known.has_left(it, context.services.today()));
+                changed.push((letter, writer.and_then(|it| known.id_of(&it))));
+            }
+        }
+        Ok(Self(changed))
+    }
+
+    pub(super) async fn store_in_txn(
+        self,
+        unit: &mut Unit<'_>,
+        mut old: Decision,
+        why: Withdrawal,
+        Replacement { decision, case, heard, drafts, before }: Replacement,
+        continued: &[Option<FollowUpId>],
+    ) -> Result<Decided, ServiceError> {
+        let mut booking = None;
+        if let Some((item, _)) = &heard {
+            booking = Some(unchanged_in_txn(unit, &item.booking).await?);
+        }
+        let stored = follow_up_list_of_decision(unit.tx, unit.council, old.id).await?;
+        continued_among(&stored, continued)?;
+        let reason = Some(why.reason.clone());
+        old.details.withdrawal = Some(why);
+        let old = unit.update(old, reason.clone()).await?;
+        let decision = create_in_txn(unit, decision, reason.clone()).await?;
+        if let Some(seen) = booking {
+            let mut booking = seen.clone();
+            booking.details.carers.clone_from(&decision.details.carers);
+            if decision.kind == DecisionKind::Recommendation {
+                booking.details.recommendation_id = Some(decision.id);
+            }
+            if booking != seen {
+                unit.update(booking, reason.clone()).await?;
+            }
+        }
+        follow_in_ratified_in_txn(unit, &old, &decision).await?;
+
+        let tasks = CarriedOver::of(stored.clone(), before, drafts, continued);
+        let changes_minutes = tasks.changes_actions || !has_same_words(&old, &decision);
+        apply_in_txn(unit, tasks.dropped, Verdict::cancel(DECISION_CORRECTED), reason.clone())
+            .await?;
+        for mut task in tasks.kept {
+            task.decision_id = Some(decision.id);
+            if task.details.marks.issued_sha256.is_some() {
+                task.details.marks.issued_for.get_or_insert(old.id);
+            }
+            unit.update(task, reason.clone()).await?;
+        }
+        add_in_txn(unit, Origin::from(&decision), tasks.new).await?;
+        self.ask_writers_in_txn(unit, &decision, &stored).await?;
+        if changes_minutes {
+            correct_minutes_in_txn(unit, &old, &stored, None).await?;
+        }
+        let follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+        Ok(Decided { decision, follow_ups, case, booking_status: None })
+    }
+
+    /// A writer who has not answered the question after an earlier correction is not asked again.
+    async fn ask_writers_in_txn(
+        self,
+        unit: &mut Unit<'_>,
+        decision: &Decision,
+        stored: &[Task],
+    ) -> Result<(), ServiceError> {
+        let (mut plan, due_on) = (engine::plan([], unit.now), due_after(local_day(unit.now)));
+        for (letter, writer) in self.0 {
+            let role =
+                letter.responsible_role.as_ref().map_or(PANEL_ADMINISTRATOR, |it| it.as_str());
+            let is_asked =
+                stored.iter().any(|it| it.is_open() && it.details.letter_id == Some(letter.id));
+            let Some(draft) = Draft::own(CHECK_SENT_LETTER, role, due_on).filter(|_| !is_asked)
+            else {
+                continue;
+            };
+            let text = "The decision was corrected after its letter was sent, so the letter would now read differently. The outcome is the same. To send it again, reopen the letter. Otherwise complete this task.";
+            let mut wanted = draft.saying(text).wanted(Origin::from(decision));
+            (wanted.assignee_id, wanted.details.letter_id) = (writer, Some(letter.id));
+            wanted.details.follows_worker = writer.map(|_| false);
+            plan.add([wanted]);
+        }
+        engine::store_in_txn(unit, plan, None).await.map(drop)
+    }
+}
+
+/// A person who corrects the words of a decision has not made it.
+fn keep_maker(old: &Decision, new: &mut Decision) {
+    new.details.keeps_outcome = true;
+    let names_other =
+        new.details.on_behalf_of.is_some() && new.details.on_behalf_of != old.details.on_behalf_of;
+    if new.decided_by == old.decided_by && !names_other {
+        let name = old.details.name_in(&old.decided_by);
+        new.details.decided_by_name = name.or(new.details.decided_by_name.take());
+    }
+}
+
+/// The ratification of an urgent decision stays due at the same sitting, unless the decision has another day.
+fn keep_ratification(old: &Decision, replacement: &mut Replacement) {
+    let Replacement { decision, drafts, before, .. } = replacement;
+    let Some(earlier) = &old.details.ratification else { return };
+    let Some(action) = drafts.iter_mut().find(|it| it.code == *RATIFY) else {
+        before.extend(Draft::own(RATIFY, PANEL_ADMINISTRATOR, old.decided_on));
+        return;
+    };
+    if decision.decided_on == old.decided_on {
+        action.due_on = earlier.due_on;
+        decision.details.ratification = Some(earlier.clone());
+    }
+    before.push(Draft { due_on: earlier.due_on, ..action.clone() });
+}
+
+/// Gives the urgent decision that the earlier record has settled the id, the day and the maker of the new one.
+async fn follow_in_ratified_in_txn(
+    unit: &mut Unit<'_>,
+    old: &Decision,
+    new: &Decision,
+) -> Result<(), ServiceError> {
+    let Some(id) = old.details.ratifies else { return Ok(()) };
+    let mut urgent =
+        decision_get(unit.tx, unit.council, id).await?.ok_or(ServiceError::NotFound)?;
+    let settled = urgent.details.ratification.as_mut().filter(|it| it.decision_id == Some(old.id));
+    let Some(ratification) = settled else { return Ok(()) };
+    ratification.decision_id = Some(new.id);
+    if urgent.ratified_on.is_some() {
+        (urgent.ratified_on, urgent.ratified_by) =
+            (Some(new.decided_on), Some(new.decided_by.clone()));
+    }
+    unit.update(urgent, None).await.map(drop)
+}
+
+/// Whether minutes would say the same of both, apart from their actions.
+fn has_same_words(old: &Decision, new: &Decision) -> bool {
+    let (before, now) = (&old.details, &new.details);
+    let facts = |it: &Decision| it.details.facts.clone().unwrap_or_default();
+    (&old.rationale, &old.conditions, &old.timescale, &old.dissent)
+        == (&new.rationale, &new.conditions, &new.timescale, &new.dissent)
+        && (old.brief(false), facts(old)) == (new.brief(false), facts(new))
+        && (before.review_on, &before.carers) == (now.review_on, &now.carers)
+}

@@ -1,0 +1,194 @@
+//! Correcting a decision. A new record replaces it, so that the history has both. What followed from it stays if the outcome and
+//! the carers do, and is undone otherwise.
+
+use permanence_cases::record::Case;
+use permanence_core::contract::code::MINUTES;
+use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel::are_same_carers;
+use permanence_service::fact_sheet::local_day;
+use permanence_service::rights::Right;
+use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
+use permanence_store::CaseScope;
+use permanence_store::ids::{DecisionId, FollowUpId};
+
+use super::amendment::Amendment;
+use super::authority::check_authority;
+use super::continued::Continued;
+use super::decision_maker::decides_later;
+use super::history::{self, is_history};
+use super::judgement::{judge, judge_item};
+use super::preparation::tasks_of;
+use super::ratification::RatificationState;
+use super::record::{Decision, DecisionKind, on_behalf_of};
+use super::recorder::recorder;
+use super::service::{self, Decided, NewDecision, add_follow_ups_in_txn, create_in_txn};
+use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdrawn};
+use super::{recommendation, urgent};
+use crate::bookings::item::Item;
+use crate::bookings::service::load;
+use crate::follow_ups::corrections::{due_after, hand_over_in_txn};
+use crate::follow_ups::creation::NewAction;
+use crate::follow_ups::judgement::is_approved;
+use crate::follow_ups::record::Task;
+use crate::follow_ups::service::Draft;
+use crate::follow_ups::store::follow_up_list_of_decision;
+
+/// The decision that replaces another, as the policy has accepted it.
+#[derive(Clone)]
+pub(super) struct Replacement {
+    pub(super) decision: Decision,
+    pub(super) case: Case,
+    /// Its item, and what it makes of an urgent decision that the item brings.
+    pub(super) heard: Option<(Item, RatificationState)>,
+    pub(super) drafts: Vec<Draft>,
+    /// The tasks that the policy would give the earlier decision today. Only what differs from them follows from the correction.
+    pub(super) before: Vec<Draft>,
+}
+
+/// Replaces a panel's decision by another one on the same booking, which follows the same rules as any other. A decision that
+/// is history, or was made outside panel, is replaced by another such one.
+/// `continued` has the earlier action that each new one continues.
+///
+/// # Errors
+/// Any error of withdrawing and of recording a decision.
+pub(super) async fn correct(
+    context: &CouncilContext,
+    readable: &CaseScope,
+    id: DecisionId,
+    admits: Admits,
+    (reason, new, continued): (String, NewDecision, Vec<Option<FollowUpId>>),
+    once: Idempotent<Decided>,
+) -> Result<Creation<Decided>, ServiceError> {
+    let actions = new.actions.clone();
+    // Errors are returned only after the idempotency check: a repeated request must get its first response, although the
+    // decision is already replaced.
+    let planned = async {
+        let (old, case) = withdrawn(context, readable, id, &admits).await?;
+        let mut replacement = Box::pin(plan(context, &old, case, new)).await?;
+        replacement.decision.details.corrects = Some(id);
+        let mut amendment = None;
+        if keeps_outcome(&old, &replacement) {
+            amendment = Some(Box::pin(Amendment::of(context, &old, &mut replacement)).await?);
+        }
+        Ok((old, replacement, amendment))
+    };
+    let planned: Result<_, ServiceError> = planned.await;
+    let work = context.work();
+    work.create(once, async move |unit| {
+        let (old, replacement, amendment) = planned?;
+        let (corrected_by, keeps_outcome) = (Some(replacement.decision.id), amendment.is_some());
+        let why = Withdrawal { reason, corrected_by, keeps_outcome };
+        match amendment {
+            Some(it) => it.store_in_txn(unit, old, why, replacement, &continued).await,
+            None => replace_in_txn(unit, old, why, replacement, &continued, &actions).await,
+        }
+    })
+    .await
+}
+
+/// Naming the carers of a decision that had none does not change them.
+fn keeps_outcome(old: &Decision, Replacement { decision: new, heard, .. }: &Replacement) -> bool {
+    let (before, now) = (&old.details.carers, &new.details.carers);
+    // A fact can turn a ratification into a refusal.
+    let settles_alike = heard.as_ref().is_none_or(|(item, state)| {
+        let mut urgent = item.child.urgent_decisions().filter(|it| it.settled_by == Some(old.id));
+        old.details.ratifies == new.details.ratifies && urgent.all(|it| it.state == *state)
+    });
+    old.outcome == new.outcome
+        && (before.is_empty() || are_same_carers(before, now))
+        && settles_alike
+}
+
+async fn plan(
+    context: &CouncilContext,
+    old: &Decision,
+    case: Case,
+    mut new: NewDecision,
+) -> Result<Replacement, ServiceError> {
+    let below = |error: ServiceError| error.below("/decision");
+    if is_history(old) {
+        let mut decision = history::corrected(context, old, new).map_err(below)?;
+        check_authority(context, &decision, &case, true).await?;
+        decision.details.recorded_by = Some(recorder(context).await?);
+        return Ok(Replacement {
+            decision,
+            case,
+            heard: None,
+            drafts: Vec::new(),
+            before: Vec::new(),
+        });
+    }
+    refuse_for_siblings(&new).map_err(below)?;
+    if !context.caller.rights.has(Right::PanelDecide) {
+        let sent = new.on_behalf_of.filter(|it| !it.trim().is_empty());
+        new.on_behalf_of = sent.or_else(|| on_behalf_of(old));
+    }
+    let Some(booking_id) = old.booking_id else {
+        let planned = Box::pin(urgent::corrected(context, old, new)).await.map_err(below)?;
+        let ((decision, case, drafts), before) = planned;
+        return Ok(Replacement { decision, case, heard: None, drafts, before });
+    };
+    let mut item = load(context, booking_id).await?;
+    let has_same_outcome = new.outcome == old.outcome;
+    let (item, decision, drafts, state) = if old.kind == DecisionKind::Recommendation {
+        new.decided_on = new.decided_on.or(has_same_outcome.then_some(old.decided_on));
+        Box::pin(recommendation::corrected(context, item, old, &new)).await.map_err(below)?
+    } else {
+        item.booking.status = item.booking.after(BookingMove::Reopen)?;
+        // A correction does not make the decision maker late.
+        let is_later =
+            old.details.recommendation_id.is_some() || decides_later(context, &item, &new)?;
+        new.decided_on =
+            new.decided_on.or((has_same_outcome || is_later).then_some(old.decided_on));
+        Box::pin(judge_item(context, item, &new)).await.map_err(below)?
+    };
+    let mut before = Vec::new();
+    if has_same_outcome {
+        let (sent, on) = (NewDecision::of(old), old.decided_on);
+        let facts = judge(context, context.policy(on)?, &item, &sent, on).await?.facts;
+        before = tasks_of(context, &item, old, &[], facts).await?;
+    }
+    Ok(Replacement { decision, case, heard: Some((item, state)), drafts, before })
+}
+
+/// Withdraws a decision, and records the one with another outcome or other carers.
+async fn replace_in_txn(
+    unit: &mut Unit<'_>,
+    old: Decision,
+    why: Withdrawal,
+    Replacement { decision, case, heard, mut drafts, .. }: Replacement,
+    continued: &[Option<FollowUpId>],
+    actions: &[NewAction],
+) -> Result<Decided, ServiceError> {
+    let tasks = follow_up_list_of_decision(unit.tx, unit.council, old.id).await?;
+    let mut continued = Continued::among(&tasks, continued, actions)?;
+    let done: Vec<Task> =
+        continued.iter().map(|it| it.old.clone()).filter(|it| !it.is_open()).collect();
+    withdraw_in_txn(unit, old, why, &done).await?;
+    if tasks.iter().any(is_approved) {
+        for draft in drafts.iter_mut().filter(|it| it.code == *MINUTES) {
+            draft.due_on = draft.due_on.map(|on| on.max(due_after(local_day(unit.now))));
+        }
+    }
+    let mut decided = match heard {
+        Some((mut item, state)) => {
+            // The withdrawal has changed the booking once.
+            item.booking.version += 1;
+            let (kind, planned) = (decision.kind, (item, decision, drafts, state));
+            match kind {
+                DecisionKind::Recommendation => recommendation::write_in_txn(unit, planned).await?,
+                _ => service::write_in_txn(unit, planned).await?,
+            }
+        }
+        None => {
+            let decision = create_in_txn(unit, decision, None).await?;
+            add_follow_ups_in_txn(unit, decision, case, drafts).await?
+        }
+    };
+    for new in &mut decided.follow_ups {
+        if let Some(place) = continued.iter().position(|it| it.is_followed_by(new)) {
+            *new = hand_over_in_txn(unit, continued.remove(place).old, new.clone()).await?;
+        }
+    }
+    Ok(decided)
+}
