@@ -42,6 +42,7 @@ mod stories;
 mod tasks;
 mod urgent;
 mod waiting_steps;
+mod what_happened;
 mod year;
 
 use permanence_api::auth::Role;

@@ -29,8 +29,8 @@ async fn no_operation_leaks_a_marker_or_discloses_without_an_event(database: &Te
     let spec = Spec::of_this_build();
     let mut untried: BTreeSet<String> = spec.operations().into_iter().map(|one| one.id).collect();
     let mut faults = Vec::new();
-    // The second and the third have the operations that Derby's policy does not.
-    for council in ["derby", "somerset", "bradford"] {
+    // The others have the operations that Derby's policy does not.
+    for council in ["derby", "somerset", "bradford", "dudley"] {
         let mut world = World::new(database, council).await;
         let told = story::tell(&mut world, &spec).await;
         sweep::sweep(&mut world, &spec, &told, &untried).await;
