@@ -25,7 +25,13 @@ codes! {
     Closed = "closed": "The case is closed; no more work is done on it.",
 }
 
-/// A child's case. The audit log stores its JSON form.
+codes! {
+    CaseKind: "Whose case it is.";
+    Child = "child": "A child's.",
+    Carer = "carer": "A carer's, or that of someone who applies to be one. It is on no list of children.",
+}
+
+/// The case of a child or a carer. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Case<I: Ids> {
@@ -65,6 +71,9 @@ pub struct Case<I: Ids> {
     /// Why it is restricted, oldest first, and each cause once. Versions before 2.0 did not store this.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub restrictions: Vec<Restriction>,
+    /// Whose case it is, if a user has said so.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<CaseKind>,
 }
 
 codes! {

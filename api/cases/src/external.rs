@@ -30,6 +30,7 @@ pub(super) fn only_ids(case: Case) -> Case {
         team: None,
         service: None,
         closed_reason: None,
+        kind: None,
         details: serde_json::json!({ EXTERNAL_REFS: case.external_refs() }),
         ..case
     }
@@ -130,6 +131,7 @@ fn changes(new: NewCase, key: &ExternalRef, cleared: &[String]) -> CaseChanges {
         social_worker: new.social_worker.map(Some).or(clears("socialWorker").then_some(None)),
         team: new.team.map(Some).or(clears("team").then_some(None)),
         service: new.service.map(Some).or(clears("service").then_some(None)),
+        kind: new.kind.map(Some).or(clears("kind").then_some(None)),
         external_refs: Some(new.external_refs).filter(|refs| !refs.is_empty()),
         external_key: Some(key.clone()),
     }

@@ -5,7 +5,7 @@ use permanence_service::external::record::{ExternalRef, read_refs, with_ref};
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 
-pub use permanence_core::case::CaseStatus;
+pub use permanence_core::case::{CaseKind, CaseStatus};
 
 pub use permanence_service::records::Case;
 pub use permanence_store::CaseScope;
@@ -14,6 +14,8 @@ pub use permanence_store::CaseScope;
 #[derive(Debug, Clone, Default)]
 pub struct CaseFilter {
     pub status: Vec<CaseStatus>,
+    /// A case without a kind counts as a child's.
+    pub kind: Option<CaseKind>,
     pub social_worker: Vec<String>,
     pub team: Vec<String>,
     pub service: Vec<String>,

@@ -14,7 +14,7 @@ use permanence_http::{
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Caller, ServiceError};
 
-use crate::record::{Case, CaseStatus};
+use crate::record::{Case, CaseKind, CaseStatus};
 use crate::retention::service::{self as retention, RetentionFilter};
 use crate::retention::views::tag;
 use crate::service;
@@ -60,6 +60,8 @@ pub struct ListCases {
     pub disposal_due_on: Option<NaiveDate>,
     /// Only cases whose records show an adoption, or only the others. Merged duplicates are left out.
     pub adopted: Option<bool>,
+    /// Only carers' cases, or only children's. A case without a `kind` counts as a child's.
+    pub kind: Option<CaseKind>,
     /// Sort order; a leading minus reverses it. Default: `createdAt`.
     #[rule(len(1, 20), pattern = "^-?(createdAt|reference|familyName|updatedAt)$")]
     #[schema(example = "familyName")]
@@ -113,6 +115,8 @@ pub struct CaseCreate {
     #[rule(items(0, 50), nested)]
     #[schema(example = json!(null))]
     pub people: Option<Vec<CasePersonEntry>>,
+    /// Whose case it is. A carer must be an adult.
+    pub kind: Option<CaseKind>,
 }
 
 impl CaseCreate {
@@ -125,6 +129,7 @@ impl CaseCreate {
             ("socialWorker", self.social_worker.is_some()),
             ("team", self.team.is_some()),
             ("service", self.service.is_some()),
+            ("kind", self.kind.is_some()),
         ];
         cleared(self.clear.as_deref(), &members)
     }
@@ -181,6 +186,8 @@ pub struct CaseUpdate {
     #[rule(items(0, 50), nested)]
     #[schema(example = json!(null))]
     pub people: Option<Vec<CasePersonEntry>>,
+    /// Whose case it is. It cannot be `carer` if the case has records of a child in care.
+    pub kind: Patch<CaseKind>,
 }
 
 impl Clearable for CaseUpdate {
@@ -193,6 +200,7 @@ impl Clearable for CaseUpdate {
             "/socialWorker",
             "/team",
             "/service",
+            "/kind",
         ],
         ..Members::NONE
     };
@@ -216,6 +224,7 @@ async fn list_cases(
         after: listing.after::<CaseCursor>(&query.0)?,
         filter: CaseFilter {
             status: query.status.clone(),
+            kind: query.kind,
             social_worker: spellings(&query.social_worker),
             team: spellings(&query.team),
             service: spellings(&query.service),
@@ -256,8 +265,9 @@ async fn list_cases(
 /// A new case without a `team` gets the team in its social worker's record. If a child's case was disposed of and the child has
 /// left care, imports and syncs create no case for them, unless you first create it here.
 ///
-/// For a panel's request about a carer, create a case in the carer's name. Such an adult's case is not listed under missing data,
-/// as long as it has only bookings about a carer and no care events.
+/// For a panel's request about a carer, create a case in the carer's name with the `kind` `carer`. It is on no list of children and
+/// in no figure about them. Without `kind`, an adult's case counts as a carer's once it has bookings, all of them about a carer,
+/// and no care events.
 #[op(post "/v1/councils/{council}/cases", tag = "Cases", also(409))]
 async fn create_case(
     who: Authz<scope::CasesWrite>,
@@ -290,7 +300,7 @@ async fn create_case(
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. Callers limited to their own
 /// cases cannot reassign a case if that would end their access to it.
 ///
-/// Staff in `people` who are not the child's social worker or manager cannot change the date of birth, team,
+/// Staff in `people` who are not the child's social worker or manager cannot change the kind, date of birth, team,
 /// service, staff or episodes of care. Nor can they withdraw a booking, or close, reopen or merge the case. They get
 /// `post_not_held`.
 ///
@@ -345,6 +355,7 @@ impl From<CaseCreate> for NewCase {
             team: body.team,
             service: body.service,
             external_refs: body.external_refs,
+            kind: body.kind,
         }
     }
 }
@@ -360,6 +371,7 @@ impl From<&CaseUpdate> for CaseChanges {
             social_worker: body.social_worker.clone().into_change(),
             team: body.team.clone().into_change(),
             service: body.service.clone().into_change(),
+            kind: body.kind.into_change(),
             external_refs: body.external_refs.clone(),
             external_key: None,
         }

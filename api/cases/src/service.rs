@@ -17,13 +17,14 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use crate::care_history::store::care_event_list_for_cases;
+use crate::facts::kind::{refuse_child_as_carer, refuse_minor_as_carer};
 use crate::facts::of_case::note_transfer;
 use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
 use crate::protections::returned::named_in_txn;
 use crate::protections::service::logged;
-use crate::record::{Case, CaseStatus, with_others};
+use crate::record::{Case, CaseKind, CaseStatus, with_others};
 use crate::references::name_duplicate;
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
@@ -48,6 +49,7 @@ pub struct NewCase {
     pub team: Option<String>,
     pub service: Option<String>,
     pub external_refs: Vec<ExternalRef>,
+    pub kind: Option<CaseKind>,
 }
 
 /// Changes to a case: `None` keeps a member, `Some(None)` clears it.
@@ -61,6 +63,7 @@ pub struct CaseChanges {
     pub social_worker: Option<Option<String>>,
     pub team: Option<Option<String>>,
     pub service: Option<Option<String>>,
+    pub kind: Option<Option<CaseKind>>,
     /// Ids in other systems; replaces all of them, or with `external_key` those of the same systems.
     pub external_refs: Option<Vec<ExternalRef>>,
     /// An id in another system that is added to the others.
@@ -163,7 +166,9 @@ pub(crate) async fn create(
         updated_at: work.now,
         restricted: false,
         restrictions: Vec::new(),
+        kind: new.kind,
     };
+    refuse_minor_as_carer(&case)?;
     refuse_new(&claimed_posts(caller, &people), &case)?;
     name_people(&mut case, people, services.today());
     let made = work.create(once, async move |unit| {
@@ -287,6 +292,9 @@ pub(super) async fn change(
             refuse_only_named(unit.caller, &before, today)?;
             refuse_handover(unit.caller, &before, &case, today)?;
         }
+        if (case.kind, case.date_of_birth) != (before.kind, before.date_of_birth) {
+            refuse_child_as_carer(unit.tx, unit.council, &case).await?;
+        }
         note_change(&mut case, &before, today)?;
         // Without imported records the former reference may be a typing error, and belong to another child.
         if case.reference != before.reference
@@ -313,12 +321,12 @@ pub(super) async fn change(
     changed.await
 }
 
-/// Whether a change is to the status of a case, to who works on it, or to the birthday that ends care.
+/// Whether a change is to the status or kind of a case, to who works on it, or to the birthday that ends care.
 fn closes_or_reallocates(case: &Case, before: &Case) -> bool {
     let [new, old] = [case, before].map(|case| {
         let staff: Vec<CasePerson> =
             case_people::of(case).into_iter().filter(|it| !it.is_carer()).collect();
-        (case.status, case.date_of_birth, &case.team, &case.service, staff)
+        (case.status, case.kind, case.date_of_birth, &case.team, &case.service, staff)
     });
     new != old
 }
@@ -356,6 +364,7 @@ impl CaseChanges {
         set(&mut case.social_worker, read(self.social_worker));
         set(&mut case.team, read(self.team));
         set(&mut case.service, read(self.service));
+        set(&mut case.kind, self.kind);
         let refs = match (self.external_refs, self.external_key) {
             (sent, Some(key)) => with_others(case.external_refs(), sent.unwrap_or_default(), key),
             (Some(refs), None) => read_refs(&refs, &case.external_refs()),

@@ -17,7 +17,7 @@ use permanence_store::{
     among, load, on, row, within_scope,
 };
 
-use crate::record::{Case, CaseStatus, merged_into};
+use crate::record::{Case, CaseKind, CaseStatus, merged_into};
 pub use crate::record::{CaseCursor, CaseFilter, CasePage, CaseSort, folded};
 
 row! {
@@ -26,6 +26,7 @@ row! {
         fields {
             reference, given_name, family_name, date_of_birth, sex, social_worker, team, service,
             status, closed_on, closed_reason, source, version, created_at, updated_at, restricted,
+            kind,
         }
         write |case| {
             given_name_key: folded(case.given_name.as_deref()),
@@ -66,6 +67,7 @@ macro_rules! shown_columns {
             created_at,
             updated_at,
             restricted,
+            kind,
             given_name_key,
             family_name_key,
             WithoutMember::new(details, "imported".into_sql::<Text>()),
@@ -200,6 +202,7 @@ pub(crate) async fn case_list_with(
     use CaseSort::{Created, FamilyName, Reference, Updated};
     use cases::dsl;
     let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
+    let carer = CaseKind::Carer.as_str();
     // SQLite keeps a document as text, and would parse it to leave a member out.
     let is_short = details == Details::Shown && matches!(conn, Conn::Pg(_));
     let rows: Vec<CaseRow> = load!(conn, {
@@ -224,6 +227,11 @@ pub(crate) async fn case_list_with(
                 dsl::given_name_key.ge(from).and(dsl::given_name_key.lt(below))
             })
             .filter_some(filter.date_of_birth, |day| dsl::date_of_birth.eq(day));
+        query = match filter.kind {
+            Some(CaseKind::Carer) => query.filter(dsl::kind.eq(carer)),
+            Some(CaseKind::Child) => query.filter(dsl::kind.is_null().or(dsl::kind.ne(carer))),
+            None => query,
+        };
         query = match &filter.reference {
             Some(it) if aliases.is_empty() => query.filter(dsl::reference.eq(it)),
             Some(it) => query.filter(dsl::reference.eq(it).or(dsl::id.eq_any(aliases))),

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use crate::merged::{duplicates, merged_into};
 use crate::offers::{acting_with, decides_urgently};
-use crate::record::{Case, CaseStatus};
+use crate::record::{Case, CaseKind, CaseStatus};
 use crate::retention::views::{CaseRetention, tag};
 use crate::retention::{self, Retention};
 use crate::views_people::CasePersonEntry;
@@ -36,7 +36,7 @@ pub struct ChildName {
     pub family_name: Option<String>,
 }
 
-/// A child's case.
+/// The case of a child or a carer.
 #[dto(from(case: &Case))]
 pub struct CaseView {
     /// Unique id.
@@ -132,6 +132,8 @@ pub struct CaseView {
     #[schema(value_type = Option<Vec<UnofferedOperation>>)]
     #[value(None)]
     pub not_offered: Option<NotOffered>,
+    /// Whose case it is; null if no one has said.
+    pub kind: Option<CaseKind>,
 }
 
 fn unsealed_people(case: &Case, seal: &Seal) -> Vec<CasePersonEntry> {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_core::case::CaseStatus;
+use permanence_core::case::{CaseKind, CaseStatus};
 use permanence_core::coverage::By;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::panel::{
@@ -108,6 +108,7 @@ macro_rules! names_no_case {
 names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
 names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
 names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus, RequestStanding);
+names_no_case!(CaseKind);
 names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, RetentionBasis, SittingStatus);
 names_no_case!(AllowedOutcome, Answer, By, Capability, Certainty, Finding, Stage);
 

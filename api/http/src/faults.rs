@@ -35,6 +35,10 @@ fn fault(place: Place, pointer: &str, violation: &ValidationError) -> FieldError
     let limit =
         |name: &str| violation.params.get(name).map(ToString::to_string).unwrap_or_default();
     let (code, message) = match violation.code.as_ref() {
+        code @ ("length" | "regex") if pointer.ends_with("/chairDecision") => {
+            let rule = "Send the code of the outcome that the chair chose. The chair's reasons belong in `rationale`.";
+            (if code == "regex" { "pattern" } else { code }, rule.to_owned())
+        }
         "length" => {
             ("length", format!("The length must be between {} and {}.", limit("min"), limit("max")))
         }

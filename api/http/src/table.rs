@@ -24,6 +24,7 @@ const APPENDED: &[(&str, &str)] = &[
     ("CaseFactView", "warnings"),
     ("CaseView", "people"),
     ("CaseView", "warnings"),
+    ("CaseView", "kind"),
     ("DecisionSummary", "requestType"),
     ("DecisionSummary", "rationale"),
     ("DecisionSummary", "carers"),

@@ -91,6 +91,7 @@ names! {
         HAS_SOCIAL_WORKER = "has_social_worker",
         TRANSFERRED_FROM = "transferred_from",
         TRANSFERRED_ON = "transferred_on",
+        CARER_CASE_OPENED_ON = "carer_case_opened_on",
     ;
     /// Facts of a sitting and its attendance.
     OF_SITTING:

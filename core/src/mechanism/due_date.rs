@@ -111,6 +111,9 @@ pub struct Returns {
     pub status: Option<FactName>,
     /// Whether it is overdue.
     pub overdue: Option<FactName>,
+    /// Whether it has a due date and is still to be done.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outstanding: Option<FactName>,
     /// Whether it was done late.
     pub late: Option<FactName>,
     /// Whether it was done in time.
@@ -285,6 +288,7 @@ impl Works for DueDate {
             && self.anchors().all(|fact| context.facts().is_absent(fact.as_str()));
         let known = |yes: bool| if open { Value::Null } else { yes.into() };
         give(answer, &name.overdue, known(status == Status::Overdue));
+        give(answer, &name.outstanding, matches!(status, Status::Open | Status::Overdue));
         give(answer, &name.late, known(status == Status::Late));
         give(answer, &name.within, done.zip(due).map(|(done, due)| done <= due));
         if let Some(due) = due {
@@ -318,6 +322,7 @@ impl Works for DueDate {
         give(answer, &self.returns.due, Value::Null);
         give(answer, &self.returns.status, "not_applicable");
         give(answer, &self.returns.overdue, false);
+        give(answer, &self.returns.outstanding, false);
         give(answer, &self.returns.late, false);
         give(answer, &self.returns.latest_sitting, Value::Null);
     }
@@ -337,6 +342,7 @@ impl Works for DueDate {
             &it.due,
             &it.status,
             &it.overdue,
+            &it.outstanding,
             &it.late,
             &it.within,
             &it.non_working_day,

@@ -158,6 +158,7 @@ impl Filling<'_> {
         self.one("familyName", &mut case.family_name, &duplicate.family_name);
         self.one("dateOfBirth", &mut case.date_of_birth, &duplicate.date_of_birth);
         self.one("sex", &mut case.sex, &duplicate.sex);
+        self.one("kind", &mut case.kind, &duplicate.kind);
         self.one("socialWorker", &mut case.social_worker, &duplicate.social_worker);
         self.one("team", &mut case.team, &duplicate.team);
         self.one("service", &mut case.service, &duplicate.service);

@@ -1,9 +1,10 @@
 //! Merging two cases, in one transaction.
 
 use chrono::NaiveDate;
+use permanence_cases::facts::kind::is_childs;
 use permanence_cases::merged::{Duplicate, duplicates};
 use permanence_cases::protections::service::logged;
-use permanence_cases::record::Case;
+use permanence_cases::record::{Case, CaseKind};
 use permanence_cases::retention::sealing::seal_changed;
 use permanence_cases::service::case_of;
 use permanence_cases::store::{case_get, case_lock_in_txn, case_remaining};
@@ -46,7 +47,7 @@ pub struct NewMerge {
 ///
 /// # Errors
 /// [`ServiceError::Invalid`] if a case does not exist or is outside the caller's scope, or both are the same;
-/// [`ServiceError::ConflictAt`] with the code `birth_differs`, `booked_twice` or `case_merged`.
+/// [`ServiceError::ConflictAt`] with the code `birth_differs`, `booked_twice`, `case_merged` or `kind_differs`.
 pub async fn merge(
     services: &Services,
     caller: &Caller,
@@ -87,6 +88,13 @@ pub async fn merge(
                 "The duplicate was merged into another case. Name that one, or undo its merge.";
             let pointer = new.duplicate.pointer("/duplicate");
             return Err(ServiceError::conflict_at(pointer, "case_merged", message));
+        }
+        for (one, other) in [(&case, &duplicate), (&duplicate, &case)] {
+            if one.kind == Some(CaseKind::Carer) && is_childs(unit.tx, unit.council, other).await? {
+                let message = "One case is a carer's, and the other a child's. If they are one person, first correct the kind.";
+                let pointer = new.duplicate.pointer("/duplicate");
+                return Err(ServiceError::conflict_at(pointer, "kind_differs", message));
+            }
         }
         let births = case.date_of_birth.zip(duplicate.date_of_birth);
         if !new.confirmed && births.is_some_and(|(one, other)| one != other) {

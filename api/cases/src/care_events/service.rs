@@ -23,6 +23,7 @@ use super::store::{
 };
 use crate::closure::{refuse_after_closure, reopen_for_return};
 use crate::facts::child::child_load;
+use crate::facts::kind::refuse_care_of_carer;
 use crate::merged::unmerged_in_txn;
 use crate::owners::Foreign;
 use crate::protections::service::log_changes;
@@ -90,6 +91,7 @@ pub async fn add_event(
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
         refuse_used_id(unit, &event).await?;
         check_post(unit, &case, &event)?;
+        refuse_care_of_carer(&case, &event)?;
         reopen_for_return(unit, case, &event).await?;
         care_event_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&event)).await?;
         unit.audit(&event, None)?;
@@ -228,6 +230,7 @@ pub async fn update_event(
         }
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
         check_post(unit, &case, &event)?;
+        refuse_care_of_carer(&case, &event)?;
         reopen_for_return(unit, case, &event).await?;
         let event = unit.update(event, change.why).await?;
         // It can end in an adoption now, or no longer be a return to care.

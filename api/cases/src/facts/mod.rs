@@ -11,6 +11,7 @@ mod corrected;
 mod coverage;
 mod found;
 mod gaps;
+pub mod kind;
 mod listed_events;
 mod listed_plans;
 pub(crate) mod of_case;

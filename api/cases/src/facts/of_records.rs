@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_core::Code;
-use permanence_core::care::{ADULT_AGE, Account, GROUPS, Teller, Told};
+use permanence_core::care::{Account, GROUPS, Teller, Told};
 use permanence_core::code::camel;
-use permanence_core::contract::code::is_request_about_carers;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{RecordKind, day};
 use permanence_core::rulebook::{Hearings, Recorded};
@@ -126,24 +125,10 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     if let Some(next) = booked.filter_map(Named::held_on).filter(|on| *on >= sheet.as_of).min() {
         facts.insert(fact::PANEL_DATE, json!(next), sheet.as_of);
     }
-    if is_carer(sheet) {
+    if sheet.is_carer() {
         facts.insert(fact::LOOKED_AFTER, json!(false), sheet.as_of);
     }
     facts.account
-}
-
-/// Whether a case is booked only for items about a carer, and nothing suggests that it is a child's.
-fn is_carer(sheet: &Sheet<'_>) -> bool {
-    let (child, vocabulary) = (sheet.child, sheet.dictionary.vocabulary());
-    let age = child.case.date_of_birth.map(|born| sheet.as_of.years_since(born));
-    let bookings = child.records_of(RecordKind::Booking);
-    let mut requests =
-        bookings.filter_map(|it| it.record.text(&camel(fact::REQUEST_TYPE))).peekable();
-    child.events.is_empty()
-        && child.listed.is_empty()
-        && age.is_none_or(|age| age >= Some(ADULT_AGE))
-        && requests.peek().is_some()
-        && requests.all(|request| is_request_about_carers(vocabulary, request))
 }
 
 fn request_of(named: &Named) -> Map<String, Value> {

@@ -219,7 +219,7 @@ impl<'a> Sheet<'a> {
     pub fn facts_and_rejected(&self) -> (Facts, BTreeSet<FactName>) {
         let mut members = members(&self.settled);
         self.add_last_days(&mut members);
-        members.extend(of_case::facts(&self.child.case, self.dictionary));
+        members.extend(of_case::facts(self));
         for fact in self.said_today() {
             members.insert(fact.name.camel(), fact.value.clone());
             mark_as_exact(&mut members, &fact.name);

@@ -14,6 +14,7 @@ pub fn is_kept_as_records(name: &str) -> bool {
         fact::FACTS_KNOWN_TO,
         fact::LOWER_BOUNDS,
         fact::HAS_SOCIAL_WORKER,
+        fact::CARER_CASE_OPENED_ON,
     ]
     .contains(&name)
 }

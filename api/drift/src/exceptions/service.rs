@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::{Child, child_load, children_load};
-use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::record::{Case, CaseKind, CaseStatus};
 use permanence_cases::store::CaseFilter;
 use permanence_core::evaluation::Severity;
 use permanence_core::weekly::Window;
@@ -201,7 +201,7 @@ pub async fn checkpoints(
     answers.pop().ok_or(ServiceError::NotFound)
 }
 
-/// Returns the open cases within the caller's scope after a given one, oldest first, with the records from which their
+/// Returns the children's open cases within the caller's scope after a given one, oldest first, with the records from which their
 /// facts are derived.
 pub async fn caseload(
     services: &Services,
@@ -211,7 +211,8 @@ pub async fn caseload(
 ) -> Result<Vec<Child>, ServiceError> {
     let work = services.work(caller);
     work.list(async move |conn, caller| {
-        let filter = CaseFilter { status: vec![CaseStatus::Open], ..CaseFilter::default() };
+        let (status, kind) = (vec![CaseStatus::Open], Some(CaseKind::Child));
+        let filter = CaseFilter { status, kind, ..CaseFilter::default() };
         let cases =
             cases_after(conn, &caller.council, &caller.scope, &filter, after, limit).await?;
         children_load(conn, &caller.council, cases).await

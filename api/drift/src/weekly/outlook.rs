@@ -122,7 +122,8 @@ pub(crate) fn evaluate(
             child.now.question.facts.insert(name.clone(), FactValue::Boolean(true));
         }
     }
-    let is_asked = |child: &ChildQuestions| child.is_listed || whom == Whom::All;
+    let is_asked =
+        |child: &ChildQuestions| child.is_listed || (whom == Whom::All && !child.is_carer);
     let listed = asked.iter().filter(|it| is_asked(it));
     let now: Vec<&Asked> = listed.clone().map(|it| &it.now).collect();
     let ahead: Vec<&Asked> = listed.map(|it| &it.ahead).filter(|_| window.weeks > 0).collect();
@@ -204,6 +205,8 @@ pub(crate) struct ChildQuestions {
     remedies: Remedies,
     absent: Option<Absent>,
     is_listed: bool,
+    /// No rule about children is asked about a carer.
+    is_carer: bool,
 }
 
 impl ChildQuestions {
@@ -244,7 +247,7 @@ pub(crate) fn questions(
         sheet.complete.is_fed && sheet.complete.episodes.to.is_some_and(|to| is_quiet(to, day));
     let edition = policy.rulebook.edition.id.clone();
     let now = Asked { edition, ..council.ask(window.as_of, facts) };
-    let mut ahead = now.clone();
+    let (mut ahead, is_carer) = (now.clone(), child.is_stated_carer());
     ahead.question.as_of = window.day_ahead(&situation);
     Ok(ChildQuestions {
         situation,
@@ -258,7 +261,8 @@ pub(crate) fn questions(
         of_records,
         remedies,
         absent,
-        is_listed: was_open(&child.case, window.as_of) || care.doubt().is_some(),
+        is_listed: !is_carer && (was_open(&child.case, window.as_of) || care.doubt().is_some()),
+        is_carer,
         timeline: sheet.timeline,
     })
 }

@@ -161,6 +161,7 @@ impl Changes {
         };
         compare(&mut update)?;
         update.note_recoding()?;
+        update.keep_child_listed();
         let Update { mut case, mut records, .. } = update;
         if is_new && let Some((line, is_left_out)) = disposed::check(context, &case) {
             self.lines.insert(lines, line);
@@ -410,6 +411,7 @@ pub(super) fn new_case(context: &Context, child: &Child) -> Case {
         updated_at: context.now,
         restricted: false,
         restrictions: Vec::new(),
+        kind: None,
     }
 }
 

@@ -15,6 +15,7 @@ pub(crate) mod counts;
 mod disposed;
 mod ended;
 mod extract;
+mod kind;
 mod matching;
 mod officer;
 mod other_ids;

@@ -71,7 +71,7 @@ async fn read(
     period: Period,
 ) -> Result<Records, StoreError> {
     let (scope, from, to) = (CaseScope::all(), Some(period.from), Some(period.to));
-    let children = all_pages(async |last: Option<&Child>| {
+    let mut children = all_pages(async |last: Option<&Child>| {
         let (filter, after) = (CaseFilter::default(), last.map(|child| child.case.id));
         let cases = cases_after(conn, council, &scope, &filter, after, PAGE).await?;
         children_load(conn, council, cases).await
@@ -100,6 +100,7 @@ async fn read(
     // What a merged duplicate has kept repeats a record of the remaining case.
     let merged = children.iter().flat_map(|child| duplicates(&child.case));
     let merged: Vec<_> = merged.map(|duplicate| duplicate.id).collect();
+    children.retain(|it| !it.is_stated_carer());
     let mut bookings = report_booking_list(conn, council, period).await?;
     bookings.retain(|booking| !merged.contains(&booking.case_id));
     let mut actions = report_action_list(conn, council, period).await?;

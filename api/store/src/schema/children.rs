@@ -31,6 +31,7 @@ diesel::table! {
         people_left_out -> Nullable<Text>,
         upgraded_at -> Nullable<Stamp>,
         restrictions -> JsonDoc,
+        kind -> Nullable<Text>,
     }
 }
 

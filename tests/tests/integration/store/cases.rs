@@ -41,6 +41,7 @@ pub fn case(reference: &str, family_name: &str) -> Case {
         updated_at: moment(),
         restricted: false,
         restrictions: Vec::new(),
+        kind: None,
     }
 }
 

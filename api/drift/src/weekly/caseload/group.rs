@@ -17,7 +17,7 @@ use crate::weekly::lists::{Compared, Lists};
 #[derive(Clone, Default)]
 pub(crate) struct Place {
     pub(super) summary: CaseSummary,
-    /// `None` for a merged duplicate, and for a case that was removed in the meantime.
+    /// `None` for a merged duplicate, for a carer, and for a case that was removed in the meantime.
     pub(super) entry: Arc<OnceLock<Option<Arc<Entry>>>>,
     pub(crate) compared: Arc<OnceLock<Arc<Compared>>>,
 }

@@ -154,7 +154,9 @@ impl<'a> Selection<'a> {
                 cases.retain(|case| merged_into(case).is_none());
                 children_load(conn, &caller.council, cases).await
             });
-            let entries = entries(context, read.await?, window, Whom::Listed, self.carried).await?;
+            let mut children = read.await?;
+            children.retain(|it| !it.is_stated_carer());
+            let entries = entries(context, children, window, Whom::Listed, self.carried).await?;
             Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
         };
         self.fill(places, |place| &place.entry, assess).await?;

@@ -77,6 +77,11 @@ impl<'a> Cases<'a> {
             && self.rules.iter().all(|rule| rule.rule.coded().is_none())
     }
 
+    /// No invented child is a carer, so such a clause gets random facts, and no named lives.
+    pub fn is_about_carers(&self) -> bool {
+        self.reads.contains(fact::CARER_CASE_OPENED_ON)
+    }
+
     /// What is counted.
     pub fn noun(&self) -> &'static str {
         match self.clause.capability() {
@@ -85,6 +90,7 @@ impl<'a> Cases<'a> {
             Some(Capability::Decision | Capability::UrgentDecision | Capability::FollowUp) => {
                 "decisions"
             }
+            _ if self.is_about_carers() => "carers",
             _ => "children",
         }
     }

@@ -72,7 +72,7 @@ impl<'a> Trial<'a> {
             results.extend(cases.round(Mode::Rare)?);
         }
         match fault(&cases, &results) {
-            None if cases.is_about_children => {
+            None if cases.is_about_children && !cases.is_about_carers() => {
                 let unentered = cases.round(Mode::WithoutEntries)?;
                 Ok(mostly_unknown(&cases, &unentered))
             }

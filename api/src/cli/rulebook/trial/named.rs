@@ -111,7 +111,7 @@ pub(super) fn row(cases: &Cases<'_>) -> Result<Option<Row>, Failure> {
         let names = cases.reads.iter().filter(|it| !is_technical(it) && met.contains(it) == is_met);
         names.filter_map(|name| Step::giving(policy, name)).collect()
     });
-    if !cases.is_about_children || !cases.is_short || steps.is_empty() {
+    if !cases.is_about_children || cases.is_about_carers() || !cases.is_short || steps.is_empty() {
         return Ok(None);
     }
     let named = values.named(Some("options"));

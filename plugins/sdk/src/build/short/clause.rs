@@ -1,5 +1,6 @@
 //! A clause with its text, its rule and its examples.
 
+mod carer;
 mod coded;
 mod ends;
 mod findings;
@@ -131,6 +132,8 @@ pub(super) enum Subject {
     Booking,
     /// Each decision, with the facts of its booking. A recommendation is not a decision.
     Decision,
+    /// Each [carer's case](rulebook.md#clauses-about-carers), every day.
+    Carer,
 }
 
 /// What happens if a requirement does not hold.
@@ -190,10 +193,16 @@ impl Expansion<'_> {
         if !self.is_in_force(clause.effective_from, clause.effective_to, &node.at) {
             return;
         }
+        let is_carer = clause.about == Subject::Carer;
+        if is_carer {
+            self.define_carer(node);
+        }
+        // The rule of a carer's deadline creates its task.
+        let task = clause.task.as_ref().filter(|_| !is_carer || clause.due.is_none());
         let rules = [
             clause.due.as_ref().and_then(|due| self.due_rule(&clause, due, node)),
             clause.requires.as_ref().map(|requires| self.requirement(&clause, requires, node)),
-            clause.task.as_ref().and_then(|task| self.task(&clause, task, node)),
+            task.and_then(|task| self.task(&clause, task, node)),
             self.long_term_home(&clause, node),
             clause.coded.as_ref().and_then(|coded| self.coded(&clause, coded, node)),
         ];
@@ -202,7 +211,7 @@ impl Expansion<'_> {
         let (kind, topic) = match (is_rule, clause.about) {
             (false, _) if clause.held_in.is_empty() => (ClauseKind::Text, "guidance"),
             (false, _) => (ClauseKind::Data, "record"),
-            (true, Subject::Child) => {
+            (true, Subject::Child | Subject::Carer) => {
                 (ClauseKind::Rule, clause.coded.as_ref().map_or("checkpoint", Coded::topic))
             }
             (true, Subject::Booking) => (ClauseKind::Rule, "booking"),
@@ -261,6 +270,9 @@ impl ShortClause {
         if !has_rule && let Some(key) = OF_A_RULE.into_iter().find(|key| node.get(key).is_some()) {
             return Some((key, format!("{key} has no effect without due, requires or task.")));
         }
+        if let Some((key, text)) = self.contradiction_about_carer() {
+            return Some((key, text.to_owned()));
+        }
         let is_child = self.about == Subject::Child;
         let has_long_rules = !self.rules.is_empty();
         let (key, text) = if self.when.is_some() && self.when == self.until {
@@ -310,8 +322,9 @@ impl ShortClause {
     /// A rule of this clause that applies if all of `when` hold.
     fn rule(&self, mut when: Vec<Value>) -> Value {
         let panel = self.panel.as_ref().map(|panel| json!({ "fact": "panel", "is": panel }));
-        when.extend(panel.clone());
-        json!({ "clauses": [self.id], "concerns": panel, "when": all_of(when), "responsible": self.responsible })
+        let concerns = panel.or_else(|| self.carer_test());
+        when.extend(concerns.clone());
+        json!({ "clauses": [self.id], "concerns": concerns, "when": all_of(when), "responsible": self.responsible })
     }
 }
 

@@ -1,6 +1,7 @@
 //! The examples under a clause.
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact;
 use permanence_core::{Certainty, ClauseId, Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -61,6 +62,9 @@ impl Expansion<'_> {
                 self.draft.report.error(&node.at, "this example expects nothing.");
             }
             facts.extend(panel.map(|panel| ("panel".to_owned(), panel.as_str().into())));
+            if entry.get("about").and_then(Node::word) == Some("carer") {
+                facts.entry(fact::CARER_CASE_OPENED_ON).or_insert(as_of.to_string().into());
+            }
             let Expect { status, due_on, flagged, certainty, missing, findings, mut results } =
                 expect;
             results.extend(status.map(|it| ("status".to_owned(), it.as_str().into())));

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::FactName;
+use permanence_core::contract::code::is_request_about_carers;
 use permanence_core::contract::{Origin, fact};
 use permanence_core::facts::closest_word;
 use permanence_core::statute;
@@ -54,8 +55,21 @@ impl Expansion<'_> {
         }
         self.warn_of_unsupplied(clause);
         self.ask_for_per(clause);
+        self.warn_of_carer(clause);
         if let Some(clock) = clause.get("due").or(clause.get("task")) {
             self.warn_of_clock(clause, clock);
+        }
+    }
+
+    /// A child's deadline that only a carer's hearing can meet.
+    fn warn_of_carer(&mut self, clause: &Node) {
+        let known = Vocabulary::shared().with_lists(&self.draft.rulebook.codes);
+        let hearings = clause.get("due").map(Node::all).unwrap_or_default();
+        let named = hearings.into_iter().filter_map(|it| it.get("for")).flat_map(Node::all);
+        let types: Vec<&str> = named.filter_map(Node::word).collect();
+        if !types.is_empty() && types.iter().all(|it| is_request_about_carers(&known, it)) {
+            let text = "this type of request is about a carer, but the clause is about a child. Write about: carer.";
+            self.draft.report.warn(&clause.get("due").unwrap_or(clause).at, text);
         }
     }
 

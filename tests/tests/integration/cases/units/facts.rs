@@ -42,6 +42,7 @@ fn case() -> Case {
         updated_at: DateTime::<Utc>::default(),
         restricted: false,
         restrictions: Vec::new(),
+        kind: None,
     }
 }
 

@@ -22,10 +22,11 @@ impl Expansion<'_> {
     ) -> Option<Value> {
         let source = node.get("due").unwrap_or(node);
         let mut deadline = self.deadline(due, source)?;
-        let flag = clause.flag.clone().unwrap_or(deadline.met.flag);
+        let flag = clause.flag.as_ref().unwrap_or(&deadline.met.flag).clone();
         let ends = self.ends(clause);
         let more = json!({ "flag": flag, "ends_when": (!ends.is_empty()).then(|| json!({ "any": ends })) });
         extend(&mut deadline.parameters, more);
+        let creates = self.task_of_carer(clause, &mut deadline, source);
         let mut rule =
             self.finding_rule(clause, Some(flag), clause.when.iter().map(|it| json!(it)).collect());
         let more = json!({
@@ -37,6 +38,9 @@ impl Expansion<'_> {
             "rule": { "due_date": deadline.parameters },
         });
         extend(&mut rule, more);
+        if let Some(creates) = creates {
+            extend(&mut rule, json!({ "creates": creates, "next_step": clause.next_step }));
+        }
         Some(rule)
     }
 

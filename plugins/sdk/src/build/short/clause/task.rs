@@ -15,13 +15,19 @@ use crate::build::yaml::Node;
 #[serde(deny_unknown_fields)]
 pub(super) struct Task {
     /// A code for what is to be done, such as `write_to_parents`. It may be new.
-    r#do: Code,
+    pub r#do: Code,
     /// It is due this long after `of`.
     within: Option<Offset>,
     /// It is due this long before `of`.
     before: Option<Offset>,
-    /// The date to count from. For a child it starts the task. Default: the first day of the span under `per`, or the day of the sitting or the decision.
+    /// The date to count from. For a child or a carer it starts the task. Default: the first day of the span under `per`, or the day of the sitting or the decision.
     pub of: Option<FactName>,
+}
+
+impl Task {
+    pub(super) const fn has_clock(&self) -> bool {
+        self.within.is_some() || self.before.is_some() || self.of.is_some()
+    }
 }
 
 impl Expansion<'_> {
@@ -37,6 +43,9 @@ impl Expansion<'_> {
             (Some(of), _) => Ok(of.as_str()),
             (None, Subject::Booking) => Ok("panel_date"),
             (None, Subject::Decision) => Ok("decided_on"),
+            (None, Subject::Carer) => {
+                Err("a task for a carer needs of: the date that starts it. Or give the clause due.")
+            }
             (None, Subject::Child) => {
                 Err("a task for a child needs of: the date that starts it. Or give the clause per.")
             }
@@ -45,7 +54,7 @@ impl Expansion<'_> {
         self.new_codes.push(("actions", task.r#do.clone()));
         let mut when = self.conditions(clause);
         let creates = match clause.about {
-            Subject::Child => json!({ "kind": "action", "occasion": of }),
+            Subject::Child | Subject::Carer => json!({ "kind": "action", "occasion": of }),
             _ => json!({ "kind": "action" }),
         };
         when.push(match clause.about {

@@ -1,0 +1,2 @@
+-- Whose case it is: child or carer. It is null if no one has said.
+ALTER TABLE cases ADD COLUMN kind TEXT;
