@@ -1,5 +1,6 @@
 //! Imports of returns and lists: upload, queue, processing, report and undo; and the sync of whole histories.
 
+mod carers;
 pub mod conflicts;
 pub(crate) mod content;
 mod edits;

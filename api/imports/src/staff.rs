@@ -12,17 +12,19 @@ use permanence_service::Services;
 use permanence_store::ids::PersonId;
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 
+use crate::carers::Carers;
 use crate::tables::staff::REGISTER;
 
 pub(crate) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
 
-/// The people whom a source can name. Carers are not among them.
+/// The people whom a source can name. Only `carers` has the carers.
 #[derive(Debug, Default)]
 pub(crate) struct Staff {
     today: NaiveDate,
     people: HashMap<PersonId, Person>,
     /// Everyone who has had an id, an email address or a name.
     named: HashMap<String, Vec<PersonId>>,
+    pub(crate) carers: Carers,
 }
 
 fn ids(person: &Person) -> impl Iterator<Item = &String> {
@@ -39,9 +41,10 @@ impl Staff {
         services: &Services,
         council: &CouncilCode,
     ) -> Result<Self, StoreError> {
-        let mut staff =
-            Self { today: services.today(), people: HashMap::new(), named: HashMap::new() };
-        everyone(services, council).await?.into_iter().for_each(|person| staff.put(person));
+        let mut all = of_kinds(services, council, Vec::new()).await?;
+        let carers = Carers::of(all.extract_if(.., |it| it.kind == PersonKind::Carer).collect());
+        let mut staff = Self { today: services.today(), carers, ..Self::default() };
+        all.into_iter().for_each(|person| staff.put(person));
         Ok(staff)
     }
 
@@ -148,8 +151,16 @@ pub(crate) async fn everyone(
     services: &Services,
     council: &CouncilCode,
 ) -> Result<Vec<Person>, StoreError> {
+    of_kinds(services, council, vec![PersonKind::Staff, PersonKind::Other]).await
+}
+
+/// The people of these kinds; all if there are none.
+async fn of_kinds(
+    services: &Services,
+    council: &CouncilCode,
+    kind: Vec<PersonKind>,
+) -> Result<Vec<Person>, StoreError> {
     let council = council.clone();
-    let kind = vec![PersonKind::Staff, PersonKind::Other];
     let filter = PersonFilter { kind, ..PersonFilter::default() };
     let read =
         async move |conn: &mut Conn| person_list(conn, &council, &filter, None, ALL_ROWS).await;

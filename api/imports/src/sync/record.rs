@@ -15,6 +15,7 @@ use permanence_returns::report::{Action, Rule, Severity};
 use permanence_service::case_people::SEPARATOR;
 use permanence_store::ids::CaseId;
 
+use crate::carers::CARERS;
 use crate::record::ImportIssue;
 use crate::report::Line;
 use crate::staff::Staff;
@@ -117,7 +118,7 @@ pub(crate) struct SentChild {
     pub(crate) unread: Vec<SyncIssue>,
     /// The values that no rule can use. Unlike an error, they leave nothing unknown that the weekly list needs from the sync.
     pub(crate) warnings: Vec<SyncIssue>,
-    /// The members that name a person who is not among the staff.
+    /// The members that name a person who has no record.
     pub(crate) unknown_people: Vec<&'static str>,
     /// Whether the council has any staff on record.
     pub(crate) has_staff: bool,
@@ -130,12 +131,18 @@ pub(crate) struct SentChild {
 }
 
 impl SentChild {
-    /// Replaces any id of a member of staff with their user id.
+    /// Replaces any id of a member of staff with their user id, and that of a carer with their reference.
     pub(super) fn name_users(&mut self, staff: &Staff, system: &str) {
         self.has_staff = !staff.is_empty();
         let worker = self.social_worker.iter_mut().map(|it| ("socialWorker", it));
         let people = self.people.iter_mut().map(|(name, text)| (*name, text));
-        for (member, text) in worker.chain(people).filter(|(name, _)| *name != "carers") {
+        for (member, text) in worker.chain(people) {
+            if member == CARERS {
+                let (carers, has_unknown) = staff.carers.read(Some(system), text);
+                self.unknown_people.extend(has_unknown.then_some(member));
+                *text = carers;
+                continue;
+            }
             let ids: Vec<_> =
                 text.split(SEPARATOR).map(|id| staff.user_id(system, id).ok_or(id)).collect();
             self.unknown_people.extend(ids.iter().any(Result::is_err).then_some(member));

@@ -135,7 +135,7 @@ pub struct CaseSync {
     #[rule(len(0, 200))]
     #[schema(example = json!(null))]
     pub supervising_social_worker: Option<String>,
-    /// Names of the carers, separated by semicolons.
+    /// The carers, separated by semicolons. Each is a name, or an id of a person of the kind `carer`.
     #[rule(len(0, 1000))]
     #[schema(example = json!(null))]
     pub carers: Option<String>,

@@ -10,6 +10,7 @@ use permanence_service::case_people::{COLUMNS, SEPARATOR, set_text, text_of, tid
 use super::Run;
 use super::allocations::synced;
 use super::row::Row;
+use crate::carers::CARERS;
 use crate::edits::is_kept;
 
 /// Follows the rows of the current allocation, each with its first day, the latest first.
@@ -38,20 +39,29 @@ pub(super) fn follow(
             row.keep_correction(column);
         } else if stored != new {
             // A worker's allocation can be older than the placement, so its day says nothing about the carers.
-            let from = from.filter(|_| column != "carers");
+            let from = from.filter(|_| column != CARERS);
             set_text(case, role, new.as_deref(), from.unwrap_or(run.today), was_sent);
+        }
+        if column == CARERS {
+            run.staff.carers.link(case);
         }
     }
 }
 
-/// The people in a cell, staff by their user ids; `None` if it cannot be used.
+/// The people in a cell, staff by their user ids and carers by their references; `None` if it cannot be used.
 fn named(run: &Run, row: &mut Row, column: &str) -> Option<Option<String>> {
     if row.says_none(column) {
         return Some(None);
     }
     let text = tidy(&row.optional_text(column)?)?;
-    if column == "carers" {
-        return Some(Some(text));
+    if column == CARERS {
+        let (carers, has_unknown) = run.staff.carers.read(None, &text);
+        if has_unknown {
+            let message =
+                "No carer has this id. Write the name, or create the carer's person record first.";
+            row.warn(column, "person_unknown", message);
+        }
+        return (!has_unknown).then_some(Some(carers));
     }
     let is_limited = run.sender.as_ref().is_some_and(|sender| !sender.changes_cases);
     let user_id = |text: &str| {

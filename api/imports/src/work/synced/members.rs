@@ -70,6 +70,7 @@ impl Syncing<'_, '_> {
                 case_people::set_text(&mut case, role, text.as_deref(), today, !last.is_empty());
             }
         }
+        self.update.context.staff.carers.link(&mut case);
         self.update.case = case;
         sent
     }

@@ -38,6 +38,7 @@ use super::changes::{Changes, Context, Update};
 use super::children::READING;
 use super::matching::Matched;
 use super::standing::{self, is_in_care};
+use crate::carers::CARERS;
 use crate::report::{Line, of_doubt};
 use crate::sync::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 
@@ -208,11 +209,10 @@ fn warnings(given: &SentChild, last: &Values, has_double: bool) -> Vec<SyncIssue
             || last.get(**member).and_then(Option::as_ref) != named.or(given.social_worker.as_ref())
     };
     let unknown = "No person with a user id has this id. It was stored as it is; only a token with this subject shows the case.";
-    let people = given
-        .unknown_people
-        .iter()
-        .filter(is_new)
-        .map(|it| SyncIssue::warning("person_unknown", it, unknown));
+    let of_carer = "No carer has this id, so it was stored as a name. Create the carer's person record, and send the child again.";
+    let people = given.unknown_people.iter().filter(is_new).map(|it| {
+        SyncIssue::warning("person_unknown", it, if *it == CARERS { of_carer } else { unknown })
+    });
     let double = "Another case has these names and this date of birth. If it is the same child, merge the two cases.";
     people.chain(has_double.then(|| SyncIssue::warning("case_similar", "id", double))).collect()
 }

@@ -1,0 +1,67 @@
+//! Finds the carer whom a table or a sync names by an id. Any other text is the name of a carer who has no record.
+
+use std::collections::HashMap;
+
+use itertools::Itertools as _;
+use permanence_cases::record::Case;
+use permanence_cases::users::name_key;
+use permanence_panel::people::record::Person;
+use permanence_service::case_people::{self, SEPARATOR};
+
+/// The column of a table and the member of a sync.
+pub(crate) const CARERS: &str = "carers";
+
+/// The people of the kind `carer`, by each of their ids.
+#[derive(Debug, Default)]
+pub(crate) struct Carers(HashMap<String, Vec<Person>>);
+
+impl Carers {
+    pub(crate) fn of(people: Vec<Person>) -> Self {
+        let keyed = people.iter().flat_map(|person| {
+            let external = person.external_refs.iter().map(|it| &it.id);
+            let ids = person.reference.iter().chain(&person.email).chain(external);
+            ids.map(|id| name_key(id)).unique().map(move |key| (key, person.clone()))
+        });
+        Self(keyed.into_group_map())
+    }
+
+    /// Replaces each id with the carer's reference, or with their name if they have none. Also returns whether the text has
+    /// something that looks like an id and names no one.
+    pub(crate) fn read(&self, system: Option<&str>, text: &str) -> (String, bool) {
+        let (mut all, mut has_unknown) = (Vec::new(), false);
+        for sent in text.split(SEPARATOR) {
+            let found = self.find(system, sent);
+            let is_id = !sent.contains(' ') && sent.contains(|it: char| it.is_ascii_digit());
+            has_unknown |= is_id && found.is_none();
+            all.push(found.map_or(sent, |it| it.reference.as_deref().unwrap_or(&it.name)));
+        }
+        (all.join(SEPARATOR), has_unknown)
+    }
+
+    /// Links each carer whom a case names by a reference to their record. That record may have come after the child.
+    pub(crate) fn link(&self, case: &mut Case) {
+        let before = case_people::stored(&case.details);
+        let mut people = before.clone();
+        for one in people.iter_mut().filter(|it| it.person.is_none()) {
+            let found = one.name.as_deref().and_then(|name| self.find(None, name));
+            if found.is_some_and(|it| it.reference == one.name) {
+                one.person = one.name.take();
+            }
+        }
+        if people != before {
+            case_people::store(case, &people);
+        }
+    }
+
+    /// The one carer with this id. Their reference comes first, then the sender's own id for them.
+    fn find(&self, system: Option<&str>, id: &str) -> Option<&Person> {
+        let key = name_key(id);
+        let all = self.0.get(&key)?;
+        let is_own = |person: &&Person| {
+            let mut ids = person.external_refs.iter();
+            ids.any(|it| Some(it.system.as_str()) == system && name_key(&it.id) == key)
+        };
+        let exact = all.iter().find(|it| it.reference.as_deref() == Some(id));
+        exact.or(all.iter().find(is_own)).or(all.first().filter(|_| all.len() == 1))
+    }
+}
