@@ -203,8 +203,15 @@
 - clause: BRA-DECISION-02
   about: the chair may decide against what was proposed
   as_of: 2026-03-03
-  facts: {consensus: false, member_views: [{role: iro_manager, view: in favour, dissents: false}], chair: head_of_service, chair_decision: rejected, outcome: approved}
+  facts: {consensus: false, member_views: [{role: iro_manager, view: in favour, dissents: false}], chair: head_of_service, chair_decision: rejected, outcome: rejected}
   results: {accepted: true, decided_by: panel_chair, outcome: rejected}
+
+- clause: BRA-DECISION-02
+  about: the outcome cannot be the one that the chair decided against
+  as_of: 2026-03-03
+  facts: {consensus: false, member_views: [{role: iro_manager, view: too early, dissents: true}], chair: head_of_service, chair_decision: rejected, outcome: approved}
+  results: {accepted: false, error: chair_decision_differs}
+  findings: [chair_decision_differs]
 
 - clause: BRA-QUORUM-03
   about: panel support with a role that has a seat

@@ -47,6 +47,8 @@ steps:
   refused: { BRA-DECISION-02: { code: chair_decision_required, pointer: /chairDecision } }
 - panel_chair recordDecision: { outcome: quality_assured, rationale: The plan is sound., consensus: not_reached, chairDecision: quality_assured }
   refused: { BRA-DECISION-02: { code: chair_decision_required, pointer: /memberViews } }
+- panel_chair recordDecision: { outcome: quality_assured, rationale: The plan is sound., memberViews: *dissent, chairDecision: returned_for_further_work }
+  refused: { BRA-DECISION-02: { code: chair_decision_differs, pointer: /outcome } }
 - panel_chair recordDecision: { outcome: quality_assured, rationale: The plan is sound., memberViews: *dissent, chairDecision: quality_assured }
   has: { kind: chair, consensus: not_reached }
   clears: [BRA-QUORUM-01, BRA-QUORUM-02, BRA-QUORUM-03, BRA-SUBSTITUTION-01, BRA-CHAIR-01, BRA-CHAIR-02, BRA-DECISION-01, BRA-DECISION-02]

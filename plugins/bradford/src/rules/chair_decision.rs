@@ -2,16 +2,18 @@
 //!
 //! If all members agree, the panel decided. If one member dissents, the views are recorded and the Head of Service, in the chair,
 //! approves, the chair decided. Without the views, the chair's decision or an eligible chair, the record is refused.
+//! So is an outcome that is not the chair's.
 
 use permanence_core::facts::FactValue;
 use permanence_core::{Effect, FactName};
-use permanence_plugin::answering::{give, labelled, raise};
+use permanence_plugin::answering::{finding, give, labelled, raise};
 use permanence_plugin::reading::{entries, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
 
 use crate::ask::{role, text_or_member, unknown, word, yes};
 
+const DIFFERS: &str = "chair_decision_differs";
 const CHAIRS: [&str; 3] = ["head_of_service", "through_care_service_manager", "panel_chair"];
 
 fn dissents(view: &FactValue) -> bool {
@@ -82,7 +84,9 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "chair", chair);
     give(&mut answer, "consensus", agreed);
     give(&mut answer, "error", Value::Null);
+    let differs = recorded.as_str().zip(chair_decided).is_some_and(|(one, other)| one != other);
     let (accepted, decided_by, outcome) = match agreed {
+        _ if differs => (Some(false), None, Value::Null),
         None => (None, None, recorded),
         Some(true) if recorded.is_null() => (Some(true), Some("panel"), chair_decided.into()),
         Some(true) => (Some(true), Some("panel"), recorded),
@@ -94,18 +98,23 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "accepted", accepted);
     give(&mut answer, "decided_by", decided_by);
     give(&mut answer, "outcome", outcome);
-    if accepted == Some(false) {
+    if differs {
+        give(&mut answer, "error", DIFFERS);
+        let message =
+            "The outcome must be the chair's decision, because the chair has the last word.";
+        raise(&mut answer, finding(context, rule, DIFFERS, Effect::Block, message));
+    } else if accepted == Some(false) {
         give(&mut answer, "error", "chair_decision_required");
         let refusal = labelled(context, rule, "chair_decision_required", Effect::Block);
         // The chair's decision is recorded, but nothing says who was in the chair.
         let chairless = ["chair", "present"].iter().all(|name| context.facts().is_absent(name));
-        if let Some(finding) = raise(&mut answer, refusal)
+        if let Some(raised) = raise(&mut answer, refusal)
             && heard
             && chair_decided.is_some()
             && chairless
             && let Ok(name) = FactName::new("chair")
         {
-            context.unsettled(finding, &[name]);
+            context.unsettled(raised, &[name]);
         }
     }
     answer
