@@ -1,6 +1,7 @@
 //! Cases and their records, over HTTP.
 
 mod access;
+mod carers;
 mod history;
 mod lifecycle;
 mod lists;

@@ -3,6 +3,7 @@
 mod afterwards;
 mod agenda;
 mod calendars;
+mod chair_decision;
 mod closed_cases;
 mod completions;
 mod contract;

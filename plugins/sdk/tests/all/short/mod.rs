@@ -1,5 +1,6 @@
 //! The short format: what it expands into, and how mistakes are reported.
 
+mod carers;
 mod expansion;
 mod limits;
 mod long_term;

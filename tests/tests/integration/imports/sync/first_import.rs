@@ -95,6 +95,26 @@ on_both_databases!(
         }
     }
 
+    async fn the_next_import_gives_the_day_after_an_undo(database: &TestDatabase) {
+        let trial = Server::on(database, "2025-12-01", &[]).await;
+        let row =
+            "TRIAL,2018-06-11,2025-11-03,C2,2025-11-03,U6,2025-11-03,2025-12-01,Return home,,";
+        let file = json!({ "name": "2025-12-01/list 8.csv", "content": list_8(&[row.to_owned()]) });
+        let first = trial.system().import_files([file]).await;
+        let staff = json!({ "name": "staff.csv", "content": "User ID,Name\nsw-1,Jo Hazel\n" });
+        Server::on(database, "2026-01-05", &[]).await.system().import_files([staff]).await;
+        Server::on(database, "2026-02-02", &[]).await.import(false).await;
+        Server::on(database, "2026-03-25", &[])
+            .await
+            .system()
+            .undo_import(&first, "A trial.")
+            .await;
+
+        let later = Server::on(database, "2026-04-01", &[]).await;
+        later.import(false).await;
+        assert_eq!(later.late().await, ["FEBRUARY", "MARCH"]);
+    }
+
     async fn only_the_undo_of_the_first_import_removes_the_day(database: &TestDatabase) {
         let trial = Server::on(database, "2026-01-26", &[]).await;
         trial.system().undo_import(&trial.import(false).await, "It was a trial.").await;

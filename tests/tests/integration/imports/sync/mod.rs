@@ -2,6 +2,7 @@
 
 mod absent;
 mod after_files;
+mod carers;
 mod changes_only;
 mod closures;
 mod confirmations;

@@ -124,6 +124,9 @@ async fn decision(database: &TestDatabase, sitting: &str, path: &str) {
         json!([{ "role": "iro_manager", "view": "Contact is not settled.", "dissents": true }]);
     let wrong = panel.change(Role::PanelChair, path, &decide, &body).await;
     refused(&wrong, "chair_decision_required", "BRA-DECISION-02");
+    body["chairDecision"] = "rejected".into();
+    let wrong = panel.change(Role::PanelChair, path, &decide, &body).await;
+    refused(&wrong, "chair_decision_differs", "BRA-DECISION-02");
     body["chairDecision"] = "approved".into();
     body["actions"] = json!([{ "action": "settle_contact", "description": "Settle contact.", "dueOn": "2026-04-30" }]);
     let made = panel.change(Role::PanelChair, path, &decide, &body).await.expect(201).json();
