@@ -72,7 +72,7 @@ const SOMERSET: Panel = Panel {
     urgently: Some(Maker {
         name: "Example director",
         post: "deputy_director_children_and_families",
-        label: "Deputy director children and families",
+        label: "Deputy Director for Children and Families",
         outcomes: ["ratified", "refused"],
     }),
     ..MATCH

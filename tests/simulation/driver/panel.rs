@@ -99,13 +99,16 @@ impl Driver {
         let shares = sibling.is_some_and(|it| {
             it.carers == request.carers && !it.is_about_next_carers && !request.is_about_next_carers
         });
-        json!({
+        let mut body = json!({
             "withBookingId": sibling.map(|it| &it.id),
             "caseId": self.records.cases[&child], "sittingId": request.sitting,
             "requestType": request.panel.request, "requestedBy": "social_worker",
             "about": with.map(|_| about), "carers": names.then_some(&request.carers),
-            "sameCarers": (shares && world.lives[&child].lives_with_sibling == Some(true)).then_some(true),
-        })
+        });
+        if shares && world.lives[&child].lives_with_sibling == Some(true) {
+            body["sameCarers"] = json!(true);
+        }
+        body
     }
 
     /// Those whom the server must know, or else those whom the worker names.

@@ -268,11 +268,10 @@ impl<'a> Reader<'a> {
         self.says(place, "outcome", page, &made.label());
         self.says(place, "day and maker", page, &made.sentence());
         self.says(place, "reasons", page, &made.reasons);
-        match made.carers.is_empty() {
-            true => self.omits(place, page, "Carers:"),
-            false => {
-                self.says(place, "carers", page, &format!("Carers: {}", made.carers.join(" and ")))
-            }
+        match &made.carers[..] {
+            [] => ["Carer:", "Carers:"].into_iter().for_each(|it| self.omits(place, page, it)),
+            [one] => self.says(place, "carers", page, &format!("Carer: {one}")),
+            both => self.says(place, "carers", page, &format!("Carers: {}", both.join(" and "))),
         }
     }
 
