@@ -25,7 +25,7 @@ async fn a_fostering_match_is_about_the_present_carers_by_default() {
         assert!(!lacks_carers(&view), "{view}");
         assert_eq!(office.read("/bookings").await["items"][0]["carers"], json!([ROBIN]));
         assert_eq!(office.agenda().await[0]["carers"], json!([ROBIN]));
-        says(&office.agenda_page().await, "Carers: Robin Heath");
+        says(&office.agenda_page().await, "Carer: Robin Heath");
     }
 }
 

@@ -211,7 +211,13 @@ async fn a_withdrawal_after_a_correction_undoes_what_followed_from_both_versions
     let open = office.clerk().tasks(&format!("caseId={}&kind=action&status=open", wren.case)).await;
     let mut open: Vec<&str> = open.iter().filter_map(|it| it["code"].as_str()).collect();
     open.sort_unstable();
-    assert_eq!(open, ["correct_minutes", "review_completed_actions", "tell_of_withdrawn_decision"]);
+    let expected = [
+        "correct_minutes",
+        "move_item_not_reached",
+        "review_completed_actions",
+        "tell_of_withdrawn_decision",
+    ];
+    assert_eq!(open, expected);
     says(&office.letter(&sent).await, "was withdrawn on 27 March 2026");
     assert_eq!(office.read(&minutes).await["entries"][0]["decision"]["withdrawnOn"], "2026-03-27");
     let earlier = office.timeline(&wren.case, "earlier_decision").await;

@@ -148,12 +148,13 @@ async fn the_matches_of_release_1_4_have_no_carers_and_keep_their_sent_letters()
     };
     let sent = printed("CH-101", "completed").await;
 
-    let template = json!({ "text": "Dear {{ letter.addressee or \"nobody\" }}" });
+    let template = json!({ "text": "Dear {{ letter.addressee }}." });
     clerk.put("/letter-templates/decision_letter", template).ok().await;
     let case = id(&head.find_case("CH-8001").await);
     let people = json!({ "people": [{ "role": "foster_carer", "name": NEXT[0] }] });
     head.patch(&format!("/cases/{case}"), people).ok().await;
-    says(&printed("CH-8001", "open").await, "Dear nobody");
+    // The attendance list says that this carer came for the item.
+    says(&printed("CH-8001", "open").await, "Dear Robin Heath.");
     says(&sent, "Decision about Wren Example Invented text for rationale.");
     assert_eq!(printed("CH-101", "completed").await, sent);
 

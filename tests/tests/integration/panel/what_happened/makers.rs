@@ -142,7 +142,7 @@ async fn the_hearing_says_why_a_match_that_the_panel_opposes_cannot_be_ratified(
     let hearing = office.head().get(&format!("{}/hearing", wren.path)).ok().await;
     let obstacles = hearing["obstacles"].as_array().expect("obstacles");
     assert_eq!(each(obstacles, "outcome"), json!(["ratified"]), "{hearing}");
-    says(&text(&obstacles[0]["message"]), "recommendation is not in favour of this match");
+    says(&text(&obstacles[0]["message"]), "only if the panel has recommended it");
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{Booked, MATCH, NEXT, Office, ROBIN, episode, mend_word, omits, page, says};
+use super::{Booked, MATCH, NEXT, Office, ROBIN, each, episode, mend_word, omits, page, says};
 use crate::on_both_databases;
 use crate::reports::redactions::{redact, stored};
 use crate::support::id;
@@ -126,7 +126,12 @@ async fn the_seal_hides_the_adopters_after_a_return_to_care() {
     office.worker().patch(&format!("{case}/care-events/{}", id(&first)), adopted).ok().await;
     office.on("11-02");
     office.record(&wren.case, episode("2026-11-02", "S")).await;
-    office.worker().patch(&case, json!({ "socialWorker": "second" })).ok().await;
+    let grant = |person: &str| {
+        let body = json!({ "person": person, "reason": "For the work on the case." });
+        office.head().post(&format!("{case}/access"), body)
+    };
+    grant("clerk").created().await;
+    office.clerk().patch(&case, json!({ "socialWorker": "second" })).ok().await;
 
     let second = office.user("second", Role::SocialWorker);
     let form = format!("/booking-form?requestType={ADOPTION}");
@@ -136,8 +141,7 @@ async fn the_seal_hides_the_adopters_after_a_return_to_care() {
         omits(&second.get(path).await.expect(200).text, "Fenwick");
     }
     second.get(&wren.path).await.expect(404);
-    let grant = json!({ "person": "second", "reason": "For the life story work." });
-    office.head().post(&format!("{case}/access"), grant).created().await;
+    grant("second").created().await;
     assert_eq!(second.get(&wren.path).ok().await["booking"]["carers"], json!(NEXT));
 }
 
@@ -168,21 +172,21 @@ async fn a_merge_and_its_undoing_keep_the_carers_with_the_booking() {
     let kept = office.worker().case("CH-2").set("team", "north").id().await;
     let (wren, _) = everywhere(&office).await;
     let carers = async |list: &str, case: &str| {
-        office.read(&format!("/{list}?caseId={case}")).await["items"][0]["carers"].take()
+        each(&office.clerk().all(&format!("/{list}?caseId={case}")).await, "carers")
     };
 
     let merge = json!({ "caseId": kept, "duplicateId": wren.case, "reason": "One child." });
     office.clerk().post("/case-merges", merge).success().await;
     for list in ["bookings", "decisions"] {
-        assert_eq!(carers(list, &kept).await, json!(NEXT));
+        assert_eq!(carers(list, &kept).await, json!([NEXT]));
     }
     says(&office.letter(&office.task(&kept, "letter_to_parents").await).await, "Kit Fenwick");
 
     let undo = format!("/cases/{}/merge-undo", wren.case);
     office.head().post(&undo, json!({ "reason": "They are twins." })).success().await;
     for list in ["bookings", "decisions"] {
-        assert_eq!(carers(list, &wren.case).await, json!(NEXT));
-        assert_eq!(carers(list, &kept).await, Value::Null);
+        assert_eq!(carers(list, &wren.case).await, json!([NEXT]));
+        assert_eq!(carers(list, &kept).await, json!([]));
     }
     office.verify().await;
 }

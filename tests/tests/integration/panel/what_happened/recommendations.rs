@@ -55,8 +55,8 @@ async fn a_recommendation_needs_the_papers_and_takes_all_that_a_decision_takes()
     refused(&early, "documents_required", "ANY-REPORT-01");
 
     submit_assessment(&office, &wren).await;
-    let hearing = office.chair().get(&format!("{}/hearing", wren.path)).ok().await;
-    let forms = hearing["forms"].as_array().expect("forms");
+    let view = office.chair().get(&wren.path).ok().await;
+    let forms = view["forms"].as_array().expect("forms");
     let form = forms.iter().find(|it| it["operation"] == "recordRecommendation").expect("a form");
     for field in ["actions", "timescale", "consensus", "reviewOn", "carers"] {
         assert!(form["schema"]["properties"][field].is_object(), "{field}: {form}");
@@ -176,7 +176,7 @@ on_both_databases!(
         assert_eq!(statuses().await, json!(["listed", "listed", "decided", "listed"]));
 
         office.chair().post(&path, &body).ok().await;
-        assert_eq!(statuses().await, json!(["adjourned", "adjourned", "decided", "listed"]));
+        assert_eq!(statuses().await, json!(["deferred", "deferred", "decided", "listed"]));
         assert_eq!(office.read(&ash.path).await["adjournments"][0]["reason"], body["reason"]);
         office.verify().await;
     }
