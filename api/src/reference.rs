@@ -119,12 +119,15 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Bookings",
-        about: "A child's place at a sitting, with the papers and the legal advice for it.",
+        about: "A child's place at a sitting.",
         operations: "getNextFreeSitting getBookingForm createBooking putExternalBooking listBookings getBooking
-            getExternalBooking submitPaperwork putExternalPaper getExternalPaper
-            uploadPaperFile downloadPaperFile withdrawPaper
-            recordLegalAdvice listLegalAdvice overridePaperworkRemoval setBookingCarers moveBooking deferBooking
-            adjournBooking withdrawBooking",
+            getExternalBooking setBookingCarers moveBooking deferBooking adjournBooking withdrawBooking",
+    },
+    Group {
+        name: "Papers",
+        about: "The papers and the legal advice for a booking.",
+        operations: "submitPaperwork putExternalPaper getExternalPaper uploadPaperFile downloadPaperFile withdrawPaper
+            overridePaperworkRemoval recordLegalAdvice listLegalAdvice",
     },
     Group {
         name: "Forms",

@@ -9,6 +9,7 @@ use permanence_service::access::is_in_scope;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::of_cases::distinct;
 use permanence_store::{CaseScope, Conn, StoreError};
+use serde::de::Error as _;
 
 use super::item::Item;
 use super::lists::decisions_of;
@@ -85,7 +86,8 @@ impl OfSitting {
             let (id, decision_id) = (booking.id, decisions.remove(&booking.id));
             // Checked here and not in the row, so that one damaged booking does not stop the due work of the council.
             if booking.details.is_damaged {
-                return Err(StoreError::Corrupt("a booking's details").in_row("bookings", id));
+                let fault = serde_json::Error::custom("a member of its details has another format");
+                return Err(StoreError::from(fault).in_row("bookings", id));
             }
             follow_target(conn, council, &mut booking).await?;
             let child = children.iter().find(|it| it.case.id == booking.case_id).cloned();

@@ -27,10 +27,7 @@ pub struct Wording {
 impl Wording {
     #[must_use]
     pub fn new(brief: &DecisionBrief, vocabulary: &Vocabulary) -> Self {
-        let outcome = match brief.kind {
-            DecisionKind::Urgent if brief.outcome == *RATIFIED => "Agreed".to_owned(),
-            _ => vocabulary.label(&brief.outcome),
-        };
+        let outcome = outcome_label(brief.kind, &brief.outcome, vocabulary);
         let (what, verb) = match brief.kind {
             DecisionKind::Recommendation => ("Recommendation", "Recommended"),
             DecisionKind::Urgent => ("Decision", "Decided outside panel"),
@@ -56,6 +53,13 @@ impl Wording {
         let mut wording = Self::in_council(context, &decision.brief(only_recommends));
         wording.summary.extend(ratification(decision).map(|it| format!(" {it}")));
         wording
+    }
+}
+
+pub(crate) fn outcome_label(kind: DecisionKind, outcome: &Code, vocabulary: &Vocabulary) -> String {
+    match kind {
+        DecisionKind::Urgent if *outcome == *RATIFIED => "Agreed".to_owned(),
+        _ => vocabulary.label(outcome),
     }
 }
 

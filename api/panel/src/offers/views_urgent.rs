@@ -13,8 +13,10 @@ use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::json;
 
-use super::schemas::{add_field, carers, fixed, require};
+use super::schemas::{add_field, carers, fixed, require, with};
 use crate::bookings::carers::Request;
+use crate::decisions::record::DecisionKind;
+use crate::decisions::wording::outcome_label;
 
 /// Those of a decision that is made today. `present` are the carers whom it names by default.
 pub(crate) fn outcomes(
@@ -37,7 +39,9 @@ pub(crate) fn outcomes(
     let mut all = outside_panel(policy, &question, &heads);
     // Only a panel can give the recommendation.
     all.retain(|it| !it.recommendation_first);
-    for AllowedOutcome { schema, .. } in &mut all {
+    for AllowedOutcome { code, label, schema, .. } in &mut all {
+        *label = outcome_label(DecisionKind::Urgent, code, policy.dictionary().vocabulary());
+        *schema = with(schema.take(), "title", label.as_str());
         add_field(schema, "caseId", fixed("Case", json!(child.case.id)), true);
         add_field(schema, "requestType", fixed("Request", json!(kind)), true);
         if Request::new(policy, kind, None).is_about_carers() {

@@ -91,7 +91,7 @@ const LISTS: &[List] = &[
             placement_order_without_plan placement_unknown
             plan_day_unknown plan_outside_care plan_past_its_date post_not_held postponed_request_overdue record_after_end_of_care
             reopened_without_care repeated_moves review_after_end_of_care review_outside_care reviews_within_a_week
-            same_carers_unknown short_break_under_order signature_not_counted time_in_care transfer_not_due
+            carers_not_named same_carers_unknown short_break_under_order signature_not_counted time_in_care transfer_not_due
             unknown_document unknown_outcome unlisted_placement_under_16 young_child_under_section_20",
     },
     List {
@@ -101,6 +101,7 @@ const LISTS: &[List] = &[
             after_dissent all allocations annex_a annex_a_list_1 annex_a_list_10 annex_a_list_11 annex_a_list_2
             annex_a_list_3 annex_a_list_4 annex_a_list_5 annex_a_list_6 annex_a_list_7 annex_a_list_8 annex_a_list_9
             api appears approved asked_again assessment asylum_status at_least attendance awaited
+            awaiting_decision awaiting_panel awaiting_ratification earlier_decision
             awaiting_list awaiting_signatures awaits_ratification becomes_overdue beyond_end birth block body booking
             booking_moved calendar_feed cancelled cannot_be_known care_event carer case case_closed case_fact
             case_reopened case_system certain certificate chair changed changed_code changes checkpoints child
