@@ -99,9 +99,12 @@ async fn records(database: &TestDatabase) -> Vec<&'static str> {
 
 on_both_databases!(
     async fn a_repeated_creation_creates_one_record(database: &TestDatabase) {
-        let rulebook = include_str!("../../../data/policies/brings-back.json");
-        let councils = tokio::task::spawn_blocking(|| {
-            let library = c_plugin_with(&[], rulebook);
+        let mut rulebook: Value =
+            serde_json::from_str(include_str!("../../../data/policies/brings-back.json"))
+                .expect("JSON");
+        rulebook["editions"][0]["panels"][0]["recommends"] = json!({ "to": ["head_of_service"] });
+        let councils = tokio::task::spawn_blocking(move || {
+            let library = c_plugin_with(&[], &rulebook.to_string());
             std::iter::once(council(&settings(&[&library]))).collect::<Councils>()
         });
         let councils = councils.await.expect("the plugin loads");

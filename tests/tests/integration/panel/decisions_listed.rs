@@ -100,7 +100,7 @@ on_both_databases!(
         }
     }
 
-    async fn a_table_of_decisions_ends_with_the_request_and_the_reasons(database: &TestDatabase) {
+    async fn a_table_of_decisions_has_new_columns_after_the_earlier_ones(database: &TestDatabase) {
         let day = anytown(database, TODAY).await;
         let (outside, item) = waiting(&day).await;
         let of_panel = ratify(&day, &outside, &item, "ratified").await.expect(201).json();
@@ -113,9 +113,11 @@ on_both_databases!(
         let table = table.await.expect(200).text;
         let lines: Vec<&str> = table.lines().collect();
         assert_eq!(lines.len(), 4, "{table}");
-        assert!(lines[0].ends_with(",createdAt,child,requestType,rationale"), "{table}");
-        assert!(lines[2].ends_with(",placement_move,The panel heard it."), "{table}");
-        assert!(lines[3].ends_with(",placement_move,'=1+1"), "{table}");
+        let last = ",createdAt,child,requestType,rationale,carers,standing,decidedByName,outcomeLabel,summary";
+        assert!(lines[0].ends_with(last), "{table}");
+        let last = ",placement_move,The panel heard it.,,decided,,Ratified,Decision: Ratified. Decided on 2 March 2026 by the panel.";
+        assert!(lines[2].ends_with(last), "{table}");
+        assert!(lines[3].contains(",placement_move,'=1+1,,awaiting_ratification,"), "{table}");
         let overview = day.get(Role::HeadOfService, &format!("/cases/{case}/overview")).ok().await;
         let latest = &overview["decisions"][0];
         assert_eq!(

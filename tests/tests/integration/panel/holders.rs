@@ -30,10 +30,6 @@ fn under_the_deputy() -> Value {
     json!({ "present": roles.map(member) })
 }
 
-fn recommends(booking: &Value) -> bool {
-    booking["operations"].as_array().unwrap().contains(&json!("recordRecommendation"))
-}
-
 #[tokio::test]
 async fn the_administrator_has_the_task_of_a_manager_whose_team_is_not_recorded() {
     let day = Day::at(&TestDatabase::sqlite(), "bradford", "2026-03-02T09:30:00Z").await;
@@ -53,28 +49,13 @@ async fn the_administrator_has_the_task_of_a_manager_whose_team_is_not_recorded(
 }
 
 #[tokio::test]
-async fn a_list_offers_a_recommendation_only_with_a_quorum() {
-    let (day, sitting, booking) = on_the_day(&TestDatabase::sqlite()).await;
-    let clerk = day.by(Role::PanelAdministrator);
-    let offers = async || {
-        let one = clerk.get(&format!("/bookings/{booking}")).ok().await;
-        let agenda = clerk.get(&format!("/sittings/{sitting}/agenda")).ok().await;
-        let listed = clerk.get("/bookings").items().await;
-        [&one["booking"], &listed[0], &agenda["entries"][0]].map(recommends)
-    };
-    assert_eq!(offers().await, [false; 3]);
-    attend(&day, &sitting, &under_the_deputy()).await;
-    assert_eq!(offers().await, [true; 3]);
-}
-
-#[tokio::test]
 async fn a_booking_on_the_day_of_its_sitting_offers_what_it_does_when_it_is_read() {
     let (day, sitting, _) = on_the_day(&TestDatabase::sqlite()).await;
     attend(&day, &sitting, &under_the_deputy()).await;
     let (clerk, late) = (day.by(Role::PanelAdministrator), case(&day, "CH-2").await);
     let created = clerk.booking(&late, &sitting, MATCH).create().await;
     let read = clerk.get(&format!("/bookings/{}", id(&created))).ok().await;
-    assert!(recommends(&created));
+    assert!(created["operations"].as_array().unwrap().contains(&json!("recordDecision")));
     assert_eq!(created["operations"], read["booking"]["operations"]);
 }
 

@@ -235,36 +235,6 @@ on_both_databases!(
         attend(&day, &sitting, &json!({ "chair": "head_of_service", "present": there })).await;
         let me = json!({ "reference": "test-panel_administrator", "name": "Ellis Marlow", "kind": "staff" });
         day.post(Role::PanelAdministrator, "/people", &me).await.expect(201);
-        let item = format!("/bookings/{}", items[0]);
-
-        let advice = json!({ "outcome": "approved", "rationale": "The panel recommends it." });
-        let recommend = format!("{item}/recommendation");
-        let wrong = day.change(Role::PanelAdministrator, &item, &recommend, &advice).await;
-        assert_eq!(
-            wrong.faults(),
-            [("/onBehalfOf".to_owned(), "required".to_owned())],
-            "{}",
-            wrong.text
-        );
-        let mut named = advice.clone();
-        named["onBehalfOf"] = "Rowan Ashdown".into();
-        let advised = day
-            .change(Role::PanelAdministrator, &item, &recommend, &named)
-            .await
-            .expect(201)
-            .json();
-        assert_eq!(
-            (&advised["kind"], &advised["onBehalfOf"]),
-            (&json!("recommendation"), &json!("Rowan Ashdown"))
-        );
-        day.change(Role::PanelAdministrator, &item, &recommend, &named)
-            .await
-            .problem(409, "conflict");
-        let view = day.get(Role::PanelChair, &item).ok().await;
-        assert_eq!(
-            (&view["booking"]["status"], &view["booking"]["decisionId"]),
-            (&json!("listed"), &Value::Null)
-        );
 
         let wrong = decide(&day, Role::PanelAdministrator, &items[0], json!({})).await;
         assert_eq!(wrong.faults(), [("/onBehalfOf".to_owned(), "required".to_owned())]);
@@ -273,10 +243,7 @@ on_both_databases!(
         assert_eq!(wrong.faults(), [("/reviewOn".to_owned(), "out_of_order".to_owned())]);
         let more = json!({ "onBehalfOf": "Rowan Ashdown", "reviewOn": "2026-09-24" });
         let made = decide(&day, Role::PanelAdministrator, &items[0], more).await.expect(201).json();
-        assert_eq!(
-            (&made["recommendationId"], &made["onBehalfOf"]),
-            (&advised["id"], &json!("Rowan Ashdown"))
-        );
+        assert_eq!(made["onBehalfOf"], "Rowan Ashdown");
         assert_eq!(
             made["recordedBy"],
             json!({ "id": "test-panel_administrator", "role": "panel_administrator", "name": "Ellis Marlow" })
@@ -285,22 +252,6 @@ on_both_databases!(
             follow_ups(&made, "action").into_iter().find(|one| one["code"] == "review_decision");
         assert_eq!(review.expect("an action")["dueOn"], "2026-09-24");
         assert_eq!(made["operations"], json!([]), "an administrator cannot withdraw it: {made}");
-
-        let list = async |query: &str| {
-            let page = day.get(Role::PanelChair, &format!("/decisions{query}")).ok().await;
-            page["items"].as_array().expect("items").iter().map(id).collect::<Vec<_>>()
-        };
-        assert_eq!(list("").await, [id(&made)]);
-        assert_eq!(list("?kind=recommendation").await, [id(&advised)]);
-        let reason = json!({ "reason": "It was on the wrong case." });
-        let withdraw = async |one: &Value| {
-            let path = format!("/decisions/{}", id(one));
-            day.change(Role::PanelChair, &path, &format!("{path}/withdrawal"), &reason).await
-        };
-        withdraw(&advised).await.problem(409, "conflict");
-        withdraw(&made).await.expect(200);
-        withdraw(&advised).await.expect(200);
-        day.change(Role::PanelAdministrator, &item, &recommend, &named).await.expect(201);
     }
 
     async fn a_postponed_case_is_heard_again_with_its_papers(database: &TestDatabase) {

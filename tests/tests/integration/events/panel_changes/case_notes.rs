@@ -20,9 +20,7 @@ fn assert_says(note: &Value, effect: &str, words: &str) {
 }
 
 on_both_databases!(
-    async fn a_note_follows_a_recommendation_a_decision_and_its_correction(
-        database: &TestDatabase,
-    ) {
+    async fn a_note_follows_a_decision_and_its_corrections(database: &TestDatabase) {
         let council = Council::at(database, "bradford", NOW).await;
         let (case, sitting) =
             (council.case("CH-1").await, council.sitting("2026-03-24", "Room 2").await);
@@ -41,13 +39,6 @@ on_both_databases!(
             .put(ADMINISTRATOR, &format!("/sittings/{}/attendance", id(&sitting)), attendance)
             .success()
             .await;
-        let advised = json!({ "outcome": "approved", "rationale": "Wren is settled." });
-        let advised = council
-            .post(Role::PanelChair, &format!("{item}/recommendation"), advised)
-            .success()
-            .await;
-        assert_says(&note(&council, &advised).await, "recommended", "This is not a decision.");
-
         let decision = json!({ "outcome": "approved", "rationale": "It meets her needs.", "consensus": "reached",
             "conditions": ["Contact goes on."], "timescale": "2026-06-01", "facts": { "legalAdvice": "not_required" },
             "memberViews": [{ "role": "iro_manager", "view": "A member's words.", "dissents": false }],
@@ -59,12 +50,12 @@ on_both_databases!(
         let read = note(&council, &first).await;
         let title = "Decision: Approved (Permanent fostering match)";
         let text = format!(
-            "{title}\nDecided on 24 March 2026 by Permanence panel.\n\nReasons: It meets her needs.\n\
+            "{title}\nDecided on 24 March 2026 by the panel.\nHeard by Permanence panel.\n\nReasons: It meets her needs.\n\
                 Timescale: 1 June 2026\n\nConditions:\n- Contact goes on.\n\n\
                 Actions:\n- Carry out the decision within its timescale (Team manager, due 1 June 2026)\n\
                 - Tell the child (Social worker, due 1 April 2026): At home."
         );
-        let expected = json!({ "effect": "decided", "title": title, "text": text, "outcomeLabel": "Approved",
+        let expected = json!({ "effect": "decided", "title": title, "text": text, "carers": [], "outcomeLabel": "Approved",
             "requestType": "permanent_fostering_match", "requestTypeLabel": "Permanent fostering match",
             "panel": "permanence_panel", "panelLabel": "Permanence panel", "decidedByLabel": "Permanence panel",
             "caseExternalRefs": [{ "system": "lcs", "id": "case-CH-1" }],
@@ -78,33 +69,32 @@ on_both_databases!(
         );
 
         let council = Council::at(database, "bradford", "2026-03-31T09:00:00Z").await;
-        let correction = json!({ "reason": "The reasons were incomplete.", "decision": decision });
-        let second = council
-            .post(Role::PanelChair, &format!("/decisions/{}/correction", id(&first)), correction)
+        let correct = async |old: &Value, reason: &str, decision: &Value| {
+            let path = format!("/decisions/{}/correction", id(old));
+            let body = json!({ "reason": reason, "decision": decision });
+            council.post(Role::PanelChair, &path, body).success().await
+        };
+        let second = correct(&first, "The reasons were incomplete.", &decision).await;
+        let old = note(&council, &first).await;
+        assert_says(&old, "corrected", "Corrected on 31 March 2026: The reasons were incomplete.");
+        assert!(!old["actions"].to_string().contains("At home."), "{old}");
+        let words = "It corrects an earlier version, and the outcome is the same.";
+        assert_says(&note(&council, &second).await, "decided", words);
+
+        let mut refusal = decision.clone();
+        refusal["outcome"] = json!("rejected");
+        let third = correct(&second, "The wrong outcome.", &refusal).await;
+        let words = "Withdrawn and replaced on 31 March 2026: The wrong outcome.";
+        assert_says(&note(&council, &second).await, "corrected", words);
+        let words = "It replaces a decision that was withdrawn.";
+        assert_says(&note(&council, &third).await, "decided", words);
+
+        let path = format!("/decisions/{}/withdrawal", id(&third));
+        council
+            .post(Role::PanelChair, &path, json!({ "reason": "The wrong child." }))
             .success()
             .await;
-        let old = note(&council, &first).await;
-        assert_says(
-            &old,
-            "corrected",
-            "Withdrawn and replaced on 31 March 2026: The reasons were incomplete.",
-        );
-        assert!(!old["actions"].to_string().contains("At home."), "{old}");
-        assert_says(
-            &note(&council, &second).await,
-            "decided",
-            "It replaces a decision that was withdrawn.",
-        );
-        for (one, title) in
-            [(&second, "Withdrawn decision: "), (&advised, "Withdrawn recommendation: ")]
-        {
-            let path = format!("/decisions/{}/withdrawal", id(one));
-            council
-                .post(Role::PanelChair, &path, json!({ "reason": "The wrong child." }))
-                .success()
-                .await;
-            assert_says(&note(&council, one).await, "withdrawn", title);
-        }
+        assert_says(&note(&council, &third).await, "withdrawn", "Withdrawn decision: ");
     }
 
     async fn a_note_says_whether_an_urgent_decision_was_ratified(database: &TestDatabase) {
@@ -121,7 +111,7 @@ on_both_databases!(
             assert_says(
                 &read,
                 "awaits_ratification",
-                "Decided outside panel on 2 March 2026 by Deputy",
+                "Decided outside panel on 2 March 2026 by Hollis Invented, Deputy",
             );
             assert_eq!(
                 (&read["requestType"], &read["panel"]),

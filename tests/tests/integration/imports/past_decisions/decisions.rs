@@ -77,7 +77,7 @@ on_both_databases!(
         assert_eq!(
             office.get(Role::IntegrationClient, &path).ok().await["caseNote"]["text"],
             "Decision: Approved (Permanent fostering match)\n\
-             Decided on 1 June 2018 by Permanence panel.\n\nReasons: She is settled."
+             Decided on 1 June 2018 by the panel.\nHeard by Permanence panel.\n\nReasons: She is settled."
         );
     }
 

@@ -20,7 +20,6 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
     let seen = walk("derby", &users).await.seen;
     for name in [
         "recordDecision",
-        "recordRecommendation",
         "correctDecision",
         "overridePaperworkRemoval",
         "approveSittingMinutes",
@@ -37,7 +36,10 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
 
 #[tokio::test]
 async fn offers_are_right_where_another_post_decides() {
-    walk("dudley", &["chair", "head"]).await;
+    let seen = walk("dudley", &["chair", "head"]).await.seen;
+    assert!(
+        [true, false].iter().all(|it| seen.contains(&("recordRecommendation".to_owned(), *it)))
+    );
 }
 
 #[tokio::test]
@@ -164,13 +166,18 @@ async fn walk(council: &'static str, users: &[&'static str]) -> Presser {
             .await;
         assert_eq!(made["notOffered"], head.get(path).ok().await["notOffered"]);
     }
-    for booking in &bookings {
-        chair
-            .post(&format!("{booking}/recommendation"), &presser.bodies["recordRecommendation"][0])
-            .created()
-            .await;
+    if outcomes[0]["recommendationFirst"] == true {
+        for booking in &bookings {
+            chair
+                .post(
+                    &format!("{booking}/recommendation"),
+                    &presser.bodies["recordRecommendation"][0],
+                )
+                .created()
+                .await;
+        }
+        presser.press_all(&office, "recommended", &sitting).await;
     }
-    presser.press_all(&office, "recommended", &sitting).await;
     for booking in &bookings {
         let mut body = filled(&outcomes[0]["schema"], false);
         body["onBehalfOf"] = json!("Robin Invented");
@@ -289,6 +296,7 @@ fn bodies(
             "createBooking",
             json!({ "caseId": new_case, "sittingId": later, "requestType": MATCH, "requestedBy": "social_worker" }),
         ),
+        ("setBookingCarers", json!({ "carers": ["Kit Invented"] })),
         ("moveBooking", json!({ "sittingId": later, "reason": "The carers are away." })),
         ("submitPaperwork", json!({ "document": "care_plan" })),
         ("recordLegalAdvice", json!({ "kind": "advice_at_meeting" })),

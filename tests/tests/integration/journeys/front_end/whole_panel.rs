@@ -91,7 +91,7 @@ async fn booking_advice_attendance_and_recommendation_are_sent_from_their_forms(
             recommended += 1;
         }
     }
-    assert!(recommended >= 4, "{recommended}");
+    assert_eq!(recommended, 1, "only one council's first request is for another post to decide");
 }
 
 #[tokio::test]

@@ -123,7 +123,7 @@ on_both_databases!(
         office.clerk().attend(&office.sittings[0], &alone).await;
         let booking = office.chair().get(&format!("/bookings/{}", it.booking)).ok().await;
         assert!(booking["outcomes"].as_array().unwrap().iter().all(|it| it["postpones"] == true));
-        assert!(booking["notOffered"].to_string().contains("not quorate"));
+        assert!(booking["notOffered"].to_string().contains("The panel itself decides"));
 
         let urgent = json!({ "caseId": it.case, "requestType": office.request, "outcome": "resolved",
             "rationale": "Contact must resume.", "reason": "It cannot wait." });

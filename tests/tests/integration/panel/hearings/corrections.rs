@@ -62,27 +62,6 @@ on_both_databases!(
         codes.sort();
         assert_eq!(codes, ["other_action", "review_decision"]);
     }
-
-    async fn a_recommendation_is_corrected_like_a_decision(database: &TestDatabase) {
-        let panel = Panel::new(database).await;
-        panel.room(0, &[0, 1, 2], json!({})).await.expect(200);
-        let advice = json!({ "outcome": "agreed", "rationale": "A good mtach.", "onBehalfOf": "Harper Vale" });
-        let first =
-            id(&panel.clerk().post(&panel.path(0, "recommendation"), advice).created().await);
-        let mut decision = panel.hearing(0).await["correction"]["recorded"].take();
-        decision["rationale"] = json!("A good match.");
-        let (path, mut body) = (
-            format!("/decisions/{first}/correction"),
-            json!({ "reason": "A typing error.", "decision": decision }),
-        );
-        let right = body.clone();
-        body["decision"]["timescale"] = json!("By May.");
-        assert_eq!(panel.clerk().post(&path, body).await.faults()[0].0, "/decision/timescale");
-        let second = panel.clerk().post(&path, right).created().await;
-        assert_eq!([&second["kind"], &second["corrects"]], ["recommendation", &first]);
-        assert_eq!(panel.hearing(0).await["recommendationId"], second["id"]);
-        assert_eq!(panel.decide(0, json!({})).await["recommendationId"], second["id"]);
-    }
 );
 
 #[tokio::test]

@@ -7,6 +7,7 @@ mod letters;
 mod makers;
 mod privacy;
 mod recommendations;
+mod recommending;
 mod urgent;
 
 use std::collections::BTreeMap;

@@ -14,7 +14,7 @@ const REVIEW: &str = "connected_person_placement_review";
 const TERMS: &str = "Two children of up to twelve years.";
 
 /// Anytown's fostering panel, which only recommends.
-async fn fostering(database: &TestDatabase) -> Office {
+pub(super) async fn fostering(database: &TestDatabase) -> Office {
     let office = Office::with(database, "anytown", "fostering_panel").await;
     let term = json!({
         "panel": "fostering_panel", "role": "social_worker", "name": "Sam Sample", "personRef": "sam",
@@ -25,7 +25,7 @@ async fn fostering(database: &TestDatabase) -> Office {
 }
 
 /// Goes to the day of the sitting, with the quorum of the regulations.
-async fn sit(office: &Office) {
+pub(super) async fn sit(office: &Office) {
     office.sit().await;
     let member = |role: &str, user: Option<&str>| json!({ "role": role, "capacity": "member", "personRef": user });
     let mut present = vec![member("chair", Some("chair")), member("social_worker", Some("sam"))];

@@ -284,8 +284,7 @@ impl Child {
             Story::Recommended => {
                 let body =
                     json!({ "outcome": "approved", "rationale": "The panel recommends it." });
-                self.change(day, Role::PanelChair, "recommendation", &body).await.expect(201);
-                self.did("recordRecommendation");
+                self.change(day, Role::PanelChair, "recommendation", &body).await.expect(409);
                 self.decide(day, on, "rejected").await;
                 Some("rejected")
             }
