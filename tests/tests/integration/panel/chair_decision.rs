@@ -20,8 +20,7 @@ async fn another_outcome_or_a_sentence_is_refused_with_advice() {
     let (case, sitting) = (clerk.case("CH-1").id().await, clerk.sitting("2026-03-02").id().await);
     let booking = clerk.booking(&case, &sitting, "permanence_plan_tracking").id().await;
     let decide = |chair: &str| {
-        let body =
-            json!({ "outcome": "agreed", "rationale": "It is sound.", "chairDecision": chair });
+        let body = json!({ "outcome": "agreed", "rationale": "It is sound.", "chairDecision": chair, "onBehalfOf": "Harper Example" });
         clerk.post(&format!("/bookings/{booking}/decision"), body)
     };
 

@@ -79,7 +79,7 @@ on_both_databases!(
 
         let heard = Office::on(database, "2026-08-20").await;
         let clerk = heard.0.client("anytown", Role::PanelAdministrator).any_version();
-        let decision = json!({ "outcome": "agreed", "rationale": "The household copes well." });
+        let decision = json!({ "outcome": "agreed", "rationale": "They cope well.", "onBehalfOf": "Harper Example" });
         assert_eq!(heard.due("review_exemption").await, ["2026-08-10"]);
         clerk.post(&format!("/bookings/{booking}/decision"), decision).created().await;
         assert_eq!(heard.due("review_exemption").await, [""; 0]);

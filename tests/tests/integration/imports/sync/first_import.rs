@@ -104,11 +104,16 @@ on_both_databases!(
         let staff = json!({ "name": "staff.csv", "content": "User ID,Name\nsw-1,Jo Hazel\n" });
         Server::on(database, "2026-01-05", &[]).await.system().import_files([staff]).await;
         Server::on(database, "2026-02-02", &[]).await.import(false).await;
-        Server::on(database, "2026-03-25", &[])
-            .await
-            .system()
-            .undo_import(&first, "A trial.")
-            .await;
+
+        // An undo is accepted only if its check sees no later import, as when both arrive together.
+        database.run("UPDATE imports SET system = 'unseen'").await;
+        let rules = compiled("anytown", RULEBOOK);
+        let idle = TestApp::without_background_work(database.clone(), rules).await;
+        let undo = format!("/imports/{}/undo", text(&first["id"]));
+        let system = idle.client("anytown", Role::IntegrationClient);
+        let accepted = system.post(&undo, json!({ "reason": "A trial." })).await.expect(202);
+        database.run("UPDATE imports SET system = NULL").await;
+        Server::on(database, "2026-03-25", &[]).await.system().follow_undo(&accepted).await;
 
         let later = Server::on(database, "2026-04-01", &[]).await;
         later.import(false).await;
