@@ -157,3 +157,24 @@ async fn a_correction_for_one_sibling_leaves_the_other_and_their_joint_letter() 
     assert_eq!(office.clerk().tasks(&format!("code={QUESTION}&status=open")).await.len(), 1);
     office.verify().await;
 }
+
+#[tokio::test]
+async fn a_joint_letter_that_release_1_4_sent_prints_the_same_after_a_correction() {
+    let office = Office::open("derby").await;
+    let (wren, _) = office.siblings(MATCH).await;
+    office.sit().await;
+    office.decide(&wren, "approved", json!({ "forSiblings": true })).await;
+    let letter = office.task(&wren.case, "decision_letter").await;
+    office.send(&letter).ok().await;
+    let sent = office.letter(&letter).await;
+    // That release stored neither of these, and its recorded database has no such letter.
+    for table in ["bookings", "decisions", "follow_ups"] {
+        let details = "json_remove(details, '$.carers', '$.issuedFor')";
+        office.app.database().run(&format!("UPDATE {table} SET details = {details}")).await;
+    }
+    assert_eq!(office.letter(&letter).await, sent);
+
+    office.on("03-26");
+    office.correct(&wren, mend_word).await;
+    assert_eq!(office.letter(&letter).await, sent);
+}
