@@ -1,5 +1,6 @@
 //! Recommendations, decisions and their corrections. The ledger gets what was meant, if the server accepts it.
 
+use chrono::Days;
 use serde_json::{Value, json};
 
 use super::Driver;
@@ -83,7 +84,9 @@ impl Driver {
         let path = format!("/tasks?decisionId={id}&code=ratify_urgent_decision");
         let tasks = self.server.list(Clerk, &path).await?;
         let offered: Vec<&Value> = tasks.iter().map(|it| &it["offeredSitting"]["heldOn"]).collect();
-        let next = self.world.stored.sitting.filter(|on| *on > self.world.today);
+        // Other policies may take an item off the agenda if its papers are late.
+        let notice = Days::new(if self.server.council.code == "somerset" { 0 } else { 20 });
+        let next = self.world.stored.sitting.filter(|on| *on > self.world.today + notice);
         if next.is_some() && offered != [&json!(next)] {
             let detail = format!("{offered:?} in place of {next:?}");
             self.faults.push(Symptom::RecordsDisagree.of(child, "offeredSitting", detail));
@@ -115,6 +118,9 @@ impl Driver {
             _ => Head,
         };
         let before = Before::read(self, &old).await?;
+        let is_sent_unnamed = old.carers.is_empty() && !before.sent_letters(&old).is_empty();
+        new.was_sent_unnamed =
+            new.has_outcome_of(&old) && (old.was_sent_unnamed || is_sent_unnamed);
         let mut decision = body_of(&new);
         // The screens say which action continues which. Other clients only send it again.
         if slip == Slip::Action && !old.actions.is_empty() {
@@ -181,6 +187,7 @@ impl Driver {
             carers: Vec::new(),
             reasons: format!("It is right for {}.", child.marker()),
             actions: Vec::new(),
+            was_sent_unnamed: false,
             recorder: Chair,
             recorded_on: self.world.today,
             end: None,

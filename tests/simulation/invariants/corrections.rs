@@ -44,14 +44,16 @@ impl Before {
         same.max_by_key(|it| text(&it["createdAt"])).map(|it| it["id"].clone()).unwrap_or_default()
     }
 
+    pub fn sent_letters(&self, made: &Made) -> Vec<&Value> {
+        let own = self.tasks.iter().filter(|it| it["decisionId"] == made.id);
+        own.filter(|it| it["kind"] == "letter" && it["completedOn"].is_string()).collect()
+    }
+
     pub async fn compare(self, driver: &Driver, old: &Made, new: &Made) -> Outcome<Vec<Fault>> {
         let after = tasks_of(driver, new).await?;
         let is_new = |it: &&Value| self.tasks.iter().all(|known| known["id"] != it["id"]);
         let mut added: Vec<&str> = after.iter().filter(is_new).map(name).collect();
-        let is_sent = |it: &&Value| {
-            it["kind"] == "letter" && it["decisionId"] == old.id && it["completedOn"].is_string()
-        };
-        let sent: Vec<&Value> = self.tasks.iter().filter(is_sent).collect();
+        let sent = self.sent_letters(old);
         let fault =
             |what: &str, detail: String| Symptom::CorrectionUndoes.of(new.child, what, detail);
         let mut faults = Vec::new();

@@ -145,7 +145,7 @@ impl<'a> Reader<'a> {
     async fn letter(&mut self, task: &Value, made: &Made) -> Outcome {
         let page = self.page(&format!("/letters/{}/page", text(&task["id"]))).await?;
         let is_sent = task["completedOn"].is_string();
-        let to = match made.carers.is_empty() {
+        let to = match made.carers.is_empty() || made.was_sent_unnamed {
             false => made.carers.join(" and "),
             // The person who sent it had to type a name.
             true if is_sent => "Robin Example".to_owned(),

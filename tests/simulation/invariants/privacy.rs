@@ -56,9 +56,14 @@ async fn read_after_the_end(driver: &Driver) -> Outcome {
     Ok(())
 }
 
-/// An unsent letter is about both siblings only while they have the same carers.
+/// An unsent letter is about both siblings only if both matches are with the same carers, or else while they live together.
 pub async fn check_letters(driver: &mut Driver) -> Outcome {
-    if driver.world.siblings_may_share() || driver.world.stored.merge.is_some() {
+    let [own, others] = SIBLINGS.map(|child| {
+        let made = driver.records.ledger.made.iter();
+        made.filter(|it| it.child == child).flat_map(|it| &it.carers).collect::<Vec<_>>()
+    });
+    let have_same = own.iter().any(|it| others.contains(it));
+    if have_same || driver.world.siblings_may_share() || driver.world.stored.merge.is_some() {
         return Ok(());
     }
     for letter in driver.server.tasks(Officer, "kind=letter").await? {

@@ -23,6 +23,7 @@ pub struct Request {
     pub child: Child,
     pub panel: &'static Panel,
     pub sitting: String,
+    pub held_on: NaiveDate,
     pub carers: Vec<String>,
     pub is_about_next_carers: bool,
     /// The path of its minutes.
@@ -50,6 +51,8 @@ pub struct Made {
     pub carers: Vec<String>,
     pub reasons: String,
     pub actions: Vec<String>,
+    /// Whether its letter went out before a correction named the carers.
+    pub was_sent_unnamed: bool,
     pub recorder: Person,
     pub recorded_on: NaiveDate,
     pub end: Option<End>,
@@ -95,7 +98,9 @@ impl Ledger {
     pub fn brought_by(&self, request: &Request) -> Option<&Made> {
         match self.last_word(&request.id) {
             Some(_) => self.made.iter().find(|it| it.settled_by.as_ref() == Some(&request.id)),
-            None => self.unratified(request.child, request.panel),
+            None => {
+                self.unratified(request.child, request.panel).filter(|it| it.on <= request.held_on)
+            }
         }
     }
 
@@ -159,8 +164,10 @@ impl Made {
         self.maker().map_or(self.panel.outcomes, |it| it.outcomes)[self.verdict as usize]
     }
 
-    pub fn has_outcome_of(&self, other: &Self) -> bool {
-        (self.verdict, &self.carers) == (other.verdict, &other.carers)
+    /// Carers who were not named before have not changed.
+    pub fn has_outcome_of(&self, earlier: &Self) -> bool {
+        self.verdict == earlier.verdict
+            && (earlier.carers.is_empty() || self.carers == earlier.carers)
     }
 
     /// The outcome in words. Only a panel ratifies.

@@ -15,8 +15,8 @@ fn assert_story(council: &str, decisions: usize, steps: &str) {
 #[test]
 fn a_letter_goes_to_the_carers_whom_the_panel_heard() {
     let steps = "Use(A, Sync); SiblingsEnter; Match(A, Present); Match(B, Next); Hear; Life(A, Breakdown); \
-        Correct(B, Carers); Match(A, Unnamed); Hear";
-    assert_story("derby", 4, steps);
+        Correct(B, Carers); Match(A, Unnamed); Hear; Correct(A, Carers)";
+    assert_story("derby", 5, steps);
 }
 
 #[test]
