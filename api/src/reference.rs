@@ -139,8 +139,8 @@ const GROUPS: &[Group] = &[
         name: "Decisions and minutes",
         about: "What was recommended and decided, and the minutes of a sitting.",
         operations: "recordRecommendation recordDecision getUrgentDecisionForm recordUrgentDecision ratifyUrgentDecision
-            listDecisions getDecision correctDecision withdrawDecision draftMinutes listMinutes getMinutes
-            getMinutesPage updateMinutes approveSittingMinutes distributeMinutes",
+            listDecisions getDecision getDecisionPage correctDecision withdrawDecision draftMinutes listMinutes getMinutes
+            getMinutesPage updateMinutes sendMinutesBack approveSittingMinutes distributeMinutes",
     },
     Group {
         name: "Tasks",

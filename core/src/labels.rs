@@ -105,6 +105,7 @@ fn add_codes(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
     // A rulebook comes from JSON, so it can be written as JSON.
     walk(&serde_json::to_value(&policy.rulebook.rules).unwrap_or_default(), OTHER, &mut found);
     found.extend(policy.rulebook.duties.iter().map(|duty| (ACTIONS, duty.code.clone())));
+    found.extend(policy.rulebook.filing.iter().filter_map(|it| Some((ACTIONS, it.task.clone()?))));
     let clauses = policy.rulebook.clauses.iter();
     clauses.flat_map(|clause| clause.values.values()).for_each(|it| walk(it, OTHER, &mut found));
     let vocabulary = policy.dictionary().vocabulary();

@@ -36,6 +36,14 @@ impl ETag {
         Self(format!("\"v{version}-{hex}\""))
     }
 
+    /// The same with the digest of a text that follows other records, so that a request can show which text the caller has read.
+    #[must_use]
+    pub fn with_text(self, digest: &str) -> Self {
+        let end = self.0.find('-').unwrap_or(self.0.len().saturating_sub(1));
+        let (version, rest) = self.0.split_at(end);
+        Self(format!("{version}-{digest}{rest}"))
+    }
+
     /// The tag for a resource identified by its content or edition. Characters not allowed in a tag are left out.
     pub fn named(name: &str) -> Self {
         let safe: String = name.chars().filter(|c| c.is_ascii_graphic() && *c != '"').collect();
@@ -92,6 +100,12 @@ impl IfMatch {
             return Ok(());
         }
         self.admits_tag(&ETag::version(version))
+    }
+
+    /// The digests that [`ETag::with_text`] has put into its tags.
+    pub fn texts(&self) -> Vec<String> {
+        let digest = |tag: &String| Some(tag.trim_matches('"').split('-').nth(1)?.to_owned());
+        self.0.iter().filter_map(digest).collect()
     }
 
     /// Like [`IfMatch::admits`], for a resource without a version number.

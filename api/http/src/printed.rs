@@ -48,9 +48,11 @@ pub trait Heading {
 }
 
 impl Printed {
-    /// A document. The name of the file is without its ending, and contains no personal data.
+    /// A document. The name of the file is without its ending, and names no person. A reference in it can have any character, so
+    /// only letters, digits and hyphens stay.
     pub fn new(name: impl Into<String>, document: Document) -> Self {
-        Self { name: name.into(), document }
+        let name = name.into().replace(|it: char| !it.is_ascii_alphanumeric() && it != '-', "_");
+        Self { name, document }
     }
 }
 

@@ -51,6 +51,14 @@ const APPENDED: &[(&str, &str)] = &[
     ("TaskView", "offeredSitting.id"),
     ("TaskView", "offeredSitting.heldOn"),
     ("TaskView", "offeredSitting"),
+    ("TaskView", "filing.document"),
+    ("TaskView", "filing.documentId"),
+    ("TaskView", "filing.path"),
+    ("TaskView", "filing.revision"),
+    ("TaskView", "filing.on"),
+    ("TaskView", "filing.owners"),
+    ("TaskView", "filing.reference"),
+    ("TaskView", "filing"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

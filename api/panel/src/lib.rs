@@ -6,6 +6,7 @@ pub mod calendars;
 pub mod decisions;
 pub mod due_work;
 pub mod duties;
+pub(crate) mod filing;
 pub mod follow_ups;
 pub mod forms;
 pub mod hearings;

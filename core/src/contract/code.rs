@@ -82,6 +82,8 @@ pub mod task {
     pub const GIVE_ACCESS: &str = "give_case_access";
     /// A decision was withdrawn after its letter or another document was sent.
     pub const TELL_OF_WITHDRAWAL: &str = "tell_of_withdrawn_decision";
+    /// A request was decided without a form that its hearing needs.
+    pub const FILL_IN_FORM: &str = "fill_in_item_form";
     /// A correction has changed the words of a letter that was sent.
     pub const CHECK_SENT_LETTER: &str = "check_sent_letter";
     /// A decision was withdrawn after some of its actions were carried out.

@@ -80,6 +80,7 @@ pub fn effects(policy: &Policy, clause: &ClauseId) -> Vec<Acts> {
         (is_calendar, Acts::Calendar),
         (rulebook.forms.iter().any(|it| cites(&it.clauses)), Acts::Form),
         (rulebook.letters.iter().any(|it| cites(&it.clauses)), Acts::Letter),
+        (rulebook.filing.iter().any(|it| cites(&it.clauses)), Acts::TaskAfterDecision),
         (rulebook.trackers.iter().any(|it| cites(&it.clauses)), Acts::Tracker),
         (rulebook.reports.iter().any(|it| cites(&it.clauses)), Acts::Report),
         (rulebook.duties.iter().any(|it| cites(&it.clauses)), Acts::Duty),

@@ -68,6 +68,10 @@ pub struct TaskDetails<I: Ids> {
     pub request_type: Option<Code>,
     /// The sent letter that may have to be sent again.
     pub letter_id: Option<I::FollowUp>,
+    /// The decision whose withdrawal it follows.
+    pub withdrawn_decision_id: Option<I::Decision>,
+    /// The form that is to be filled in.
+    pub form_code: Option<Code>,
     /// Operation of the API that resolves it, if completing it is not enough.
     pub operation: Option<String>,
     /// Kind of the record that completed it, if no user did.
@@ -102,6 +106,8 @@ pub struct TaskDetails<I: Ids> {
 pub struct Marks<I: Ids> {
     /// Whether it is about the child's carers, so that siblings with the same carers can share it.
     pub about_carers: Option<bool>,
+    /// Whether it files the note of a decision, so that a change of the decision asks for it again.
+    pub files_decision: Option<bool>,
     /// The digest of an issued letter.
     pub issued_sha256: Option<String>,
     /// The version of the decision from which that letter was written. Letters from before version 2.0 have none.
@@ -110,7 +116,7 @@ pub struct Marks<I: Ids> {
     pub joint_sha256: Option<String>,
     /// For a sitting's minutes: whether only the approval meets the policy's clauses.
     pub met_by_approval: Option<bool>,
-    /// For the last child's distribution: the version that its completion gave the minutes.
+    /// For the chair's approval: the version of the draft. For the last child's distribution: the version that its completion gave the minutes.
     pub minutes_version: Option<i64>,
     /// For an imported action: the values of its row.
     pub imported_row: Option<Value>,
@@ -217,6 +223,8 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
             position: all.take("position"),
             request_type: all.take("requestType"),
             letter_id: all.take("letterId"),
+            withdrawn_decision_id: all.take("withdrawnDecisionId"),
+            form_code: all.take("formCode"),
             operation: all.take("operation"),
             completed_by_record: all.take("completedByRecord"),
             completed_with_sibling: all.take("completedWithSibling"),
@@ -228,6 +236,7 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
             external_refs: all.take_or_default("externalRefs"),
             marks: Marks {
                 about_carers: all.take("aboutCarers"),
+                files_decision: all.take("filesDecision"),
                 issued_sha256: all.take("issuedSha256"),
                 issued_for: all.take("issuedFor"),
                 joint_sha256: all.take("jointSha256"),

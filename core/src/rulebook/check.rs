@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::About;
 use super::mistakes::{Checker, hours};
 use super::{ClauseKind, PolicyDocument, Rule, Rulebook, held, recorded};
 use crate::code::{ClauseId, FactName};
@@ -91,6 +92,31 @@ fn others(found: &mut Checker<'_>) {
     for letter in &rulebook.letters {
         found.at(format!("letter {}", letter.code));
         letter.check(found);
+    }
+    for (index, entry) in rulebook.filing.iter().enumerate() {
+        found.at(format!("filing {}", index + 1));
+        entry.check(found);
+    }
+    for form in rulebook.forms.iter().filter(|it| !it.requests.is_empty()) {
+        found.at(format!("form {}", form.code));
+        let heard = || rulebook.panels.iter().flat_map(|panel| &panel.request_types);
+        for request in
+            form.requests.iter().filter(|it| !rulebook.panels.iter().any(|panel| panel.hears(it)))
+        {
+            found.among(request, "a type of request that a panel hears", heard(), "");
+        }
+        if form.about == About::Council {
+            found.about("requests", "a form with requests must be about a case");
+        }
+    }
+    for tracker in rulebook.trackers.iter().filter(|it| it.follows_decisions) {
+        found.at(format!("tracker {}", tracker.code));
+        if !tracker.sections.is_empty() {
+            found.about(
+                "follows_decisions",
+                "a tracker that follows decisions must have no sections",
+            );
+        }
     }
     holders(found);
     for duty in &rulebook.duties {
@@ -213,6 +239,9 @@ fn citations(found: &mut Checker<'_>) {
     }
     rulebook.forms.iter().for_each(|it| check(format!("form {}", it.code), &it.clauses));
     rulebook.letters.iter().for_each(|it| check(format!("letter {}", it.code), &it.clauses));
+    for (index, entry) in rulebook.filing.iter().enumerate() {
+        check(format!("filing {}", index + 1), &entry.clauses);
+    }
     for tracker in &rulebook.trackers {
         check(format!("tracker {}", tracker.code), &tracker.clauses);
         for section in &tracker.sections {

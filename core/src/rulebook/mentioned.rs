@@ -32,6 +32,7 @@ impl Rulebook {
         collect(&self.rules, &mut found);
         collect(&self.derived, &mut found);
         collect(&self.forms, &mut found);
+        collect(&self.filing, &mut found);
         collect(&self.trackers, &mut found);
         collect(&self.reports, &mut found);
         collect(&self.duties, &mut found);

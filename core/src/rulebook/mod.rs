@@ -6,6 +6,7 @@ mod applies;
 mod check;
 mod creates;
 mod duty;
+mod filing;
 mod held;
 mod letter;
 mod limits;
@@ -35,6 +36,7 @@ pub use applies::IfUnknown;
 pub use check::Problem;
 pub use creates::Creates;
 pub use duty::Duty;
+pub use filing::{FiledDocument, FiledOn, Filing};
 pub use letter::Letter;
 pub(crate) use limits::Limit;
 pub use limits::Step;
@@ -119,6 +121,9 @@ pub struct Rulebook {
     /// The wording of the letters that it prescribes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub letters: Vec<Letter>,
+    /// The documents that go on the file of the child or the carers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub filing: Vec<Filing>,
     /// The trackers that it requires.
     #[serde(default)]
     pub trackers: Vec<Tracker>,

@@ -22,6 +22,9 @@ pub struct Form {
     /// What it is about.
     #[serde(default)]
     pub about: About,
+    /// The types of request whose hearing needs it. It is then part of the item, and its answers are in the child's minute.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requests: Vec<Code>,
     /// JSON Schema (2020-12) of an object: what may be submitted. Its members are named in camel case.
     pub schema: Map<String, Value>,
 }
@@ -123,6 +126,9 @@ pub struct Tracker {
     /// Its sections; a tracker without sections has one list.
     #[serde(default)]
     pub sections: Vec<TrackerSection>,
+    /// Whether the server puts each child with a decision on it, and shows their decisions there. It must have no sections.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub follows_decisions: bool,
     /// JSON Schema (2020-12) of an object: what an entry holds. Its members are named in camel case.
     pub schema: Map<String, Value>,
 }

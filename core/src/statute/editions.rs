@@ -110,6 +110,7 @@ impl Law {
                 letters: Vec::new(),
                 trackers: Vec::new(),
                 reports: Vec::new(),
+                filing: Vec::new(),
                 duties: Vec::new(),
                 recorded: Vec::new(),
                 holders: BTreeMap::new(),

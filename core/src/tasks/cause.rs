@@ -21,7 +21,7 @@ pub enum Cause<I: Ids> {
     Booking,
     /// It is a notice about this task.
     Task(I::FollowUp),
-    /// It is a step of this revision of a sitting's minutes.
+    /// It is a step of this revision of a sitting's minutes, or files a child's part of it.
     Minutes(i64),
     /// It is a duty of the council, for the period from this day.
     Period(NaiveDate),
@@ -42,7 +42,9 @@ impl<I: Ids> Task<I> {
             Cause::Condition(on)
         } else if self.decision_id.is_some() {
             Cause::Decision
-        } else if is_of_sitting && [MINUTES, APPROVE_MINUTES].contains(&self.code.as_str()) {
+        } else if (is_of_sitting && [MINUTES, APPROVE_MINUTES].contains(&self.code.as_str()))
+            || (self.booking_id.is_some() && details.revision.is_some())
+        {
             Cause::Minutes(details.revision.unwrap_or(1))
         } else if let Some(from) = details.period_from.filter(|_| self.case_id.is_none()) {
             Cause::Period(from)

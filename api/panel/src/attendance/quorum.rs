@@ -1,7 +1,7 @@
 //! The quorum of a sitting, for each session and for each item.
 
 use itertools::Itertools as _;
-use permanence_core::contract::{Quorum, fact};
+use permanence_core::contract::{Quorum, Reading, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, Code};
 use permanence_service::fact_sheet::FactSheet;
@@ -12,7 +12,7 @@ use super::chair::not_present;
 use super::record::Attendance;
 use super::terms::InOffice;
 use crate::bookings::item::present;
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, BookingStatus};
 use crate::sittings::record::Sitting;
 
 #[derive(Debug, Clone)]
@@ -98,4 +98,22 @@ pub fn quorum_facts(sitting: &Sitting, session: Option<&Code>, there: &[&Attenda
         .set(fact::PRESENT, Some(present.clone()))
         .set(fact::ATTENDED, Some(present));
     sheet
+}
+
+/// The items that too few members heard. A list that does not show whether they were enough counts for none.
+pub(crate) async fn without_quorum(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    attendance: &[Attendance],
+    bookings: &[Booking],
+) -> Result<Vec<BookingId>, ServiceError> {
+    // An item that the panel has put off holds no place any more.
+    let listed = |it: &Booking| match it.status {
+        BookingStatus::Deferred => Booking { status: BookingStatus::Listed, ..it.clone() },
+        _ => it.clone(),
+    };
+    let bookings: Vec<Booking> = bookings.iter().map(listed).collect();
+    let (_, mut items) = quorum(context, sitting, attendance, &bookings).await?;
+    items.retain(|it| Quorum::of(&it.answer).0 == Reading::Known(false));
+    Ok(items.into_iter().map(|it| it.booking_id).collect())
 }

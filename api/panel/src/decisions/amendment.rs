@@ -13,6 +13,7 @@ use super::service::{Decided, create_in_txn};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
+use crate::filing::drafts::of_changed_decision;
 use crate::follow_ups::carried_over::CarriedOver;
 use crate::follow_ups::corrections::{correct_minutes_in_txn, due_after};
 use crate::follow_ups::engine::{self, add_in_txn, apply_in_txn};
@@ -88,6 +89,10 @@ impl Amendment {
 
         let tasks = CarriedOver::of(stored.clone(), before, drafts, continued);
         let changes_minutes = tasks.changes_actions || !has_same_words(&old, &decision);
+        let mut new = tasks.new;
+        if changes_minutes {
+            new.extend(of_changed_decision(&tasks.kept, local_day(unit.now)));
+        }
         apply_in_txn(unit, tasks.dropped, Verdict::cancel(DECISION_CORRECTED), reason.clone())
             .await?;
         for mut task in tasks.kept {
@@ -97,7 +102,7 @@ impl Amendment {
             }
             unit.update(task, reason.clone()).await?;
         }
-        add_in_txn(unit, Origin::from(&decision), tasks.new).await?;
+        add_in_txn(unit, Origin::from(&decision), new).await?;
         self.ask_writers_in_txn(unit, &decision, &stored).await?;
         if changes_minutes {
             correct_minutes_in_txn(unit, &old, &stored, None).await?;

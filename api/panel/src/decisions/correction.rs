@@ -26,6 +26,7 @@ use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdr
 use super::{recommendation, urgent};
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
+use crate::filing::drafts::files_decision;
 use crate::follow_ups::corrections::{due_after, hand_over_in_txn};
 use crate::follow_ups::creation::NewAction;
 use crate::follow_ups::judgement::is_approved;
@@ -162,8 +163,14 @@ async fn replace_in_txn(
 ) -> Result<Decided, ServiceError> {
     let tasks = follow_up_list_of_decision(unit.tx, unit.council, old.id).await?;
     let mut continued = Continued::among(&tasks, continued, actions)?;
-    let done: Vec<Task> =
+    let mut done: Vec<Task> =
         continued.iter().map(|it| it.old.clone()).filter(|it| !it.is_open()).collect();
+    // The note of the new decision says that it replaces the one on the file.
+    let is_filed_anew = |task: &&Task| {
+        !task.is_open()
+            && drafts.iter().any(|it| files_decision(&it.details) && it.code == task.code)
+    };
+    done.extend(tasks.iter().filter(is_filed_anew).cloned());
     withdraw_in_txn(unit, old, why, &done).await?;
     if tasks.iter().any(is_approved) {
         for draft in drafts.iter_mut().filter(|it| it.code == *MINUTES) {

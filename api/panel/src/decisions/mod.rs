@@ -18,6 +18,7 @@ pub mod record;
 pub mod recorder;
 pub mod requests;
 pub mod routes;
+mod routes_page;
 pub mod routes_recommendation;
 pub mod routes_urgent;
 pub mod routes_withdrawal;

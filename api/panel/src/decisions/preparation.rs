@@ -10,6 +10,7 @@ use permanence_core::panel::DecisionDetails;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Facts, Finding};
 use permanence_service::access::chairs::ChairPosts;
+use permanence_service::codes::postpones;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::{Conn, StoreError};
@@ -25,6 +26,7 @@ use crate::bookings::item::Item;
 use crate::bookings::record::{about_in, recommendation_of};
 use crate::follow_ups::creation::{NewAction, arising};
 use crate::follow_ups::service::Draft;
+use crate::forms::of_item::to_fill_in;
 use crate::letters::people::without_known_names;
 
 pub(super) async fn prepare(
@@ -92,6 +94,12 @@ pub(super) async fn tasks_of(
     // The policy's own tasks follow from the decision on a recommendation.
     if decision.kind == DecisionKind::Recommendation {
         drafts.retain(|it| it.details.is_typed_at_panel());
+    }
+    // The panel fills them in, so a decision on its recommendation does not ask again.
+    if decision.details.recommendation_id.is_none()
+        && !postpones(context.policy(on)?, &decision.outcome)
+    {
+        drafts.extend(to_fill_in(context, &item.booking, item.sitting.held_on).await?);
     }
     without_known_names(context, decision, drafts).await
 }

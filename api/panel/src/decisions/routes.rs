@@ -18,7 +18,6 @@ use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::history::is_history;
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus, MemberView,
 };
@@ -36,6 +35,7 @@ use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_decision).add(list_decisions).add(get_decision);
+    super::routes_page::configure(routes);
 }
 
 /// Path of a decision.
@@ -291,14 +291,7 @@ async fn get_decision(
 ) -> Reply<Tagged<DecisionView>> {
     let context = who.context()?;
     let decided = service::get_settled(&context, path.decision_id.into()).await?;
-    let today = context.services.today();
-    // History has the codes of the edition that imported it, and can be older than the first one.
-    let then = context.policy(decided.decision.decided_on).ok();
-    let policy = then
-        .filter(|_| !is_history(&decided.decision))
-        .map_or_else(|| context.policy(today), Ok)?;
-    let (booking, panel) = service::heard_at(&context, &decided.decision).await?;
-    let case_note = Some(CaseNoteView::new(&context, policy, &decided, booking.as_ref(), panel));
+    let case_note = Some(CaseNoteView::load(&context, &decided).await?);
     let view = DecisionView::checked(&context, &who.scope_of(Right::CasesRead), &decided).await?;
     Ok(Tagged::computed(DecisionView { case_note, ..view }, decided.decision.version))
 }

@@ -6,13 +6,14 @@ use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL;
 use permanence_core::rulebook::Policy;
-use permanence_service::CouncilContext;
 use permanence_service::codes::label;
 use permanence_service::external::record::ExternalRef;
+use permanence_service::{CouncilContext, ServiceError};
 
+use super::history::is_history;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
-use super::service::Decided;
+use super::service::{Decided, heard_at};
 use super::wording::{Wording, carers_line, ratification};
 use crate::bookings::carers;
 use crate::bookings::record::Booking;
@@ -112,8 +113,21 @@ pub struct CaseNoteAction {
 }
 
 impl CaseNoteView {
+    pub(super) async fn load(
+        context: &CouncilContext,
+        decided: &Decided,
+    ) -> Result<Self, ServiceError> {
+        // History has the codes of the edition that imported it, and can be older than the first one.
+        let then = context.policy(decided.decision.decided_on).ok();
+        let policy = then
+            .filter(|_| !is_history(&decided.decision))
+            .map_or_else(|| context.policy(context.services.today()), Ok)?;
+        let (booking, panel) = heard_at(context, &decided.decision).await?;
+        Ok(Self::new(context, policy, decided, booking.as_ref(), panel))
+    }
+
     /// `panel` is that of the decision's sitting.
-    pub(super) fn new(
+    fn new(
         context: &CouncilContext,
         policy: &Policy,
         decided: &Decided,

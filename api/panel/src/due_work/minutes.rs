@@ -181,6 +181,8 @@ fn draft(
         }
         Step::Approve => {
             let mut draft = own(APPROVE_MINUTES, PANEL_CHAIR, progress.with_chair_on()?)?;
+            // The task changes with the draft, so that completing it approves no other text than the chair has read.
+            draft.details.marks.minutes_version = Some(latest?.version);
             if let Some(mut required) = required.filter(|it| is_first && it.due_on.is_some()) {
                 required
                     .clauses

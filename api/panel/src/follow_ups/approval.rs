@@ -7,6 +7,7 @@ use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::facts::FactValue;
+use permanence_core::rulebook::FiledDocument;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
 
@@ -15,6 +16,7 @@ use super::judgement::{Known, insert, is_approved, known, load};
 use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUpKind, FollowUpState, Task};
 use super::service::{Draft, Origin};
+use crate::filing::drafts::{entry, required};
 use crate::posts::approver::Approving;
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
@@ -59,6 +61,8 @@ pub(crate) struct Approval {
     minutes: Task,
     on: NaiveDate,
     new: Vec<Draft>,
+    /// For minutes that are kept in another system.
+    filing: Vec<Draft>,
 }
 
 impl Approval {
@@ -74,13 +78,15 @@ impl Approval {
         }
         let Some(Known { decision, follow_ups, facts: without }) = known(context, &minutes).await?
         else {
-            return Ok(Self { minutes, on, new: Vec::new() });
+            return Ok(Self { minutes, on, new: Vec::new(), filing: Vec::new() });
         };
         if on < decision.decided_on {
             let message = "The date must not be before the date of the decision.";
             return Err(ServiceError::invalid("/approvedOn", "out_of_order", message));
         }
-        let mut with = without.clone();
+        let request = without.code(fact::REQUEST_TYPE).cloned();
+        let held_on = without.date(fact::PANEL_DATE).unwrap_or(decision.decided_on);
+        let (policy, mut with) = (context.policy(on)?, without.clone());
         insert(&mut with, fact::APPROVED_BY_CHAIR_ON, FactValue::Date(on));
         let answers = context.ask_each(Capability::FollowUp, on, vec![without, with]).await?;
         let [without, with] = answers.as_slice() else {
@@ -91,7 +97,17 @@ impl Approval {
             !without.follow_ups.iter().any(|other| other.kind == one.kind && other.code == one.code)
                 && !follow_ups.iter().any(|known| known.kind == kind && known.code == one.code)
         });
-        Ok(Self { minutes, on, new: new.map(Draft::from).collect() })
+        let new = new.filter(|it| entry(policy, &it.code).is_none()).map(Draft::from).collect();
+        let asked: Vec<Draft> = with.follow_ups.iter().map(Draft::from).collect();
+        let mut filing =
+            required(policy, FiledDocument::Minutes, &asked, request.as_ref(), held_on);
+        filing.retain(|draft| follow_ups.iter().all(|known| known.code != draft.code));
+        Ok(Self { minutes, on, new, filing })
+    }
+
+    /// For a revision on this server, whose filing follows from its text.
+    pub(crate) fn without_filing(self) -> Self {
+        Self { filing: Vec::new(), ..self }
     }
 
     /// Stores the approval if the record has not changed since.
@@ -104,7 +120,7 @@ impl Approval {
             end_notices_in_txn(unit, &self.minutes).await?;
         }
         let minutes = unit.update(self.minutes, None).await?;
-        add_in_txn(unit, Origin::from(&minutes), self.new).await?;
+        add_in_txn(unit, Origin::from(&minutes), [self.new, self.filing].concat()).await?;
         Ok(minutes)
     }
 }

@@ -85,27 +85,6 @@ impl Completion {
     }
 }
 
-pub async fn complete_action(
-    context: &CouncilContext,
-    id: FollowUpId,
-    admits: Admits,
-    done: Completion,
-) -> Result<Task, ServiceError> {
-    complete_allowed(context, (FollowUpKind::Action, id), admits, done).await
-}
-
-/// Marks a record as created in the case management system, with its reference there.
-pub async fn complete_record(
-    context: &CouncilContext,
-    id: FollowUpId,
-    admits: Admits,
-    mut done: Completion,
-    reference: Option<String>,
-) -> Result<Task, ServiceError> {
-    done.details.reference = reference;
-    complete_allowed(context, (FollowUpKind::Record, id), admits, done).await
-}
-
 /// Marks a document as distributed, with its recipients. A distribution of minutes, or one that a record of the
 /// child started, stays open while a required recipient is missing.
 ///
@@ -170,7 +149,7 @@ pub async fn complete_notice(
 }
 
 /// Completes a follow-up if the council's policy allows it on this day.
-async fn complete_allowed(
+pub async fn complete_allowed(
     context: &CouncilContext,
     (kind, id): (FollowUpKind, FollowUpId),
     admits: Admits,

@@ -9,7 +9,6 @@ use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::DecisionId;
-use serde_json::json;
 
 use super::engine::{add_in_txn, apply_in_txn};
 use super::judgement::is_approved;
@@ -19,11 +18,9 @@ use super::store::{
     follow_up_list_of_booking, follow_up_list_of_decision, follow_up_list_of_sittings,
 };
 use crate::decisions::record::{Decision, DecisionKind};
+use crate::filing::drafts::{files_decision, of_changed_decision};
 use crate::minutes::record::{Minutes, MinutesItem};
 use crate::minutes::store::minutes_list_of_sitting;
-
-/// The member of a task's details with the id of the decision that was withdrawn.
-const WITHDRAWN: &str = "withdrawnDecisionId";
 
 /// The day by which a mistake is to be put right.
 pub(crate) fn due_after(today: NaiveDate) -> NaiveDate {
@@ -67,7 +64,7 @@ pub(crate) async fn put_right_in_txn(
     let due_on = due_after(today);
     let own = |code: &str| {
         let mut draft = Draft::own(code, PANEL_ADMINISTRATOR, due_on)?;
-        draft.details.other.insert(WITHDRAWN.to_owned(), json!(decision.id));
+        draft.details.withdrawn_decision_id = Some(decision.id);
         Some(draft)
     };
     let by_user = |one: &&Task| one.completed_on.is_some() && !one.is_completed_by_record();
@@ -84,12 +81,18 @@ pub(crate) async fn put_right_in_txn(
             draft
         }));
     }
-    let is_step = |one: &Task| matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record);
+    // What was filed is filed again.
+    let is_filing = |one: &Task| files_decision(&one.details) || one.details.revision.is_some();
+    let is_step = |one: &Task| {
+        matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record) && !is_filing(one)
+    };
     if done()
         .any(|one| is_step(one) && ![MINUTES, task::CHECK_SENT_LETTER].contains(&one.code.as_str()))
     {
         drafts.extend(own(task::REVIEW_ACTIONS));
     }
+    let notes = of_changed_decision(&done().cloned().collect_vec(), today).into_iter();
+    drafts.extend(notes.map(|it| it.with(|it| it.withdrawn_decision_id = Some(decision.id))));
     add_in_txn(unit, Origin { decision_id: None, ..Origin::from(decision) }, drafts).await?;
     correct_minutes_in_txn(unit, decision, follow_ups, Some(decision.id)).await
 }
@@ -113,7 +116,7 @@ pub(crate) async fn correct_minutes_in_txn(
         false => draft.filter(|_| follow_ups.iter().any(is_approved)),
     };
     let Some(mut draft) = draft else { return Ok(()) };
-    draft.details.other.extend(withdrawn.map(|id| (WITHDRAWN.to_owned(), json!(id))));
+    draft.details.withdrawn_decision_id = withdrawn;
     let others = follow_up_list_of_booking(unit.tx, unit.council, booking_id).await?;
     let is_asked = others.iter().any(|it| it.is_open() && it.code == draft.code);
     let origin = Origin { decision_id: None, ..Origin::from(decision) };

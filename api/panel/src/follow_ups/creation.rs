@@ -5,7 +5,7 @@ use permanence_core::contract::code::RATIFY;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::tasks::default_due_on;
-use permanence_core::contract::{Output, Reading};
+use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::A_WEEK;
@@ -17,6 +17,7 @@ use super::judgement::add_decided;
 use super::record::{FollowUpKind, TaskDetails};
 use super::service::{Draft, notices};
 use super::siblings::marked;
+use crate::filing::drafts::with_decision;
 
 /// An action set by the panel, in addition to those required by the policy.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,13 +41,17 @@ pub async fn arising(
     set: &[NewAction],
 ) -> Result<Vec<Draft>, ServiceError> {
     add_decided(&mut with, as_of, None);
+    let request = with.code(fact::REQUEST_TYPE).cloned();
     let mut answers =
         context.ask_each(Capability::FollowUp, as_of, vec![without, with]).await?.into_iter();
     let (Some(without), Some(with)) = (answers.next(), answers.next()) else {
         return Err(ServiceError::PluginFailed("an answer is missing".into()));
     };
-    let mut drafts = drafts(&without, &with);
     let policy = context.policy(as_of)?;
+    let mut drafts = with_decision(policy, drafts(&without, &with), request.as_ref(), as_of);
+    // The server keeps such a tracker itself.
+    let followed = policy.rulebook.trackers.iter().filter(|it| it.follows_decisions);
+    drafts.retain(|draft| followed.clone().all(|it| it.code != draft.code));
     drafts.extend(set.iter().map(|action| set_by_panel(action, policy, &with)));
     for action in
         drafts.iter_mut().filter(|it| it.kind == FollowUpKind::Action && it.due_on.is_none())

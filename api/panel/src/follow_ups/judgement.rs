@@ -64,7 +64,7 @@ pub(crate) async fn known(
     Ok(Some(Known { decision, follow_ups, facts }))
 }
 
-fn facts_of(
+pub(crate) fn facts_of(
     context: &CouncilContext,
     decision: &Decision,
     follow_ups: &[Task],

@@ -24,6 +24,7 @@ use permanence_store::ids::{BookingId, CaseId, FormSubmissionId};
 use serde_json::{Map, Value};
 
 use super::check::{FormCheck, check, without_form};
+use super::of_item;
 use super::record::{FormFilter, FormSubmission, FormsAbout};
 use super::signatures::{check_signatures, remove_outdated};
 use super::store::{form_submission_get, form_submission_list, form_submission_note_repeat_in_txn};
@@ -71,6 +72,7 @@ pub async fn submit(
     let work = context.work();
     let planned = plan(context, new, work.now).await;
     let adopted = planned.as_ref().ok().and_then(|it| adopted_case(&it.submission));
+    let submitted = planned.as_ref().ok().map(|it| it.submission.clone());
     let created = work.create(once, async move |unit| {
         let checked = planned?;
         if let Some(case_id) = checked.submission.case_id {
@@ -86,6 +88,9 @@ pub async fn submit(
     let created = created.await?;
     if adopted.is_some() {
         log_changes(&context.services, &context.caller.council).await;
+    }
+    if let Some(form) = submitted {
+        Box::pin(of_item::follow(context, &form)).await?;
     }
     Ok(created)
 }
@@ -221,6 +226,7 @@ pub async fn update(
     if adopted.is_some() {
         log_changes(&context.services, &context.caller.council).await;
     }
+    Box::pin(of_item::follow(context, &submission)).await?;
     Ok(CheckedForm { submission, check })
 }
 

@@ -5,4 +5,5 @@ mod room;
 pub mod routes;
 mod views;
 mod views_correction;
+mod views_forms;
 mod views_room;

@@ -4,14 +4,17 @@ use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::outcomes::AllowedOutcome;
+use permanence_core::rulebook::Policy;
 use permanence_http::{About, ETag, Reply, Tagged};
 use permanence_service::access::chairs::{ChairPosts, means_the_chair};
+use permanence_service::codes::label;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::room::Room;
+use super::views_forms::ItemForm;
 use super::{obstacles, views_correction, views_room};
 use crate::attendance::earlier::{StoodDownBefore, stood_down_before};
 use crate::attendance::record::Attendance;
@@ -72,6 +75,14 @@ pub struct HearingView {
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
     pub decided_by_others: Vec<String>,
+    /// The forms that the policy needs for this type of request; empty if you cannot open the case.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    pub item_forms: Vec<ItemForm>,
+    /// The names or posts of those who have stood down for a sibling, and so take no part in this item either.
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    pub stood_down_with_sibling: Vec<String>,
 }
 
 /// Why the policy refuses an outcome.
@@ -156,9 +167,20 @@ impl HearingView {
             forms,
             correction: Box::pin(CorrectionForm::of(context, item)).await?,
             decided_by_others: decided_by_others(context, item)?,
+            item_forms: Box::pin(ItemForm::all(context, item)).await?,
+            stood_down_with_sibling: with_sibling(context.policy(item.sitting.held_on)?, &room),
         };
         Ok(About::cases(cases, Tagged::computed(view, attended.sitting.version)))
     }
+}
+
+fn with_sibling(policy: &Policy, room: &Room) -> Vec<String> {
+    let attended = &room.attended;
+    let name = |entry: &Attendance| {
+        attended.names.get(&entry.id).cloned().unwrap_or_else(|| label(policy, entry.role.as_str()))
+    };
+    let away = attended.attendance.iter().filter(|it| it.stands_down_for(&room.item));
+    away.filter(|it| !it.stands_down_for(&[room.booking_id])).map(name).unique().collect()
 }
 
 fn decided_by_others(context: &CouncilContext, item: &Item) -> Result<Vec<String>, ServiceError> {

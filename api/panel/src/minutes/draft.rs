@@ -8,17 +8,18 @@ use permanence_core::contract::code::task::{CHECK_SENT_LETTER, OBTAIN_DECISION};
 use permanence_core::contract::code::{PANEL, PANEL_CHAIR};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::codes::label;
 use permanence_service::records::UrgentDecision;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AttendanceId, BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
 
 use super::facts;
+use super::presence::interests;
 use super::record::{
-    Minutes, MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson,
-    MinutesStatus, MinutesUrgentDecision,
+    Minutes, MinutesAction, MinutesContent, MinutesDecision, MinutesForm, MinutesItem,
+    MinutesPerson, MinutesStatus, MinutesUrgentDecision,
 };
+use crate::attendance::quorum::without_quorum;
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::attendance::typed_names::apology_name;
@@ -32,6 +33,8 @@ use crate::decisions::store_standing::urgent_decisions;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::forms::of_item::filled_in;
+use crate::forms::record::FormSubmission;
 use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
 use crate::sittings::order::numbers;
@@ -50,6 +53,7 @@ struct Heard {
     decision: Option<Made>,
     recommendation: Option<Made>,
     urgent: Option<UrgentDecision>,
+    forms: Vec<FormSubmission>,
 }
 
 /// The sitting with those who attended, and their names.
@@ -57,6 +61,8 @@ struct Attended {
     sitting: Sitting,
     attendance: Vec<Attendance>,
     names: HashMap<AttendanceId, String>,
+    /// The items that too few members heard.
+    without_quorum: Vec<BookingId>,
 }
 
 /// A draft with the attendance, the decisions and the actions as they are now. Approved minutes stay as they are.
@@ -97,12 +103,15 @@ pub(super) async fn drafted(
 ) -> Result<MinutesContent, ServiceError> {
     let sitting = sitting(context, id).await?;
     catch_up(context, About::Sitting(id), Extent::Status).await?;
-    let read =
-        context.read(async |conn, council| attendance_list_of_sitting(conn, council, id).await);
-    let attendance = read.await?;
-    let attended =
-        Attended { names: attendee_names(context, &attendance).await?, sitting, attendance };
-    let (mut heard, cases) = heard(context, attended.sitting.clone()).await?;
+    let read = context.read(async |conn, council| {
+        let attendance = attendance_list_of_sitting(conn, council, id).await?;
+        Ok((attendance, booking_list_of_sitting(conn, council, id).await?))
+    });
+    let (attendance, bookings) = read.await?;
+    let without_quorum = without_quorum(context, &sitting, &attendance, &bookings).await?;
+    let names = attendee_names(context, &attendance).await?;
+    let attended = Attended { sitting, attendance, names, without_quorum };
+    let (mut heard, cases) = heard(context, &attended.sitting, bookings).await?;
     let sitting = &attended.sitting;
     heard.sort_by_key(|heard| (heard.number, heard.booking.id));
     let policy = context.policy(sitting.held_on)?;
@@ -160,33 +169,47 @@ fn had_left(heard: &Heard, case: &Case, sitting: &Sitting) -> bool {
 /// Loads the bookings that the panel heard or postponed, including those outside the caller's scope.
 async fn heard(
     context: &CouncilContext,
-    sitting: Sitting,
+    sitting: &Sitting,
+    bookings: Vec<Booking>,
 ) -> Result<(Vec<Heard>, HashMap<CaseId, Case>), ServiceError> {
-    let work = context.work();
-    work.list(async move |conn, caller| {
-        let council = &caller.council;
-        let bookings = booking_list_of_sitting(conn, council, sitting.id).await?;
-        let numbers = numbers(&sitting, &bookings);
-        let ids: Vec<CaseId> = bookings.iter().map(|booking| booking.case_id).collect();
-        let cases = case_list_by_ids(conn, council, &ids).await?;
-        let decisions = decisions_of(conn, council, &bookings).await?;
-        let urgent = urgent_decisions(conn, council, &ids).await?;
-        let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
-        for booking in bookings.iter().cloned() {
-            let Some(&number) = numbers.get(&booking.id) else { continue };
-            let decision_id = decisions.get(&booking.id).copied();
-            let urgent =
-                UrgentDecision::of_booking(urgent.iter(), &booking, decision_id, sitting.held_on)
-                    .cloned();
-            let decision = load_made(conn, council, decision_id).await?;
-            let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
-            let item = booking.item_among(&bookings);
-            heard.push(Heard { number, item, booking, decision, recommendation, urgent });
-        }
-        let cases: HashMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
-        Ok::<_, StoreError>((heard, cases))
-    })
-    .await
+    let policy = context.policy(sitting.held_on)?;
+    context
+        .read(async |conn, council| {
+            let numbers = numbers(sitting, &bookings);
+            let ids: Vec<CaseId> = bookings.iter().map(|booking| booking.case_id).collect();
+            let cases = case_list_by_ids(conn, council, &ids).await?;
+            let decisions = decisions_of(conn, council, &bookings).await?;
+            let urgent = urgent_decisions(conn, council, &ids).await?;
+            let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
+            for booking in bookings.iter().cloned() {
+                let Some(&number) = numbers.get(&booking.id) else { continue };
+                let decision_id = decisions.get(&booking.id).copied();
+                let urgent = UrgentDecision::of_booking(
+                    urgent.iter(),
+                    &booking,
+                    decision_id,
+                    sitting.held_on,
+                )
+                .cloned();
+                let decision = load_made(conn, council, decision_id).await?;
+                let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
+                let item = booking.item_among(&bookings);
+                let forms = filled_in(conn, council, policy, &booking, sitting.held_on).await?;
+                heard.push(Heard {
+                    number,
+                    item,
+                    booking,
+                    decision,
+                    recommendation,
+                    urgent,
+                    forms,
+                });
+            }
+            let cases: HashMap<CaseId, Case> =
+                cases.into_iter().map(|case| (case.id, case)).collect();
+            Ok::<_, StoreError>((heard, cases))
+        })
+        .await
 }
 
 async fn load_made(
@@ -201,7 +224,7 @@ async fn load_made(
 
 /// The post that chaired a sitting with one session. The general role of a chair says less than the planned post.
 fn post_in_chair(policy: &Policy, attended: &Attended) -> Option<Code> {
-    let Attended { sitting, attendance, names } = attended;
+    let Attended { sitting, attendance, names, .. } = attended;
     let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
     let found = chair_of(policy, (sitting, None), &there, names).map(|(post, _)| post);
     found
@@ -247,7 +270,13 @@ fn item(
         child_name: case.full_name(),
         request_type: booking.request_type.clone(),
         starts_at: booking.slot_starts_at,
-        interests: interests(policy, attended, booking),
+        interests: interests(
+            policy,
+            &attended.attendance,
+            &attended.names,
+            booking.id,
+            &heard.item,
+        ),
         discussion: typed.or_else(|| here.and_then(|one| one.heard)),
         decision,
         recommendation,
@@ -261,23 +290,14 @@ fn item(
             reason: it.reason,
         }),
         later_decision: None,
+        lacks_quorum: attended.without_quorum.contains(&booking.id),
+        forms: heard
+            .forms
+            .into_iter()
+            .map(|it| MinutesForm { form: it.form, content: it.content })
+            .collect(),
         earlier_wordings: Vec::new(),
     }
-}
-
-/// Interests in an item, one line for each.
-fn interests(policy: &Policy, attended: &Attended, booking: &Booking) -> Vec<String> {
-    let mut lines = Vec::new();
-    for entry in &attended.attendance {
-        let who = attended.names.get(&entry.id).cloned();
-        let who = who.unwrap_or_else(|| label(policy, entry.role.as_str()));
-        for one in entry.interests().into_iter().filter(|one| one.booking_id == booking.id) {
-            let stop = if one.interest.ends_with(['.', '!', '?']) { "" } else { "." };
-            let stood_down = one.stands_down.then(|| format!("{stop} Stood down for this case."));
-            lines.push(format!("{who}: {}{}", one.interest, stood_down.unwrap_or_default()));
-        }
-    }
-    lines
 }
 
 /// A decision as minutes and case notes have it: without legal advice and cancelled actions.

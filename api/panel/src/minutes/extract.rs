@@ -54,7 +54,7 @@ impl Shown {
         });
         (content.present, content.items) = (content.present_for(&own), own);
         (content.opening, content.closing) = (None, None);
-        self.minutes.details.reason = None;
+        (self.minutes.details.reason, self.minutes.details.sent_back) = (None, None);
         self.restricted.retain(|other| *other == id);
         self.unsent.retain(|one| one.case_id == Some(id));
         Ok(self)

@@ -1,5 +1,7 @@
 //! The minutes of sittings: drafted from the records, approved by the chair, distributed, and corrected by a new revision.
 
+mod answers;
+pub(crate) mod changes;
 pub(crate) mod draft;
 mod extract;
 pub(crate) mod facts;
@@ -9,6 +11,7 @@ mod presence;
 pub mod record;
 pub mod routes;
 pub mod routes_approval;
+mod sending_back;
 pub mod service;
 mod siblings;
 pub mod sign_off;

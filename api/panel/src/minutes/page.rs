@@ -7,7 +7,7 @@ use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::facts;
-use super::presence::Seat;
+use super::presence::{Seat, joint_interests};
 use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
 use crate::attendance::record::Capacity;
@@ -182,8 +182,10 @@ fn heard(
     let visitors: Vec<String> = visitors.iter().map(visitor).collect();
     lines.extend((!visitors.is_empty()).then(|| format!("Also present: {}", visitors.join("; "))));
     document.paragraph(lines.join("\n"));
-    let interests: Vec<Text> =
-        together.iter().flat_map(|it| &it.interests).map(|it| it.as_str().into()).collect();
+    if together.iter().any(|it| it.lacks_quorum) {
+        document.paragraph(Text::bold("The panel had no quorum for this item."));
+    }
+    let interests: Vec<Text> = joint_interests(together).into_iter().map(Text::from).collect();
     if !interests.is_empty() {
         document.heading(3, "Interests").list(interests);
     }
@@ -199,6 +201,11 @@ fn heard(
         }
     }
     for item in together {
+        for form in &item.forms {
+            let rows = form.answers(policy).into_iter().map(|it| vec![it.0.into(), it.1.into()]);
+            document.heading(3, format!("{}{}", form.title(policy), whose(item)));
+            document.table(&["Question", "Answer"], rows.collect());
+        }
         if let Some(urgent) = &item.urgent_decision {
             document.heading(3, format!("Decision outside panel{}", whose(item)));
             document.paragraph(to_ratify(policy, &urgent.brief, urgent.reason.as_deref()));

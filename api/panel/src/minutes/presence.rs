@@ -1,10 +1,15 @@
 //! Who was there for the sitting, and who came for one item. The minutes store an entry for each booking that a person attended, unless
 //! they attended all.
 
+use std::collections::HashMap;
+
 use itertools::Itertools as _;
+use permanence_core::rulebook::Policy;
+use permanence_service::codes::label;
+use permanence_store::ids::{AttendanceId, BookingId};
 
 use super::record::{MinutesContent, MinutesItem, MinutesPerson};
-use crate::attendance::record::Capacity;
+use crate::attendance::record::{Attendance, Capacity};
 
 /// A person who came for the sitting.
 pub(super) struct Seat {
@@ -77,4 +82,47 @@ fn note(all: &[u32], own: &[u32]) -> Option<String> {
         1 => format!("away for item {first}"),
         _ => format!("away for items {}", missed.iter().join(", ")),
     })
+}
+
+/// What a minute says of a person who stood down for a sibling. Their interest is about that child, so it is left out.
+const STOOD_DOWN: &str = "Stood down for this case.";
+
+/// The interests in a booking, one line for each. `item` are the bookings that are heard together.
+pub(super) fn interests(
+    policy: &Policy,
+    attendance: &[Attendance],
+    names: &HashMap<AttendanceId, String>,
+    id: BookingId,
+    item: &[BookingId],
+) -> Vec<String> {
+    let mut lines = Vec::new();
+    for entry in attendance {
+        let who =
+            names.get(&entry.id).cloned().unwrap_or_else(|| label(policy, entry.role.as_str()));
+        for one in entry.interests().into_iter().filter(|one| one.booking_id == id) {
+            let stop = if one.interest.ends_with(['.', '!', '?']) { "" } else { "." };
+            let stood_down = one.stands_down.then(|| format!("{stop} {STOOD_DOWN}"));
+            lines.push(format!("{who}: {}{}", one.interest, stood_down.unwrap_or_default()));
+        }
+        let of_sibling = format!("{who}: {STOOD_DOWN}");
+        if entry.stands_down_for(item)
+            && !entry.stands_down_for(&[id])
+            && !lines.contains(&of_sibling)
+        {
+            lines.push(of_sibling);
+        }
+    }
+    lines
+}
+
+/// Those of children who are heard together, with each standing down once.
+pub(super) fn joint_interests<'a>(together: &[&'a MinutesItem]) -> Vec<&'a str> {
+    let all = together.iter().flat_map(|it| &it.interests).map(String::as_str).collect_vec();
+    let is_repeated = |line: &str| {
+        let who = line.strip_suffix(STOOD_DOWN).filter(|it| it.ends_with(": "));
+        who.is_some_and(|who| {
+            all.iter().any(|it| *it != line && it.starts_with(who) && it.ends_with(STOOD_DOWN))
+        })
+    };
+    all.iter().copied().filter(|it| !is_repeated(it)).unique().collect()
 }

@@ -81,6 +81,17 @@ pub struct MinutesDetails {
     /// Only if another user recorded the approval for the chair.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf: Option<OnBehalf>,
+    /// Only for a draft.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sent_back: Option<SentBack>,
+}
+
+/// What the chair last asked to have changed in a draft.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SentBack {
+    pub on: NaiveDate,
+    pub comment: String,
 }
 
 /// The content of minutes, as the records were when they were last changed or approved.
@@ -156,6 +167,12 @@ pub struct MinutesItem {
     /// The decision on a recommendation, if it was made after these minutes were approved. It is looked up for each reader.
     #[serde(skip)]
     pub(crate) later_decision: Option<DecisionBrief>,
+    /// Whether too few members heard it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) lacks_quorum: bool,
+    /// The forms that its request needs, as far as they are filled in.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) forms: Vec<MinutesForm>,
     /// The privileged texts that were replaced during a hold, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) earlier_wordings: Vec<EarlierWording>,
@@ -169,6 +186,13 @@ pub(crate) struct MinutesUrgentDecision {
     pub brief: DecisionBrief,
     /// Why it could not wait.
     pub reason: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct MinutesForm {
+    pub form: Code,
+    pub content: Map<String, Value>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -280,5 +304,8 @@ pub(crate) struct Revision {
     pub approved_on: Option<NaiveDate>,
     pub distributed_on: Option<NaiveDate>,
     pub sent_to: Vec<Code>,
+    /// That with which the chair has sent it back.
+    pub comment: Option<String>,
+    pub version: i64,
     pub created_at: DateTime<Utc>,
 }

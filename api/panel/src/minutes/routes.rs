@@ -7,8 +7,8 @@ use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, once};
 use permanence_http::problem::Problem;
 use permanence_http::{
-    About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path,
-    Printed, Query, Reply, Routes, Tagged,
+    About, Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Page, Patch,
+    Path, Printed, Query, Reply, Routes, Tagged,
 };
 use permanence_service::CouncilContext;
 use permanence_service::ServiceError;
@@ -142,7 +142,9 @@ pub(super) async fn tagged(
     found: &MinutesForCaller,
 ) -> Tagged<MinutesView> {
     let checks = Box::pin(checks(context, &found.shown.minutes)).await;
-    Tagged::computed(MinutesView::checked(context, found, checks), found.shown.minutes.version)
+    let view = MinutesView::checked(context, found, checks);
+    let tag = found.tag(ETag::computed(found.shown.minutes.version, &view));
+    Tagged::with_tag(view, tag)
 }
 
 /// List the minutes of a sitting
@@ -290,8 +292,14 @@ async fn get_minutes_page(
     add_to_minutes(&context, privileged.as_ref(), &mut shown).await?;
     let sitting = sitting(&context, shown.minutes.sitting_id).await?;
     let part = if restricted { "-restricted" } else { "" };
-    let extract = if is_extract { "-extract" } else { "" };
-    let name = format!("minutes-{}{part}{extract}", sitting.held_on);
+    // Each child's file has a name of its own, so that none goes on the wrong record.
+    let extract = shown.minutes.content.items.first().filter(|_| is_extract).map(|item| {
+        let number = item.number.map(|it| format!("-item-{it}")).unwrap_or_default();
+        let revision = Some(shown.minutes.revision).filter(|it| *it > 1);
+        let revision = revision.map(|it| format!("-revision-{it}")).unwrap_or_default();
+        format!("{number}-{}{revision}", item.reference)
+    });
+    let name = format!("minutes-{}{part}{}", sitting.held_on, extract.unwrap_or_default());
     let document =
         page::minutes(&context, &sitting, &shown, found.is_complete, restricted, is_extract)?;
     let cases: Vec<_> = page::items(&shown, restricted).map(|item| item.case_id).collect();

@@ -1,4 +1,4 @@
-//! Approving and distributing the minutes of sittings. Permission: `panel.record`, within the caller's scope.
+//! Approving and distributing the minutes of sittings. Permissions: `panel.record`, or `panel.decide` to send them back, within the caller's scope.
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
@@ -8,12 +8,13 @@ use permanence_http::values::codes;
 use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 
 use super::routes::{MinutesPath, privileged, tagged};
+use super::sending_back::send_back;
 use super::sign_off;
 use super::views::MinutesView;
 use crate::follow_ups::record::Disclosure;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(approve_sitting_minutes).add(distribute_minutes);
+    routes.add(approve_sitting_minutes).add(send_minutes_back).add(distribute_minutes);
 }
 
 /// The chair's approval of a sitting's minutes.
@@ -26,6 +27,15 @@ pub struct SittingMinutesApproval {
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub on_behalf_of: Option<String>,
+}
+
+/// What the chair wants changed in a draft of minutes.
+#[dto(input)]
+pub struct MinutesReturn {
+    /// The comment for the administrator.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Item 2 should say that the carers attended.")]
+    pub comment: String,
 }
 
 /// The distribution of a sitting's minutes.
@@ -51,6 +61,9 @@ pub struct MinutesDistribution {
 /// Their text cannot be changed afterwards; `draftMinutes` begins a corrected revision. This also approves the records with
 /// the code `minutes` that the decisions of the sitting require, and creates what the policy requires after that.
 ///
+/// A draft follows the attendance, the decisions and the forms, and so does its `etag`. Send the one that came with the text
+/// which the chair has read: if anything in it has changed since, the response is 412.
+///
 /// The person who chaired the sitting approves. Once they have left, or after twelve weeks, the panel's present chair does. After
 /// twelve weeks a chair no longer sees a closed case, so the administrator records the approval of such minutes.
 #[op(post "/v1/councils/{council}/minutes/{minutesId}/approval", tag = "Panel", also(409, 503))]
@@ -63,7 +76,25 @@ async fn approve_sitting_minutes(
     let privileged = privileged(&who).await?;
     let (context, id) = (who.context()?, path.minutes_id.into());
     let (on, by) = (body.0.approved_on, body.0.on_behalf_of);
-    let shown = sign_off::approve(&context, id, admits(version), on, by, privileged);
+    let read = version.texts();
+    let shown = sign_off::approve(&context, id, admits(version), &read, on, by, privileged);
+    Ok(tagged(&context, &shown.await?).await)
+}
+
+/// Send a draft of minutes back
+///
+/// For the chair who would approve them. The administrator's task to write the minutes opens again, with the comment in its
+/// `title`. Completing it sends the draft to the chair again. The draft has the comment as `sentBack` until it is approved.
+#[op(post "/v1/councils/{council}/minutes/{minutesId}/return", tag = "Panel", also(409, 503))]
+async fn send_minutes_back(
+    who: Authz<scope::PanelDecide>,
+    path: Path<MinutesPath>,
+    version: IfMatch,
+    body: Json<MinutesReturn>,
+) -> Reply<Tagged<MinutesView>> {
+    let privileged = privileged(&who).await?;
+    let (context, id) = (who.context()?, path.minutes_id.into());
+    let shown = send_back(&context, id, admits(version), body.0.comment, privileged);
     Ok(tagged(&context, &shown.await?).await)
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::case_get;
+use permanence_core::contract::code::task::CORRECT_MINUTES;
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::access::is_in_scope;
 use permanence_service::replay::{case_of, require_all};
@@ -14,6 +15,7 @@ use permanence_store::idempotency::FirstAnswer;
 use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
 use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::Value;
+use sha2::{Digest as _, Sha256};
 
 use super::draft::{drafted, up_to_date};
 use super::extract::minutes_follow_ups;
@@ -27,6 +29,7 @@ use crate::attendance::store::attendance_list_of_sitting;
 use crate::due_work::{About, follow_change};
 use crate::follow_ups::minutes_steps::Progress;
 use crate::follow_ups::record::{FollowUpKind, FollowUpStanding, Task};
+use crate::follow_ups::store::follow_up_list_of_sittings;
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -52,6 +55,10 @@ pub(crate) struct MinutesForCaller {
     pub(super) is_complete: bool,
     /// Empty unless they are the latest revision.
     pub(super) progress: Progress,
+    /// Whether a task asks to correct them.
+    pub(super) is_out_of_date: bool,
+    /// For a draft, the digest of what the caller reads.
+    pub(super) text: Option<String>,
 }
 
 /// Changes to a draft: `None` keeps a text, `Some(None)` removes it.
@@ -218,11 +225,31 @@ pub(super) async fn shown(
         minutes.content.items.iter().all(|it| !caller.scope.hidden.contains(&it.case_id));
     minutes.content.items = items;
     super::withdrawn::mark(conn, caller, &mut minutes).await?;
-    let mut unsent = Vec::new();
+    let (mut unsent, mut to_correct) = (Vec::new(), Vec::new());
+    if matches!(minutes.status, MinutesStatus::Approved | MinutesStatus::Distributed) {
+        let (sittings, items) = ([minutes.sitting_id], &minutes.content.items);
+        to_correct =
+            follow_up_list_of_sittings(conn, council, &sittings, &[CORRECT_MINUTES]).await?;
+        let is_seen = |id: CaseId| items.iter().any(|it| it.case_id == id);
+        to_correct.retain(|it| it.is_open() && it.case_id.is_none_or(is_seen));
+    }
     if minutes.status == MinutesStatus::Distributed {
         let (kind, open) = (FollowUpKind::Distribution, vec![FollowUpStanding::Open]);
         unsent = minutes_follow_ups(conn, caller, minutes.sitting_id, kind, open).await?;
+        // The decision that replaces another goes out with the corrected minutes.
+        unsent.retain(|it| {
+            it.details.sent_to.is_some()
+                || to_correct.iter().all(|task| task.booking_id != it.booking_id)
+        });
     }
+    let text = match minutes.status {
+        MinutesStatus::Draft => {
+            let mut content = serde_json::to_value(&minutes.content)?;
+            content.sort_all_objects();
+            Some(hex::encode(Sha256::digest(content.to_string()).split_at(8).0))
+        }
+        _ => None,
+    };
     let progress = Progress::load(conn, council, minutes.sitting_id).await?;
     let has_draft = progress.revisions.iter().any(|it| it.status == MinutesStatus::Draft);
     let progress =
@@ -232,6 +259,8 @@ pub(super) async fn shown(
         has_draft,
         is_complete,
         progress,
+        is_out_of_date: !to_correct.is_empty(),
+        text,
     })
 }
 

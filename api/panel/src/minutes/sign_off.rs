@@ -17,6 +17,7 @@ use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::due_work::{About, follow_change};
+use crate::filing::of_minutes::MinutesToFile;
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
@@ -28,8 +29,9 @@ use crate::people::names::Names;
 use crate::posts::approver::Approving;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::sittings::texts::SittingTexts;
 
-/// Records the chair's approval.
+/// Records the chair's approval. `read` are the digests of the text that the caller has read, if they send any.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not a draft;
@@ -38,12 +40,23 @@ pub(crate) async fn approve(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
+    read: &[String],
     on: Option<NaiveDate>,
     on_behalf_of: Option<String>,
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
-    minutes.status = after_approval(&minutes)?;
+    let status = after_approval(&minutes)?;
+    if !read.is_empty() {
+        let (mut own, caller) = (minutes.clone(), &context.caller);
+        SittingTexts::of(context).await?.limit_minutes(&mut own);
+        let found =
+            context.read(async |conn, _| shown(conn, caller, privileged.as_ref(), own).await);
+        if found.await?.text.is_none_or(|text| !read.contains(&text)) {
+            return Err(ServiceError::Stale);
+        }
+    }
+    (minutes.status, minutes.details.sent_back) = (status, None);
     let on = dated(context, &minutes, on, "/approvedOn").await?;
     let me = context.caller.actor.id.clone();
     let named = on_behalf_of.filter(|name| !name.trim().is_empty());
@@ -70,8 +83,9 @@ pub(crate) async fn approve(
     let open = |one: &Task| one.status != FollowUpState::Cancelled && !is_approved(one);
     let mut approvals = Vec::new();
     for record in records.into_iter().filter(open) {
-        approvals.push(Approval::of(&whole, record, on).await?);
+        approvals.push(Approval::of(&whole, record, on).await?.without_filing());
     }
+    let to_file = Box::pin(MinutesToFile::plan(context, &minutes, on)).await?;
     let write = context.work().write(async move |unit| {
         let earlier = minutes_list_of_sitting(unit.tx, unit.council, minutes.sitting_id).await?;
         for mut other in earlier.into_iter().filter(|other| other.id != id) {
@@ -84,6 +98,9 @@ pub(crate) async fn approve(
             approval.store_in_txn(unit).await?;
         }
         corrected_in_txn(unit, &minutes).await?;
+        if let Some(to_file) = to_file {
+            to_file.store_in_txn(unit).await?;
+        }
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     });
     with_next_task(context, write.await?).await
@@ -161,7 +178,7 @@ pub(crate) async fn take_step(
     let id = latest.ok_or(ServiceError::Stale)?.id;
     dated(context, &load(context, id, &any_version()).await?, done.on, "/completedOn").await?;
     if step == Step::Approve {
-        approve(context, id, any_version(), done.on, None, None).await?;
+        approve(context, id, any_version(), &[], done.on, None, None).await?;
     } else {
         let sent = (done.on, sent_to.to_vec(), Disclosure::of(done));
         distribute(context, id, any_version(), sent, None).await?;

@@ -62,8 +62,17 @@ pub(crate) async fn revisions_of_sittings(
     sittings: &[SittingId],
 ) -> Result<Vec<Revision>, StoreError> {
     use minutes::dsl;
-    type Row =
-        (MinutesId, SittingId, i64, String, Option<NaiveDate>, Option<NaiveDate>, Document, Moment);
+    type Row = (
+        MinutesId,
+        SittingId,
+        i64,
+        String,
+        Option<NaiveDate>,
+        Option<NaiveDate>,
+        Document,
+        i64,
+        Moment,
+    );
     let all = dsl::minutes
         .filter(dsl::council.eq(council.as_str()))
         .filter(dsl::sitting_id.eq_any(sittings))
@@ -76,14 +85,25 @@ pub(crate) async fn revisions_of_sittings(
             dsl::approved_on,
             dsl::distributed_on,
             dsl::details,
+            dsl::version,
             dsl::created_at,
         ));
     let rows: Vec<Row> = load!(conn, all)?;
     // Reading the minutes themselves reports damaged details. They must not stop the list of all tasks.
-    let read = |(id, sitting_id, number, status, approved_on, distributed_on, details, at): Row| {
+    let read = |(
+        id,
+        sitting_id,
+        number,
+        status,
+        approved_on,
+        distributed_on,
+        details,
+        version,
+        at,
+    ): Row| {
         let status = MinutesStatus::from_code(&status)
             .ok_or(StoreError::Corrupt("the status of minutes"))?;
-        let sent_to = details.read::<MinutesDetails>().unwrap_or_default().sent_to;
+        let MinutesDetails { sent_to, sent_back, .. } = details.read().unwrap_or_default();
         Ok(Revision {
             id,
             sitting_id,
@@ -92,6 +112,8 @@ pub(crate) async fn revisions_of_sittings(
             approved_on,
             distributed_on,
             sent_to,
+            comment: sent_back.map(|it| it.comment),
+            version,
             created_at: at.utc(),
         })
     };

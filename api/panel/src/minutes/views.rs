@@ -10,7 +10,7 @@ use permanence_service::CouncilContext;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
+use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus, SentBack};
 use super::service::{MinutesForCaller, editable, refuse_second_draft};
 use super::sign_off::{after_approval, not_to_send};
 use super::views_item::MinutesItemView;
@@ -134,6 +134,25 @@ pub struct MinutesView {
     /// Those of `present` who came for the sitting, each once. The others are in `alsoPresent` of their cases.
     #[rule(items(0, 500))]
     pub present_for_sitting: Vec<MinutesSeatView>,
+    /// What the chair last asked to have changed in this draft; null if they have not sent it back.
+    #[schema(example = json!(null))]
+    pub sent_back: Option<SentBackView>,
+    /// Whether a decision, the attendance or a form that these approved minutes have has changed, so that a task asks to correct
+    /// them. A later decision on a recommendation is no such change.
+    #[schema(example = false)]
+    pub out_of_date: bool,
+}
+
+/// The chair's comment on a draft.
+#[dto(from(sent: &SentBack))]
+pub struct SentBackView {
+    /// Date on which the chair sent the draft back.
+    #[schema(example = "2026-03-30")]
+    pub on: NaiveDate,
+    /// The comment.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Item 2 should say that the carers attended.")]
+    pub comment: String,
 }
 
 /// A person who came for a sitting.
@@ -178,6 +197,7 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
     Operations::checked([
         ("updateMinutes", Right::PanelRecord, editable(minutes)),
         ("approveSittingMinutes", Right::PanelRecord, after_approval(minutes).map(drop)),
+        ("sendMinutesBack", Right::PanelDecide, editable(minutes)),
         (
             "distributeMinutes",
             Right::PanelRecord,
@@ -188,6 +208,13 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
     .at(minutes.sitting_id)
     .without_if(minutes.status == MinutesStatus::Distributed && !is_to_send, "distributeMinutes")
     .without_if(minutes.status == MinutesStatus::Superseded, "draftMinutes")
+}
+
+impl MinutesForCaller {
+    /// The tag of a draft also covers its text.
+    pub(super) fn tag(&self, tag: ETag) -> ETag {
+        self.text.iter().fold(tag, |tag, digest| tag.with_text(digest))
+    }
 }
 
 impl MinutesView {
@@ -203,10 +230,8 @@ impl MinutesView {
         view
     }
 
-    fn new(
-        context: &CouncilContext,
-        MinutesForCaller { shown, has_draft, is_complete, progress }: &MinutesForCaller,
-    ) -> Self {
+    fn new(context: &CouncilContext, found: &MinutesForCaller) -> Self {
+        let MinutesForCaller { shown, has_draft, is_complete, progress, .. } = found;
         let content = &shown.minutes.content;
         let item = |item: &MinutesItem| {
             MinutesItemView::new(item, context, shown.restricted.contains(&item.case_id), content)
@@ -234,7 +259,8 @@ impl MinutesView {
                 missing.push(MissingRecipient { role: role.into(), clauses });
             }
         }
-        let minutes = MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft);
+        let mut minutes = MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft);
+        minutes.etag = found.tag(ETag::version(shown.minutes.version)).into();
         Self {
             id: minutes.id,
             etag: minutes.etag.clone(),
@@ -246,6 +272,8 @@ impl MinutesView {
                 .into_iter()
                 .map(|it| MinutesSeatView { person: (&it.person).into(), note: it.note })
                 .collect(),
+            sent_back: shown.minutes.details.sent_back.as_ref().map(SentBackView::from),
+            out_of_date: found.is_out_of_date,
             complete: *is_complete,
             sent_to_chair_on: progress.with_chair_on(),
             chair: content.chair.as_ref().map(Code::to_string),

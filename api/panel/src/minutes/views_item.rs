@@ -5,7 +5,7 @@ use permanence_http::values::time_text;
 use permanence_service::CouncilContext;
 use uuid::Uuid;
 
-use super::record::{MinutesContent, MinutesItem, MinutesUrgentDecision};
+use super::record::{MinutesContent, MinutesForm, MinutesItem, MinutesUrgentDecision};
 use super::views::MinutesPersonView;
 use super::views_decision::MinutesDecisionView;
 use crate::decisions::views_urgent::UrgentDecisionBrief;
@@ -89,6 +89,54 @@ pub struct MinutesItemView {
     #[schema(example = json!(null))]
     #[value(item.later_decision.as_ref().map(|it| Wording::in_council(context, it).summary))]
     pub later_decision: Option<String>,
+    /// Whether the panel had no quorum for it.
+    #[schema(example = false)]
+    pub lacks_quorum: bool,
+    /// The forms that its request needs, as far as they are filled in.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    #[value(forms(context, item))]
+    pub forms: Vec<MinutesFormView>,
+}
+
+/// A form in minutes.
+#[dto]
+pub struct MinutesFormView {
+    /// Code of the form.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_tracking")]
+    pub form: String,
+    /// Its title.
+    #[rule(len(1, 500))]
+    #[schema(example = "Tracking of a permanence plan")]
+    pub title: String,
+    /// Its questions, in order.
+    #[rule(items(0, 500))]
+    pub answers: Vec<MinutesAnswer>,
+}
+
+/// A question of a form with its answer, as the minutes print them.
+#[dto]
+pub struct MinutesAnswer {
+    /// The question.
+    #[rule(len(1, 4000))]
+    #[schema(example = "Whether a sibling assessment is needed")]
+    pub question: String,
+    /// The answer in words.
+    #[rule(len(0, 100000))]
+    #[schema(example = "No")]
+    pub answer: String,
+}
+
+fn forms(context: &CouncilContext, item: &MinutesItem) -> Vec<MinutesFormView> {
+    let Ok(policy) = context.policy(context.services.today()) else { return Vec::new() };
+    let answer = |(question, answer): (String, String)| MinutesAnswer { question, answer };
+    let view = |it: &MinutesForm| MinutesFormView {
+        form: it.form.to_string(),
+        title: it.title(policy),
+        answers: it.answers(policy).into_iter().map(answer).collect(),
+    };
+    item.forms.iter().map(view).collect()
 }
 
 fn urgent(context: &CouncilContext, it: &MinutesUrgentDecision) -> UrgentDecisionBrief {

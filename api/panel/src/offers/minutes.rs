@@ -28,7 +28,8 @@ pub(crate) async fn of_draft(context: &CouncilContext, id: SittingId) -> Checks 
         return Vec::new();
     }
     let chairs = Approving::of_sitting(id, context.services.today(), false).check(context).await;
-    vec![("approveSittingMinutes", chairs.map(drop))]
+    let chairs = chairs.map(drop);
+    vec![("approveSittingMinutes", chairs.clone()), ("sendMinutesBack", chairs)]
 }
 
 pub(super) async fn may_go_out(context: &CouncilContext, id: SittingId) -> Check {

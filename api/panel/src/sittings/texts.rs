@@ -45,11 +45,11 @@ impl SittingTexts {
         }
     }
 
-    /// The same for the opening and closing text of minutes, and the reason for their revision.
+    /// The same for the opening and closing text of minutes, the reason for their revision and the chair's comment.
     pub(crate) fn limit_minutes(&self, minutes: &mut Minutes) {
         if self.hides(minutes.sitting_id) {
             (minutes.content.opening, minutes.content.closing) = (None, None);
-            minutes.details.reason = None;
+            (minutes.details.reason, minutes.details.sent_back) = (None, None);
         }
     }
 }

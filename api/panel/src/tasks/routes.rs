@@ -4,6 +4,7 @@ use std::slice::from_ref;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_core::Code;
 use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -82,6 +83,10 @@ pub struct ListTasks {
     pub team: Vec<String>,
     /// Leaves out the tasks that were completed before this date.
     pub completed_from: Option<NaiveDate>,
+    /// Only the tasks to file minutes or a decision in the case system, and those of `code`.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub filing: bool,
 }
 
 /// List tasks
@@ -113,8 +118,15 @@ async fn list_tasks(
     let context = who.context()?;
     let mut named = Filters::of_records(&context.council);
     let role = named.responsible("role", &query.role);
-    let code = named.any_codes("code", &query.code);
+    let mut code = named.any_codes("code", &query.code);
     named.check()?;
+    if query.filing {
+        let entries = context.policy(today)?.rulebook.filing.iter();
+        code.extend(entries.filter_map(|it| Code::new(it.code()).ok()));
+        if code.is_empty() {
+            return listing.complete(who.sees_all()).page([], None::<()>);
+        }
+    }
     let completes_all = context.caller.rights.has(Right::ActionsWrite);
     let owner = match query.mine || !completes_all {
         true => Some(Owner::of(&context).await?),

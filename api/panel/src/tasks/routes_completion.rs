@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::service::get as case;
-use permanence_core::contract::code::task::APPROVE_PAPER;
+use permanence_core::contract::code::task::{APPROVE_MINUTES, APPROVE_PAPER};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::problem::{Problem, ProblemCode};
@@ -43,7 +43,7 @@ pub struct TaskCompletion {
     #[rule(items(0, 20), nested)]
     #[schema(example = json!(null))]
     pub evidence: Option<Vec<Evidence>>,
-    /// For a record: its reference in the council's case management system.
+    /// For a record or an action: the reference under which it is in the council's case management system.
     #[rule(len(1, 200))]
     #[schema(example = json!(null))]
     pub reference: Option<String>,
@@ -105,8 +105,8 @@ async fn complete_task(
 ) -> Reply<Tagged<FollowUpView>> {
     let (id, body, admits) = (path.follow_up_id.into(), body.0, admits(version));
     let (context, mut task) = permitted(&who, id).await?;
-    // The version of this task follows the text of its papers.
-    if task.code == *APPROVE_PAPER {
+    // The version of these tasks follows the text that is approved.
+    if [APPROVE_PAPER, APPROVE_MINUTES].contains(&task.code.as_str()) {
         task = Box::pin(up_to_date(&context, id)).await?;
     }
     body.fits(task.kind)?;
@@ -119,7 +119,7 @@ async fn complete_task(
         return Err(ServiceError::invalid("/sentTo", "required", message).into());
     }
     let evidence = body.evidence.filter(|all| !all.is_empty()).map(|all| json!(all));
-    let mut details = TaskDetails { evidence, ..TaskDetails::default() };
+    let mut details = TaskDetails { evidence, reference: body.reference, ..TaskDetails::default() };
     let TaskCompletion { legal_advice_taken, chair_consent, facts, text, .. } = body;
     if matches!(task.kind, FollowUpKind::Letter | FollowUpKind::Distribution) {
         (details.legal_advice_taken, details.chair_consent) = (legal_advice_taken, chair_consent);
@@ -130,9 +130,8 @@ async fn complete_task(
     }
     let approvals = approvals_of(&context, &task).await?;
     let task = match task.kind {
-        FollowUpKind::Action => completion::complete_action(&context, id, admits, done).await,
-        FollowUpKind::Record => {
-            completion::complete_record(&context, id, admits, done, body.reference).await
+        FollowUpKind::Action | FollowUpKind::Record => {
+            completion::complete_allowed(&context, (task.kind, id), admits, done).await
         }
         FollowUpKind::Notice => {
             completion::complete_notice(&context, id, admits, done, sent_to).await
@@ -166,9 +165,9 @@ async fn complete_task(
 impl TaskCompletion {
     /// Refuses a member that this kind of task has no place for.
     fn fits(&self, kind: FollowUpKind) -> Result<(), ServiceError> {
-        use FollowUpKind::{Distribution, Letter, Notice, Record};
+        use FollowUpKind::{Action, Distribution, Letter, Notice, Record};
         let members: [(&str, bool, &[FollowUpKind]); 6] = [
-            ("/reference", self.reference.is_some(), &[Record]),
+            ("/reference", self.reference.is_some(), &[Record, Action]),
             (
                 "/sentTo",
                 self.sent_to.iter().flatten().next().is_some(),

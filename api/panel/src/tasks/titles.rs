@@ -15,12 +15,15 @@ use permanence_store::of_cases::distinct;
 use crate::bookings::store::booking_requests;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
+use crate::filing::drafts::files_decision;
 use crate::follow_ups::instruction::instruction;
+use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::record::{
     Cause, ESCALATED, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task,
 };
 use crate::follow_ups::store::follow_up_list_by_ids;
 use crate::mail::{CASE_HIDDEN, CORRECT_ADDRESS};
+use crate::minutes::store::revisions_of_sittings;
 use crate::people::names::Names;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_list_by_ids;
@@ -41,6 +44,8 @@ struct Records {
     requests: HashMap<BookingId, String>,
     /// The decisions outside panel.
     decisions: HashMap<DecisionId, Decision>,
+    /// The drafts of minutes that their chair has sent back, each with the comment.
+    comments: HashMap<SittingId, String>,
     /// The tasks that notices are about.
     chased: HashMap<FollowUpId, Task>,
 }
@@ -83,6 +88,19 @@ impl<'a> Titles<'a> {
         let mut title = instruction(self.policy, task);
         let mut notes = Vec::from_iter(self.request(task).map(|it| self.name(it)));
         let sitting = task.sitting_id.and_then(|id| self.records.sittings.get(&id));
+        let comment = sitting.and_then(|it| self.records.comments.get(&it.id));
+        if let Some((sitting, comment)) = sitting.zip(comment).filter(|_| is_taken_back(task)) {
+            let day = self.day(sitting.held_on);
+            return format!(
+                "Change the minutes of {day}, and send them to the chair again. The chair says: {comment}"
+            );
+        }
+        // A file can have an earlier text, which must not be taken for this one.
+        if task.details.withdrawn_decision_id.is_some() && files_decision(&task.details) {
+            notes.insert(0, "now withdrawn".to_owned());
+        } else if task.case_id.is_some() && task.details.revision > Some(1) {
+            notes.insert(0, "corrected".to_owned());
+        }
         match sitting {
             Some(sitting) if ON_MINUTES.contains(&task.code.as_str()) => {
                 title = format!("{title} of {}", self.day(sitting.held_on));
@@ -153,12 +171,18 @@ impl Records {
         let decisions = distinct(outside.filter_map(|it| it.decision_id));
         let notices = tasks.iter().filter(|it| it.kind == FollowUpKind::Notice);
         let chased = distinct(notices.filter_map(|it| it.details.follow_up_id));
+        let returned =
+            distinct(tasks.iter().filter(|it| is_taken_back(it)).filter_map(|it| it.sitting_id));
         let read = context.work().shown(async move |conn, caller, seal| {
             let council = &caller.council;
             let mut all = Self::default();
             if !sittings.is_empty() {
                 let found = sitting_list_by_ids(conn, council, &sittings).await?;
                 all.sittings.extend(found.into_iter().map(|it| (it.id, it)));
+            }
+            if !returned.is_empty() {
+                let found = revisions_of_sittings(conn, council, &returned).await?.into_iter();
+                all.comments.extend(found.filter_map(|it| Some((it.sitting_id, it.comment?))));
             }
             let requests = booking_requests(conn, council, &bookings).await?;
             all.requests.extend(requests.into_iter().map(|(id, kind, _)| (id, kind)));
@@ -177,6 +201,11 @@ impl Records {
         });
         read.await
     }
+}
+
+/// Only those who may read text about a whole sitting see its tasks.
+fn is_taken_back(task: &Task) -> bool {
+    Step::of(task) == Some(Step::Write) && task.is_open() && task.details.reopened_on.is_some()
 }
 
 /// The words of the person who set a task, or of the rule that did. The server's own descriptions are longer explanations.

@@ -23,6 +23,7 @@ use super::views_schema::schema;
 use crate::bookings::ratifying::sitting_for_task;
 use crate::decisions::ratification::steps_to_ratify;
 use crate::decisions::views_urgent::OfferedSitting;
+use crate::filing::views::FilingView;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpState, Task};
@@ -77,6 +78,9 @@ pub struct TaskView {
     /// For a decision outside panel that is still to be booked for ratification: the next sitting that can take it.
     #[schema(example = json!(null))]
     pub offered_sitting: Option<OfferedSitting>,
+    /// For a task to file minutes or a decision in the case system: what to file, and on whose file.
+    #[schema(example = json!(null))]
+    pub filing: Option<FilingView>,
 }
 
 impl TaskView {
@@ -100,12 +104,14 @@ impl TaskView {
         let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
         let to_draft = without_minutes(context, &follow_ups).await?;
         let titles = Box::pin(Titles::load(context, &follow_ups)).await?;
+        let mut filing = Box::pin(FilingView::all(context, &follow_ups, &names)).await?;
         let mut offered = HashMap::new();
         for task in follow_ups.iter().filter(|it| to_book.contains(&it.id)) {
             offered.insert(task.id, Box::pin(sitting_for_task(context, task)).await?);
         }
         let view = |task: &ListedTask| {
             let mut view = Self::new(policy, task, today, &names, &offers, &titles);
+            view.filing = filing.remove(&task.follow_up.id);
             if to_book.contains(&task.follow_up.id) {
                 // A ratification outlasts the time in care, and a closed case cannot be booked.
                 let is_closed =
@@ -172,6 +178,7 @@ impl TaskView {
             follow_up: view,
             operation: String::new(),
             offered_sitting: None,
+            filing: None,
             next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),

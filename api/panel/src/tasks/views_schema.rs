@@ -9,6 +9,7 @@ use permanence_core::{Code, FactName};
 use permanence_service::codes::{known_code, label};
 use serde_json::{Map, Value, json};
 
+use crate::filing::drafts::entry;
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::record::{FollowUpKind, Task};
 use crate::offers::schemas::{day, text, with};
@@ -21,8 +22,8 @@ pub(super) fn schema(policy: &Policy, task: &Task) -> Value {
     ]);
     let mut required: Vec<&str> = Vec::new();
     match task.kind {
-        FollowUpKind::Action => {}
-        FollowUpKind::Record => {
+        FollowUpKind::Action if entry(policy, &task.code).is_none() => {}
+        FollowUpKind::Action | FollowUpKind::Record => {
             drop(members.insert("reference".into(), with(text(200), "title", "Reference")))
         }
         _ => {

@@ -101,7 +101,7 @@ const LISTS: &[List] = &[
             after_dissent all allocations annex_a annex_a_list_1 annex_a_list_10 annex_a_list_11 annex_a_list_2
             annex_a_list_3 annex_a_list_4 annex_a_list_5 annex_a_list_6 annex_a_list_7 annex_a_list_8 annex_a_list_9
             api appears approved asked_again assessment asylum_status at_least attendance awaited
-            awaiting_decision awaiting_panel awaiting_ratification earlier_decision
+            awaiting_decision awaiting_panel awaiting_ratification carers earlier_decision minutes minutes_corrected
             awaiting_list awaiting_signatures awaits_ratification becomes_overdue beyond_end birth block body booking
             booking_moved calendar_feed cancelled cannot_be_known care_event carer case case_closed case_fact
             case_reopened case_system certain certificate chair changed changed_code changes checkpoints child

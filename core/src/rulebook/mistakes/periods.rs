@@ -215,6 +215,8 @@ fn periods(clauses: &[&Clause], found: &Checker<'_>) -> Periods {
     }
     let duties = rulebook.duties.iter().filter(|duty| cites(&duty.clauses));
     periods.applied.extend(duties.map(|duty| duty.every));
+    let filing = rulebook.filing.iter().filter(|entry| cites(&entry.clauses));
+    periods.applied.extend(filing.filter_map(|entry| entry.within));
     let reports = rulebook.reports.iter().filter(|report| cites(&report.clauses));
     periods.applied.extend(reports.filter_map(|report| report.every));
     for panel in rulebook.panels.iter().filter(|panel| cites(&panel.clauses)) {

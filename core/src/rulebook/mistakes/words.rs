@@ -164,6 +164,7 @@ impl<'a> Checker<'a> {
         let listed = self.dictionary.vocabulary().lists().get("actions");
         let mut codes: Vec<&Code> = listed.iter().flat_map(|list| list.codes.keys()).collect();
         codes.extend(self.rulebook.duties.iter().map(|duty| &duty.code));
+        codes.extend(self.rulebook.filing.iter().flat_map(|it| &it.task));
         for rule in &self.rulebook.rules {
             codes.extend(rule.creates.iter().flat_map(|creates| &creates.code));
             if let Mechanism::CreateActions(it) = &rule.rule {

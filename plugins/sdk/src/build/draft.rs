@@ -17,7 +17,7 @@ use super::short::Per;
 use super::yaml::{At, Node, suggestion};
 
 /// The keys of a file in the long form.
-pub(super) const KEYS: [&str; 20] = [
+pub(super) const KEYS: [&str; 21] = [
     "format",
     "council",
     "edition",
@@ -27,6 +27,7 @@ pub(super) const KEYS: [&str; 20] = [
     "rules",
     "forms",
     "letters",
+    "filing",
     "trackers",
     "reports",
     "duties",
@@ -62,6 +63,7 @@ impl<'a> Draft<'a> {
             rules: Vec::new(),
             forms: Vec::new(),
             letters: Vec::new(),
+            filing: Vec::new(),
             trackers: Vec::new(),
             reports: Vec::new(),
             duties: Vec::new(),
@@ -80,7 +82,7 @@ impl<'a> Draft<'a> {
     pub fn add(&mut self, key: &Node, content: &Node, also: &[&str]) {
         match key.word().unwrap_or_default() {
             "format" | "council" | "edition" => {}
-            list @ ("silent" | "clauses" | "panels" | "rules" | "forms" | "letters"
+            list @ ("silent" | "clauses" | "panels" | "rules" | "forms" | "letters" | "filing"
             | "trackers" | "reports" | "duties" | "recorded") => {
                 let entries = self.report.items(list, content).iter();
                 for entry in &entries.flat_map(|it| one_per_fact(list, it)).collect::<Vec<Node>>() {
@@ -130,6 +132,9 @@ impl<'a> Draft<'a> {
             "letters" => push(report, entry, &mut book.letters, |it: &Letter, _| {
                 format!("letter {}", it.code)
             }),
+            "filing" => {
+                push(report, entry, &mut book.filing, |_, number| format!("filing {number}"))
+            }
             "trackers" => push(report, entry, &mut book.trackers, |it: &Tracker, _| {
                 format!("tracker {}", it.code)
             }),

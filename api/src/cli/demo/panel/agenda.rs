@@ -80,7 +80,7 @@ impl Panel<'_> {
         Ok(())
     }
 
-    /// Past sittings, whose minutes can be drafted, changed, approved and distributed.
+    /// Past sittings, whose minutes can be drafted, changed, sent back, approved and distributed.
     pub(super) async fn minutes(&self) -> Result<(), Failure> {
         if let Some(sitting) = self.sitting(-7).await? {
             self.own("draftMinutes", "sittingId", at(&sitting, "/id"));
@@ -91,8 +91,9 @@ impl Panel<'_> {
             json!({ "opening": "The minutes of the last meeting were agreed." }),
         );
         self.body("approveSittingMinutes", json!({ "approvedOn": day }));
-        let operations = ["updateMinutes", "approveSittingMinutes", "distributeMinutes"];
-        for (operation, days) in operations.into_iter().zip([-14, -21, -28]) {
+        let operations =
+            ["updateMinutes", "approveSittingMinutes", "distributeMinutes", "sendMinutesBack"];
+        for (operation, days) in operations.into_iter().zip([-14, -21, -28, -35]) {
             let Some(sitting) = self.sitting(days).await? else { continue };
             let path = format!("/sittings/{}/minutes", text(&sitting, "/id"));
             let Some(draft) = self.post(&path, json!({})).await? else { continue };

@@ -64,6 +64,8 @@ pub(super) struct File {
     scopes: Option<BTreeMap<Code, BTreeMap<Code, Vec<Code>>>>,
     /// The clauses, each with its text, its rule and its examples.
     clauses: Option<Vec<clause::ShortClause>>,
+    /// The documents that go on the file of the child or the carers in the case system.
+    filing: Option<Vec<rulebook::Filing>>,
     /// Other limits for [the warnings of drift](weekly-list.md#warnings-of-drift).
     practice: Option<BTreeMap<Code, Value>>,
     /// The folder with the stories, relative to this file.

@@ -1,0 +1,123 @@
+//! What has changed since the chair approved minutes: in a corrected revision, or in the records that they copied.
+
+use itertools::Itertools as _;
+use permanence_core::contract::code::PANEL_ADMINISTRATOR;
+use permanence_core::contract::code::task::CORRECT_MINUTES;
+use permanence_core::tasks::{NO_LONGER_NEEDED, Returns};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::ids::{CaseId, SittingId};
+
+use super::draft::drafted;
+use super::record::{Minutes, MinutesContent, MinutesItem};
+use super::service::{Shown, shown};
+use super::store::minutes_list_of_sitting;
+use crate::follow_ups::corrections::due_after;
+use crate::follow_ups::engine::{self, own_work};
+use crate::follow_ups::record::Verdict;
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::follow_up_list_of_sittings;
+use crate::sittings::store::sitting_lock_in_txn;
+
+const LOG_TARGET: &str = "permanence_api::panel::minutes";
+
+/// How a child's part of a revision compares with the one that the chair approved before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Change {
+    New,
+    Same,
+    Changed,
+}
+
+/// Compares what goes on each child's file.
+pub(crate) async fn of_children(
+    context: &CouncilContext,
+    minutes: &Minutes,
+) -> Result<Vec<(CaseId, Change)>, ServiceError> {
+    let cases = minutes.content.items.iter().map(|it| it.case_id).unique();
+    let Some(earlier) = last_approved(context, minutes.sitting_id).await? else {
+        return Ok(cases.map(|id| (id, Change::New)).collect());
+    };
+    let read = context.read(async |conn, council| {
+        let server = Caller::of_jobs(council);
+        let before = shown(conn, &server, None, earlier).await?.shown;
+        Ok((before, shown(conn, &server, None, minutes.clone()).await?.shown))
+    });
+    let (before, now) = read.await?;
+    let change = |id: CaseId| match part(&before, id) {
+        None => Change::New,
+        earlier if earlier == part(&now, id) => Change::Same,
+        Some(_) => Change::Changed,
+    };
+    Ok(cases.map(|id| (id, change(id))).collect())
+}
+
+/// A child's minute without what only says how it came about.
+fn part(minutes: &Shown, id: CaseId) -> Option<MinutesContent> {
+    let mut content = minutes.clone().only(Some(id)).ok()?.minutes.content;
+    content.is_approved_by_successor = false;
+    for item in &mut content.items {
+        (item.later_decision, item.discussed_with) = (None, None);
+        for made in item.decision.iter_mut().chain(&mut item.recommendation) {
+            (made.decision_id, made.withdrawn_on, made.corrected_on) = (None, None, None);
+        }
+    }
+    Some(content)
+}
+
+/// After a change of the attendance or of an item's form: asks for a correction while approved minutes say otherwise. The change
+/// itself is stored, so a fault here is only logged.
+pub(crate) async fn follow_records(context: &CouncilContext, id: SittingId) {
+    if let Err(fault) = Box::pin(compare_records(context, id)).await {
+        let error = &fault as &dyn std::error::Error;
+        tracing::warn!(target: LOG_TARGET, error, "approved minutes were not compared with a changed record");
+    }
+}
+
+async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), ServiceError> {
+    let Some(approved) = last_approved(context, id).await? else { return Ok(()) };
+    let mut server = context.clone();
+    server.caller = Caller::of_jobs(&context.caller.council);
+    let (old, new) = (&approved.content, &drafted(&server, id, Some(&approved.content)).await?);
+    let is_same = |before: &MinutesItem| {
+        let now = new.items.iter().find(|it| it.booking_id == before.booking_id);
+        now.is_none_or(|now| {
+            (&now.chair, &now.interests, &now.forms)
+                == (&before.chair, &before.interests, &before.forms)
+        })
+    };
+    let agrees = has_same(&old.present, &new.present)
+        && has_same(&old.apologies, &new.apologies)
+        && old.items.iter().all(is_same);
+    let write = own_work(context).write(async move |unit| {
+        sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+        let mut own =
+            follow_up_list_of_sittings(unit.tx, unit.council, &[id], &[CORRECT_MINUTES]).await?;
+        own.retain(|it| it.case_id.is_none());
+        let text = "The attendance or a form has changed since the chair approved the minutes.";
+        let draft =
+            Draft::own(CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
+        let wanted = draft.filter(|_| !agrees).map(|it| {
+            let origin = Origin { sitting_id: Some(id), ..Origin::default() };
+            it.done_by("draftMinutes").saying(text).wanted(origin).returning(Returns::AtOnce)
+        });
+        let mut plan = engine::plan(own, unit.now);
+        plan.want(wanted.as_slice(), |_| Some(Verdict::cancel(NO_LONGER_NEEDED)));
+        engine::store_in_txn(unit, plan, None).await.map(drop)
+    });
+    write.await
+}
+
+/// Whether two lists have the same entries, in any order.
+fn has_same<T: PartialEq>(one: &[T], other: &[T]) -> bool {
+    let count = |all: &[T], entry: &T| all.iter().filter(|it| *it == entry).count();
+    one.len() == other.len() && one.iter().all(|it| count(one, it) == count(other, it))
+}
+
+async fn last_approved(
+    context: &CouncilContext,
+    id: SittingId,
+) -> Result<Option<Minutes>, ServiceError> {
+    let read = context.read(async |conn, council| minutes_list_of_sitting(conn, council, id).await);
+    Ok(read.await?.into_iter().rfind(|it| it.approved_on.is_some()))
+}
