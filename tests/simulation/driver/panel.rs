@@ -38,7 +38,6 @@ impl Driver {
             child,
             panel,
             sitting: self.records.sitting.clone(),
-            held_on: self.world.stored.sitting.expect("a sitting"),
             carers: match with {
                 Some(Carers::Next) => invented_carers(child, self.world.today),
                 None | Some(Carers::Present) if panel.is_match() => self.present_carers(child),
@@ -164,15 +163,11 @@ impl Driver {
         self.server.post(Administrator, "/members", term).send().await.map(drop)
     }
 
-    pub(super) async fn move_sitting(&mut self) -> Outcome {
+    pub(super) async fn move_sitting(&self) -> Outcome {
         if self.server.council.panel.is_some() {
             let change =
                 json!({ "heldOn": self.world.stored.sitting, "reason": "The chair is away." });
             self.server.patch(Administrator, &self.sitting(), change).await?;
-        }
-        let requests = self.records.ledger.requests.iter_mut();
-        for request in requests.filter(|it| it.sitting == self.records.sitting) {
-            request.held_on = self.world.stored.sitting.expect("a sitting");
         }
         Ok(())
     }

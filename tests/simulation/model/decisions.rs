@@ -23,7 +23,6 @@ pub struct Request {
     pub child: Child,
     pub panel: &'static Panel,
     pub sitting: String,
-    pub held_on: NaiveDate,
     pub carers: Vec<String>,
     pub is_about_next_carers: bool,
     /// The path of its minutes.
@@ -98,9 +97,7 @@ impl Ledger {
     pub fn brought_by(&self, request: &Request) -> Option<&Made> {
         match self.last_word(&request.id) {
             Some(_) => self.made.iter().find(|it| it.settled_by.as_ref() == Some(&request.id)),
-            None => {
-                self.unratified(request.child, request.panel).filter(|it| it.on <= request.held_on)
-            }
+            None => self.unratified(request.child, request.panel),
         }
     }
 
