@@ -59,6 +59,7 @@ const APPENDED: &[(&str, &str)] = &[
     ("TaskView", "filing.owners"),
     ("TaskView", "filing.reference"),
     ("TaskView", "filing"),
+    ("TrackerEntryView", "decisions"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

@@ -23,4 +23,5 @@ pub mod posts;
 pub(crate) mod refusal;
 pub mod sittings;
 pub mod tasks;
+pub mod trackers;
 pub(crate) mod views;

@@ -7,7 +7,7 @@ use permanence_cases::facts::record::CaseFact;
 use permanence_cases::imported::details_of;
 use permanence_cases::merged::merged_into;
 use permanence_cases::record::Case;
-use permanence_drift::trackers::record::TrackerEntry;
+use permanence_panel::trackers::record::TrackerEntry;
 use permanence_service::{Audited, ServiceError, Subject, Unit};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;

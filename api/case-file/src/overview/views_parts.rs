@@ -19,8 +19,8 @@ use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use permanence_drift::steps::is_done_by_review;
 use permanence_drift::steps::sight::Sight;
 use permanence_drift::steps::views::StepForm;
+use permanence_drift::trackers::decisions::FollowedDecisions;
 use permanence_drift::trackers::lists as trackers;
-use permanence_drift::trackers::record::EntryFilter;
 use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_drift::weekly::views::OverdueReason;
 use permanence_drift::weekly::views_child::{ChildStep, review_asked_by};
@@ -45,6 +45,7 @@ use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::service as tasks;
 use permanence_panel::tasks::titles::Titles;
+use permanence_panel::trackers::record::EntryFilter;
 use permanence_service::{CouncilContext, ServiceError};
 use tokio::try_join;
 
@@ -228,6 +229,7 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
         trackers::list(context, entries, None, MAX_ENTRIES),
         context.ask_several(capabilities, today, facts.clone()),
     )?;
+    let followed = FollowedDecisions::load(readers.panel.as_ref(), &entries).await?;
     let names = Names::default().with_case(case);
     let policy = context.policy(today)?;
     let (listed, asked) = (found.listed.as_deref(), context.council.ask(today, facts).question);
@@ -251,7 +253,9 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
             found.exceptions.into_iter().map(|one| exception_view(one, today, policy)).collect(),
         ),
         reports: Some(ExceptionReportView::list(context, &reports, &names).await?),
-        entries: Some(entries.iter().map(|one| TrackerEntryView::new(one, &names)).collect()),
+        entries: Some(
+            entries.iter().map(|one| TrackerEntryView::new(one, &names, &followed)).collect(),
+        ),
     })
 }
 

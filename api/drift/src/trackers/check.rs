@@ -5,11 +5,11 @@ use permanence_cases::assessment::Assessment;
 use permanence_cases::facts::child::child_of;
 use permanence_core::contract::fact;
 use permanence_core::{Capability, Code};
+use permanence_panel::trackers::record::TrackerEntry;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
 
-use super::record::TrackerEntry;
 use super::service::{NewEntry, child_facts};
 
 /// What the rules read of an entry, before or after it is stored.

@@ -2,13 +2,12 @@
 
 use permanence_core::Code;
 use permanence_core::rulebook::Tracker;
+use permanence_panel::trackers::record::{EntryFilter, TrackerEntry};
+use permanence_panel::trackers::store::{tracker_entry_counts, tracker_entry_list};
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use serde_json::{Map, Value};
-
-use super::record::{EntryFilter, TrackerEntry};
-use super::store::{tracker_entry_counts, tracker_entry_list};
 
 /// A section of a tracker, with its number of entries.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,6 +5,7 @@ use permanence_core::contract::{code, fact};
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, TrackerSection};
 use permanence_core::{Answer, Capability, Code, Effect, Finding};
+use permanence_panel::trackers::record::{Move, TrackerEntry};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::read_sent;
@@ -12,7 +13,6 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::TrackerEntryId;
 use serde_json::{Map, Value};
 
-use super::record::{Move, TrackerEntry};
 use super::service::{
     child_facts, find_current, future_date, lead_in, tracker_of, tracker_removed,
 };

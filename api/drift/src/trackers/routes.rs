@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, naming_duplicate, once};
@@ -16,13 +16,14 @@ use permanence_http::{
     Reply, Routes, Tagged,
 };
 use permanence_panel::people::names::Names;
+use permanence_panel::trackers::record::{EntryFilter, TrackerEntry};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::check::Entered;
+use super::decisions::FollowedDecisions;
 use super::lists::SectionCount;
-use super::record::{EntryFilter, TrackerEntry};
 use super::service::NewEntry;
 use super::views::TrackerEntryView;
 use super::{lists, service};
@@ -212,15 +213,20 @@ async fn list_tracker_entries(
     named.check()?;
     let (found, next) = lists::list(&context, filter, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
+    let followed = FollowedDecisions::load(reader(&who).await?.as_ref(), &found).await?;
     listing
         .complete(who.sees_all())
-        .page(found.iter().map(|one| TrackerEntryView::new(one, &names)), next)
+        .page(found.iter().map(|one| TrackerEntryView::new(one, &names, &followed)), next)
 }
 
 /// Add a child to a tracker
 ///
 /// The content is validated against the tracker's schema. If the council's policy forbids the entry, the response is
-/// 422 with the clause. A child can be in only one section of a tracker at a time; a second entry returns 409.
+/// 422 with the clause. A child can be in only one section of a tracker at a time; a second entry returns 409. A tracker
+/// without sections can have several entries for a child.
+///
+/// If the tracker follows decisions, the server adds each child with their decision. This request then fills in that entry, unless
+/// someone has written in it.
 #[op(post "/v1/councils/{council}/cases/{caseId}/tracker-entries", tag = "Drift", also(409, 503))]
 async fn record_tracker_entry(
     who: Authz<scope::TrackersWrite>,
@@ -242,16 +248,20 @@ async fn record_tracker_entry(
         content: body.content,
     };
     let check = Entered::from(&new).check(&context).await;
+    let policy = context.policy(new.joined_on.unwrap_or_else(|| context.services.today()))?;
+    let tracker = service::tracker_of(policy, new.tracker.as_ref()).map(|it| it.code.clone());
+    let child = tracker.iter().map(|it| (it, new.case_id)).collect();
+    let followed = FollowedDecisions::of_children(reader(&who).await?.as_ref(), child).await?;
     let answer = move |entry: &TrackerEntry| {
         let location = format!("/v1/councils/{council}/tracker-entries/{}", entry.id);
-        let view =
-            TrackerEntryView { check: check.clone(), ..TrackerEntryView::new(entry, &names) };
+        let view = TrackerEntryView {
+            check: check.clone(),
+            ..TrackerEntryView::new(entry, &names, &followed)
+        };
         Ok(Created::new(view, location, entry.version))
     };
     let (once, created) = once(&key, &context.caller, answer);
-    let policy = context.policy(new.joined_on.unwrap_or_else(|| context.services.today()))?;
-    let tracker = service::tracker_of(policy, new.tracker.as_ref());
-    let (case_id, tracker) = (Some(new.case_id), tracker.map(|it| it.code.clone()));
+    let case_id = Some(new.case_id);
     match service::record(&context, new, once).await {
         Err(error @ ServiceError::AlreadyExists(_)) => {
             let filter = EntryFilter { case_id, tracker, ..EntryFilter::default() };
@@ -274,7 +284,7 @@ async fn get_tracker_entry(
 ) -> Reply<Tagged<TrackerEntryView>> {
     let context = who.context()?;
     let entry = service::get(&context, path.entry_id.into()).await?;
-    tagged(&context, &entry).await
+    tagged(&who, &context, &entry).await
 }
 
 /// Update a tracker entry
@@ -292,18 +302,31 @@ async fn update_tracker_entry(
     let body = body.0;
     let content = body.content.unwrap_or_default();
     let entry = service::update(&context, id, admits(version), content, body.why).await?;
-    tagged(&context, &entry).await
+    tagged(&who, &context, &entry).await
 }
 
 /// Builds the response for an entry, with its version.
 pub(crate) async fn tagged(
+    who: &Authz<impl Scope>,
     context: &CouncilContext,
     entry: &TrackerEntry,
 ) -> Reply<Tagged<TrackerEntryView>> {
     let names = Names::load(context, [entry.case_id], [], []).await?;
-    let mut view = TrackerEntryView::new(entry, &names);
+    let entries = std::slice::from_ref(entry);
+    let followed = FollowedDecisions::load(reader(who).await?.as_ref(), entries).await?;
+    let mut view = TrackerEntryView::new(entry, &names, &followed);
     if entry.left_on.is_none() {
         view.check = Entered::from(entry).check(context).await;
     }
     Ok(Tagged::computed(view, entry.version))
+}
+
+/// The caller as a reader of decisions, if their council has a tracker that shows some.
+async fn reader(who: &Authz<impl Scope>) -> Reply<Option<CouncilContext>> {
+    let context = who.context()?;
+    let trackers = &context.policy(context.services.today())?.rulebook.trackers;
+    if !trackers.iter().any(|it| it.follows_decisions) {
+        return Ok(None);
+    }
+    who.if_permitted::<scope::PanelRead>().await?.map(|who| who.context()).transpose()
 }

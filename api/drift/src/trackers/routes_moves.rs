@@ -7,10 +7,10 @@ use permanence_http::outcome::admits;
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::values::{code, optional_code};
 use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_panel::trackers::record::Feedback;
 use serde_json::{Map, Value};
 
 use super::moves::{Destination, Transfer};
-use super::record::Feedback;
 use super::routes::{TrackerEntryPath, tagged};
 use super::views::TrackerEntryView;
 use super::{moves, service};
@@ -93,7 +93,7 @@ async fn transfer_tracker_entry(
     };
     let (context, id) = (who.context()?, path.entry_id.into());
     let entry = moves::transfer(&context, id, admits(version), transfer).await?;
-    tagged(&context, &entry).await
+    tagged(&who, &context, &entry).await
 }
 
 /// Record feedback on a child
@@ -114,7 +114,7 @@ async fn record_tracker_feedback(
     };
     let (context, id) = (who.context()?, path.entry_id.into());
     let entry = service::feed_back(&context, id, admits(version), feedback).await?;
-    tagged(&context, &entry).await
+    tagged(&who, &context, &entry).await
 }
 
 fn destination(body: &TrackerTransfer) -> Reply<Destination> {

@@ -12,20 +12,19 @@ use permanence_host::plugins::What;
 use permanence_panel::due_work::{About, follow_change};
 use permanence_panel::posts::record::check_posts;
 use permanence_panel::posts::service::Posts;
+use permanence_panel::trackers::record::{EntryFilter, Feedback, TrackerEntry};
+use permanence_panel::trackers::store::{tracker_entry_get, tracker_entry_list};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::merge_patch::merged;
 use permanence_service::schema_check::fits;
 use permanence_service::{
-    Admits, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
+    Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
-use permanence_store::Conn;
 use permanence_store::ids::{CaseId, TrackerEntryId};
+use permanence_store::{ALL_ROWS, Conn};
 use serde_json::{Map, Value};
-
-use super::record::{Feedback, TrackerEntry};
-use super::store::tracker_entry_get;
 
 /// Maximum number of feedback records stored with an entry.
 const MAX_FEEDBACK: usize = 500;
@@ -45,7 +44,7 @@ pub struct NewEntry {
     pub content: Map<String, Value>,
 }
 
-/// Adds a child to a tracker.
+/// Adds a child to a tracker. On one that follows decisions, it fills in the child's blank entry, if they have one.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope; [`ServiceError::Refused`]
@@ -61,8 +60,14 @@ pub async fn record(
     let planned = plan(context, new, work.now).await;
     let created = work
         .create(once, async move |unit| {
-            let entry = planned?;
+            let (entry, follows_decisions) = planned?;
             refuse_closed_in_txn(unit.tx, unit.council, entry.case_id).await?;
+            if follows_decisions && let Some(blank) = blank_in_txn(unit, &entry).await? {
+                let TrackerEntry { id, version, created_at, .. } = blank;
+                let joined_on = entry.joined_on.min(blank.joined_on);
+                let filled = TrackerEntry { id, joined_on, version, created_at, ..entry };
+                return unit.update(filled, None).await;
+            }
             unit.create(&entry, None).await?;
             Ok(entry)
         })
@@ -72,11 +77,25 @@ pub async fn record(
     Ok(created)
 }
 
+/// The child's open entry on the same tracker in which no one has written.
+async fn blank_in_txn(
+    unit: &mut Unit<'_>,
+    new: &TrackerEntry,
+) -> Result<Option<TrackerEntry>, ServiceError> {
+    let (tracker, case_id) = (Some(new.tracker.clone()), Some(new.case_id));
+    let filter = EntryFilter { tracker, case_id, ..EntryFilter::default() };
+    let open =
+        tracker_entry_list(unit.tx, unit.council, unit.scope, &filter, None, ALL_ROWS).await?;
+    let seal = &unit.caller.access.seal;
+    Ok(open.into_iter().find(|it| it.is_blank() && !seal.hides(it.id.untyped())))
+}
+
+/// Also returns whether the tracker follows decisions.
 async fn plan(
     context: &CouncilContext,
     new: NewEntry,
     now: DateTime<Utc>,
-) -> Result<TrackerEntry, ServiceError> {
+) -> Result<(TrackerEntry, bool), ServiceError> {
     let today = context.services.today();
     let child = child_of(context, new.case_id).await?;
     refuse_closed(&child.case)?;
@@ -104,7 +123,7 @@ async fn plan(
         .code(fact::ADDED_BY, new.added_by.as_ref());
     let answer = context.ask(Capability::Tracking, joined_on, sheet.into_facts()).await?;
     refuse_blocked([&answer], "/section")?;
-    Ok(TrackerEntry {
+    let entry = TrackerEntry {
         id: TrackerEntryId::generate(),
         tracker: tracker.code.clone(),
         section: new.section,
@@ -120,7 +139,8 @@ async fn plan(
         version: 1,
         created_at: now,
         updated_at: now,
-    })
+    };
+    Ok((entry, tracker.follows_decisions))
 }
 
 pub async fn get(
@@ -272,5 +292,3 @@ pub(crate) fn future_date(pointer: &str) -> ServiceError {
     let message = "The date must not be in the future.";
     ServiceError::invalid(pointer, "in_the_future", message)
 }
-
-audited!(TrackerEntry as TRACKER_ENTRY, case_id);

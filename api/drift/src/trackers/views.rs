@@ -8,14 +8,15 @@ use permanence_core::Finding;
 use permanence_http::{ETag, Operations};
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::views::OnBehalfView;
+use permanence_panel::trackers::record::{Feedback, Move, TrackerEntry};
 use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::record::{Feedback, Move, TrackerEntry};
+use super::decisions::{Followed, FollowedDecisions};
 
 /// A child's entry on a tracker.
-#[dto(from(entry: &TrackerEntry, names: &Names))]
+#[dto(from(entry: &TrackerEntry, names: &Names, followed: &FollowedDecisions))]
 pub struct TrackerEntryView {
     /// Unique id.
     pub id: Uuid,
@@ -86,6 +87,39 @@ pub struct TrackerEntryView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(entry.version).into())]
     pub etag: String,
+    /// On a tracker that follows decisions, those in force since the child joined it, oldest first. Empty on other trackers, and
+    /// without the permission `panel.read` on the case.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    #[value(followed.of(entry).into_iter().map(TrackedDecision::from).collect())]
+    pub decisions: Vec<TrackedDecision>,
+}
+
+/// A decision on a tracker.
+#[dto(from(followed: &Followed))]
+pub struct TrackedDecision {
+    /// Id of the decision.
+    #[value(followed.decision.id.into())]
+    pub id: Uuid,
+    /// Date of the decision.
+    #[schema(example = "2026-02-25")]
+    #[value(followed.decision.decided_on)]
+    pub decided_on: NaiveDate,
+    /// Type of request that was decided; null if none was recorded.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering_match")]
+    #[value(followed.request_type.clone())]
+    pub request_type: Option<String>,
+    /// Outcome.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    #[value(followed.decision.outcome.to_string())]
+    pub outcome: String,
+    /// What was decided, by whom and when, in the words of the minutes and the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Decision: Approved. Decided on 25 February 2026 by the panel.")]
+    #[value(followed.summary.clone())]
+    pub summary: String,
 }
 
 /// Feedback on a child in a section.

@@ -33,6 +33,7 @@ use crate::follow_ups::judgement::is_approved;
 use crate::follow_ups::record::Task;
 use crate::follow_ups::service::Draft;
 use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::trackers::joining::Following;
 
 /// The decision that replaces another, as the policy has accepted it.
 #[derive(Clone)]
@@ -74,15 +75,16 @@ pub(super) async fn correct(
         Ok((old, replacement, amendment))
     };
     let planned: Result<_, ServiceError> = planned.await;
-    let work = context.work();
+    let (work, following) = (context.work(), Following::of(context)?);
     work.create(once, async move |unit| {
         let (old, replacement, amendment) = planned?;
         let (corrected_by, keeps_outcome) = (Some(replacement.decision.id), amendment.is_some());
         let why = Withdrawal { reason, corrected_by, keeps_outcome };
-        match amendment {
-            Some(it) => it.store_in_txn(unit, old, why, replacement, &continued).await,
-            None => replace_in_txn(unit, old, why, replacement, &continued, &actions).await,
-        }
+        let decided = match amendment {
+            Some(it) => it.store_in_txn(unit, old, why, replacement, &continued).await?,
+            None => replace_in_txn(unit, old, why, replacement, &continued, &actions).await?,
+        };
+        decided.tracked_in_txn(unit, &following).await
     })
     .await
 }

@@ -30,6 +30,7 @@ use crate::follow_ups::record::TaskDetails;
 use crate::follow_ups::record::{FollowUpState, Plan, Task, Verdict};
 use crate::follow_ups::service::Draft;
 use crate::panel_file::record::{PanelFile, Part};
+use crate::trackers::joining::Following;
 pub use permanence_core::contract::code::RATIFY;
 pub use permanence_core::panel::RatificationState;
 
@@ -111,8 +112,11 @@ pub async fn ratify(
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although
     // the ratification is no longer open.
     let planned = plan(context, id, &admits, booking_id, &new).await;
-    let work = context.work();
-    work.create(once, async move |unit| write_in_txn(unit, planned?).await).await
+    let (work, following) = (context.work(), Following::of(context)?);
+    work.create(once, async move |unit| {
+        write_in_txn(unit, planned?).await?.tracked_in_txn(unit, &following).await
+    })
+    .await
 }
 
 async fn plan(

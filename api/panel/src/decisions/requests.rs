@@ -39,7 +39,8 @@ impl Requests {
     }
 
     /// That of the decision's booking. A decision without a booking has its own, if one was recorded.
-    pub(super) fn request_type(&self, decision: &Decision) -> Option<String> {
+    #[must_use]
+    pub fn request_type(&self, decision: &Decision) -> Option<String> {
         let booked = self.booking(decision).map(|(kind, _)| kind.clone());
         booked.or_else(|| decision.details.request_type.clone().map(String::from))
     }

@@ -39,6 +39,7 @@ use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::store::sitting_get;
+use crate::trackers::joining::Following;
 
 pub use crate::follow_ups::creation::NewAction;
 
@@ -116,6 +117,19 @@ impl Decided {
     pub(crate) fn only_recommends(&self) -> bool {
         self.follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION)
     }
+
+    /// Puts the child on the trackers that follow decisions, unless this is history or a recommendation.
+    pub(super) async fn tracked_in_txn(
+        self,
+        unit: &mut Unit<'_>,
+        following: &Following,
+    ) -> Result<Self, ServiceError> {
+        let recommends = self.decision.kind == DecisionKind::Recommendation;
+        if !(recommends || self.only_recommends() || self.decision.details.history) {
+            following.join_in_txn(unit, &self.decision).await?;
+        }
+        Ok(self)
+    }
 }
 
 /// Records the decision on an item.
@@ -137,15 +151,15 @@ pub async fn record_decision(
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although
     // the item is already decided.
     let planned = plan(context, id, &admits, &new).await;
-    let work = context.work();
+    let (work, following) = (context.work(), Following::of(context)?);
     work.create(once, async move |unit| {
         let (mut own, siblings) = planned?;
         make_room_in_txn(unit, &mut own).await?;
         let decided = write_in_txn(unit, own).await?;
         for sibling in siblings {
-            write_in_txn(unit, sibling).await?;
+            write_in_txn(unit, sibling).await?.tracked_in_txn(unit, &following).await?;
         }
-        Ok(decided)
+        decided.tracked_in_txn(unit, &following).await
     })
     .await
 }

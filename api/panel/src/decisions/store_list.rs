@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
-use permanence_store::ids::{BookingId, DecisionId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId};
 use permanence_store::keyset::{after, before};
 use permanence_store::schema::decisions;
 use permanence_store::{CaseScope, Conn, Filters as _, Row as _, StoreError, load, within_scope};
@@ -61,6 +61,30 @@ pub async fn decision_list(
         }
     })?;
     Ok(DecisionRow::records(rows))
+}
+
+/// The decisions in force on those of these cases that are within the scope, in date order.
+pub async fn decisions_in_force(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    cases: &[CaseId],
+) -> Result<Vec<Decision>, StoreError> {
+    use decisions::dsl;
+    let rows: Vec<DecisionRow> = load!(conn, {
+        let mut query = dsl::decisions
+            .filter(dsl::council.eq(council.as_str()))
+            .select(DecisionRow::as_select())
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope, case: dsl::case_id);
+        query
+            .filter(dsl::case_id.eq_any(cases))
+            .filter(dsl::withdrawn_on.is_null())
+            .filter(dsl::recommends.eq(false))
+    })?;
+    let mut all = DecisionRow::records(rows);
+    all.sort_by_key(|it| (it.decided_on, it.id));
+    Ok(all)
 }
 
 /// Returns the ids of the decisions on these bookings; undecided bookings and withdrawn decisions are left out.

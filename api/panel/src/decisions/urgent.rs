@@ -36,6 +36,7 @@ use crate::follow_ups::service::Draft;
 use crate::posts::record::NOT_HELD;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, NOT_PANEL_BUSINESS, naming_other_panels, refuse};
+use crate::trackers::joining::Following;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewUrgentDecision {
@@ -62,11 +63,12 @@ pub async fn record(
 ) -> Result<Creation<Decided>, ServiceError> {
     let why = new.reason.clone();
     let planned = plan(context, new).await;
-    let work = context.work();
+    let (work, following) = (context.work(), Following::of(context)?);
     work.create(once, async move |unit| {
         let (decided, case, drafts) = planned?;
         let decided = create_in_txn(unit, decided, why).await?;
-        add_follow_ups_in_txn(unit, decided, case, drafts).await
+        let decided = add_follow_ups_in_txn(unit, decided, case, drafts).await?;
+        decided.tracked_in_txn(unit, &following).await
     })
     .await
 }

@@ -2,11 +2,12 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
-use permanence_panel::posts::record::OnBehalf;
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+
+use crate::posts::record::OnBehalf;
 
 /// A child's entry on a tracker. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -35,6 +36,17 @@ pub struct TrackerEntry {
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
+}
+
+impl TrackerEntry {
+    /// Whether it says only that the child is on the tracker, as one does that a decision has created.
+    #[must_use]
+    pub fn is_blank(&self) -> bool {
+        self.content.is_empty()
+            && self.feedback.is_empty()
+            && self.moves.is_empty()
+            && [&self.section, &self.lead, &self.added_by].iter().all(|it| it.is_none())
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,0 +1,90 @@
+//! The decisions that the entries of a tracker show. They are read each time, so they follow corrections and withdrawals.
+
+use permanence_core::Code;
+use permanence_panel::decisions::history::is_history;
+use permanence_panel::decisions::record::Decision;
+use permanence_panel::decisions::requests::Requests;
+use permanence_panel::decisions::store_list::decisions_in_force;
+use permanence_panel::decisions::wording::Wording;
+use permanence_panel::trackers::record::TrackerEntry;
+use permanence_service::access::sealed::Seal;
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+/// Maximum number of decisions that an entry shows.
+const MAX_DECISIONS: usize = 200;
+
+/// A decision in force, with its words.
+pub struct Followed {
+    pub(super) decision: Decision,
+    pub(super) request_type: Option<String>,
+    pub(super) summary: String,
+}
+
+/// The decisions on the children of some entries, oldest first.
+#[derive(Default)]
+pub struct FollowedDecisions {
+    trackers: Vec<Code>,
+    all: Vec<Followed>,
+}
+
+impl FollowedDecisions {
+    /// `reader` is the caller with their permission to read decisions, if they have it.
+    pub async fn load(
+        reader: Option<&CouncilContext>,
+        entries: &[TrackerEntry],
+    ) -> Result<Self, ServiceError> {
+        Self::of_children(reader, entries.iter().map(|it| (&it.tracker, it.case_id)).collect())
+            .await
+    }
+
+    /// The same for children on these trackers.
+    pub(super) async fn of_children(
+        reader: Option<&CouncilContext>,
+        children: Vec<(&Code, CaseId)>,
+    ) -> Result<Self, ServiceError> {
+        let Some(context) = reader else { return Ok(Self::default()) };
+        let policy = context.policy(context.services.today())?;
+        let following = policy.rulebook.trackers.iter().filter(|it| it.follows_decisions);
+        let trackers: Vec<Code> = following.map(|it| it.code.clone()).collect();
+        let cases: Vec<CaseId> =
+            children.iter().filter(|it| trackers.contains(it.0)).map(|it| it.1).collect();
+        if cases.is_empty() {
+            return Ok(Self::default());
+        }
+        let read = async move |conn: &mut Conn, caller: &Caller, seal: &Seal| {
+            let mut all = decisions_in_force(conn, &caller.council, &caller.scope, &cases).await?;
+            all.retain(|it| !seal.hides(it.id.untyped()));
+            let requests = Requests::read(conn, &caller.council, &all).await?;
+            Ok::<_, StoreError>((all, requests))
+        };
+        let (all, requests) = context.work().shown(read).await?;
+        let decided = all.into_iter().filter(|it| !requests.only_recommends(it));
+        let followed = |decision: Decision| Followed {
+            request_type: requests.request_type(&decision),
+            summary: Wording::of(context, &decision, false).summary,
+            decision,
+        };
+        Ok(Self { trackers, all: decided.map(followed).collect() })
+    }
+
+    /// Those of the child's time on the tracker; of too many, the latest.
+    pub(super) fn of(&self, entry: &TrackerEntry) -> Vec<&Followed> {
+        if !self.trackers.contains(&entry.tracker) {
+            return Vec::new();
+        }
+        let own = self.all.iter().filter(|it| shows(entry, &it.decision));
+        let mut latest: Vec<&Followed> = own.rev().take(MAX_DECISIONS).collect();
+        latest.reverse();
+        latest
+    }
+}
+
+/// A decision that is recorded late, or corrected to an earlier day, finds the child on the tracker already.
+fn shows(entry: &TrackerEntry, decision: &Decision) -> bool {
+    let is_recorded_since = !is_history(decision) && decision.created_at >= entry.created_at;
+    decision.case_id == entry.case_id
+        && (decision.decided_on >= entry.joined_on || is_recorded_since)
+        && entry.left_on.is_none_or(|on| decision.decided_on <= on)
+}
