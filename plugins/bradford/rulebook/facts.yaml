@@ -49,6 +49,7 @@ codes:
       book_final_care_plan: {label: Book the final care plan on a sitting before the review that decides on it}
       follow_up_action: {label: Carry out the action that the panel set}
       summary: {label: Put a summary of the decision on the child's file}
+      add_minutes_to_child_file: {label: Add the minutes to the child's file}
       panel_decision_tracker: {label: Enter the decision on the tracking sheet}
       confirm_legal_advice: {label: Confirm the legal advice to the panel administrator}
 

@@ -10,20 +10,24 @@ clauses:
     topic: record
     kind: rule
     says: The Court Consultant adds a summary of the decision to each child's file immediately after the sitting.
-    reading: Immediately means on the same day.
+    reading: Immediately means on the same day. The summary is filed again if the decision is corrected or withdrawn.
     values: {by: court_consultant, one_per: child}
   - id: BRA-RECORD-02
     at: Terms of Reference (App. 5), Decision Making
     topic: record
     kind: rule
     says: Every decision is entered on the panel's tracking sheet.
+    reading: The server puts the child on the sheet with their first decision, and the entry shows each decision in force. The
+      Court Consultant adds only what follows, such as a target date or the day on which a decision was carried out.
     values: {by: court_consultant, target: panel_decision_tracker}
   - id: BRA-MINUTES-01
     at: Terms of Reference (App. 5), Frequency; Decision Making
     topic: minutes
     kind: rule
     says: The minutes must be on the child's file within {time_to_file_minutes} of the sitting.
-    reading: They are due by the end of the last of these days. The day of the sitting is not counted.
+    reading: The administrator has one task to write the minutes, and another to file each child's part once the Chair has
+      approved them. Both are due by the end of the last of these days. The day of the sitting is not counted. A part that is
+      corrected is filed again.
     values: {taken_by: panel_administrator, stored_on: child_electronic_file}
   - id: BRA-DISTRIBUTION-01
     at: Terms of Reference (App. 5), Decision Making
@@ -72,6 +76,10 @@ clauses:
     reading: The due dates are the timescale of the decision and the due dates of its actions. A target date on the tracking
       sheet replaces the timescale. A completion on the sheet is for the decision whose day it names, or else for all earlier ones.
 
+filing:
+  - {document: decision, task: summary}
+  - {document: minutes, task: add_minutes_to_child_file, within: time_to_file_minutes, clauses: [BRA-MINUTES-01]}
+
 forms:
   - code: decision_summary
     title: Summary of the panel's decision
@@ -89,11 +97,12 @@ trackers:
   - code: panel_decision_tracker
     title: Tracking sheet of the panel's decisions
     clauses: [BRA-RECORD-02, BRA-ACTION-01, BRA-ACTION-02]
+    follows_decisions: true
     schema:
       type: object
       additionalProperties: false
       properties:
-        decision: {type: string, minLength: 1, maxLength: 4000, description: 'A note on the decision, which the child''s record already holds'}
+        decision: {type: string, minLength: 1, maxLength: 4000, description: 'A note on the decision, which the entry already shows'}
         decidedOn: {type: string, format: date, description: Day of the decision}
         requestType: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: What the case brought to the panel}
         outcome: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: The outcome}
@@ -174,9 +183,9 @@ rules:
         returns: {due: summary_due_on}
     repeats: {summary_overdue: overdue_summaries}
 
+  # For a question about a sheet that is kept elsewhere.
   - clauses: [BRA-RECORD-02]
     responsible: court_consultant
-    creates: {kind: record, code: panel_decision_tracker}
     rule:
       lookup: {rows: [], repeats: {decisions_not_tracked: untracked_decisions}}
 

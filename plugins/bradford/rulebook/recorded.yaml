@@ -226,6 +226,7 @@ recorded:
   - {fact: last_summary_on, from: form, where: {form: decision_summary}, dated_by: panel_date, since: last_decision_panel_on, member: date}
   - {fact: last_summary_on, from: follow_up, where: {kind: record, code: summary}, dated_by: panel_date, since: last_decision_panel_on, member: date}
   - {completes: [summary], from: form, where: {form: decision_summary}}
+  # Earlier versions gave each decision this task, and some may still be open.
   - {completes: [panel_decision_tracker], from: tracker_entry, where: {tracker: panel_decision_tracker}}
   - {fact: tracked_target_on, from: tracker_entry, where: {tracker: panel_decision_tracker, completed_on: null, left_on: null}, member: target_date}
   - {fact: last_decided_on, from: decision, where: &settled {postponed: false}, member: date}

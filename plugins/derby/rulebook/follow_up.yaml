@@ -335,6 +335,7 @@ clauses:
   topic: action
   kind: data
   says: After a Special Guardianship case is approved, the minute taker adds the minutes to the child's file.
+  reading: The task begins when the Chair approves the minutes, and again if the child's part is corrected.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -398,6 +399,7 @@ clauses:
   topic: action
   kind: data
   says: After a Special Guardianship case is rejected, the minute taker adds the minutes to the child's file.
+  reading: The task begins when the Chair approves the minutes, and again if the child's part is corrected.
   held_in:
     - entries: { clause: DER-ACTION-SGO-REJECTED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -586,7 +588,9 @@ clauses:
   topic: action
   kind: data
   says: After a Staying Put case is approved, the social worker adds the minutes to the child's file.
-  reading: Staying Put cases are not minuted, so the Chair's record of the decision is filed instead.
+  reading: >-
+    Staying Put cases need no minutes, so the task begins only if the Chair approves minutes of the sitting. The Chair's
+    case note is filed in any case.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -663,7 +667,9 @@ clauses:
   topic: action
   kind: data
   says: After a Staying Put case is rejected, the social worker adds the minutes to the child's file.
-  reading: Staying Put cases are not minuted, so the Chair's record of the decision is filed instead.
+  reading: >-
+    Staying Put cases need no minutes, so the task begins only if the Chair approves minutes of the sitting. The Chair's
+    case note is filed in any case.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -757,7 +763,9 @@ clauses:
   topic: action
   kind: data
   says: After a Staying Put case is deferred, the social worker adds the minutes to the child's file.
-  reading: Staying Put cases are not minuted, so the Chair's record of the decision is filed instead.
+  reading: >-
+    Staying Put cases need no minutes, so the task begins only if the Chair approves minutes of the sitting. The Chair's
+    case note is filed in any case.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [add_minutes_to_child_file] }
   values:

@@ -1,4 +1,4 @@
-# Minutes: which cases have them, when they are due with the Chair, and who receives them.
+# Minutes: which cases have them, when they are due with the Chair, and who receives them, and what goes on the child's file.
 
 values:
   time_for_minutes: 5 working_days
@@ -44,6 +44,12 @@ clauses:
   values:
     sent_by: panel_administrator
     recipients: [panel_chair, social_worker, team_manager, panel_attendees]
+
+# The lists of actions in follow_up.yaml say which cases are filed, and by whom.
+filing:
+  - { document: decision, task: update_child_file }
+  - { document: decision, task: chair_case_note }
+  - { document: minutes, task: add_minutes_to_child_file }
 
 rules:
   - clauses: [DER-MINUTES-01]

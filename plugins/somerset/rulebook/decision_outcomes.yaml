@@ -7,13 +7,15 @@ clauses:
   says: The panel ratifies the request, sets another course of action, defers the case, asks to review it later, or refuses it.
   reading: >-
     The second outcome is worded "justify the request", which is not an outcome. It is read as changing the request or
-    setting another course of action.
+    setting another course of action. These are the answers to a request. Routine tracking asks for nothing and has no
+    action plan, so the panel may also find that the child's plan is on track.
   values: { outcomes: panel_outcomes }
   rules:
     - rule:
         closed_list:
           fact: outcome
           allowed: panel_outcomes
+          allowed_by: { fact: request_type, lists: { permanence_plan_tracking: tracking_outcomes } }
           error: outcome_not_allowed
           returns: { accepted: accepted, error: error, allowed: outcomes }
 

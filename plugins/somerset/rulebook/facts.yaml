@@ -15,6 +15,8 @@ codes:
     add_minutes_to_carer_file: Add the minutes to the carers' file
     present_carers_to_fostering_panel: Present the carers to the Fostering Panel
     refer_to_complex_cases_panel: Refer the child to the Complex Cases Panel
+  outcomes:
+    on_track: { label: On track, group: favourable }
   documents:
     carers_approval: { label: Confirmation of the carers' approval, group: carers }
   roles:

@@ -127,8 +127,8 @@ clauses:
   says: The notes are added to the child's record on LCS, in the panel's meeting form under the forms tab.
   reading: >-
     The policy does not say who files them, so the Panel Administrator is assumed. They are filed once the Chair has
-    approved them, for every child on the agenda, including those who are only tracked. Each recorded decision gives
-    one task, so tracking needs a decision too. Corrected notes give no second task.
+    approved them, for every child on the agenda, including those who are only tracked. If a child's part is corrected,
+    it is filed again.
   values:
     action: add_minutes_to_child_file
     responsible: panel_administrator
@@ -170,6 +170,10 @@ clauses:
         create_actions:
           returns: actions
           actions: [{ action: add_minutes_to_carer_file, responsible: panel_administrator, responsible_assumed: true }]
+
+filing:
+  - { document: minutes, task: add_minutes_to_child_file }
+  - { document: minutes, task: add_minutes_to_carer_file, on: carers }
 
 facts:
   notes_finished_on:

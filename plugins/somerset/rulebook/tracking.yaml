@@ -213,7 +213,8 @@ clauses:
     Section 7 expects the social worker at every booked case. Tracking counts as a booked case only if there are
     concerns. If none are recorded, it is assumed that there are none. Recorded concerns are flagged until the plan is
     booked for a later sitting. The sitting that finds them is still routine. Concerns on a form end when a later
-    sitting ratifies, refuses or sets another course, and those on the tracker when staff clear them.
+    sitting finds the plan on track, ratifies, refuses or sets another course, and those on the tracker when staff clear
+    them.
   values: { request_type: permanence_plan_tracking, with_concerns: invited_staff, without_concerns: [] }
   # Invitations are sent for a booking (SOM-BOOKING-01), so concerns need one.
   when:

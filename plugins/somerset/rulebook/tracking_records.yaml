@@ -5,46 +5,47 @@ forms:
   title: Tracking of a permanence plan
   about: case
   clauses: [SOM-TRACKER-10, SOM-ATTENDANCE-01]
+  requests: [permanence_plan_tracking]
   schema:
     type: object
-    description: >-
-      The panel's answers about one child. If the child is on the agenda, record the panel's decision too: the form alone
-      does not end the booking, and the notes are not filed without a decision.
+    description: The panel's answers about one child. They become part of the child's minute.
     additionalProperties: false
     required: [panelDate]
     properties:
-      panelDate: { type: string, format: date, description: Day of the panel that looked at the plan }
+      panelDate: { title: Day of the panel, type: string, format: date, description: Day of the panel that looked at the plan }
       permanencePlanningMeetingHeld: &question
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether a permanence planning meeting has taken place
+        title: Has a permanence planning meeting taken place?
         properties:
-          answer: { enum: ['yes', 'no', not_applicable] }
-          comment: { type: string, maxLength: 4000 }
+          answer: { title: Answer, type: string, enum: ['yes', 'no', not_applicable] }
+          comment: { title: Comment, type: string, maxLength: 4000 }
       relevantPeopleAwareAndActing:
         <<: *question
-        description: Whether the staff involved, such as family finders, know the plan and are acting on it
+        title: Do the staff involved know the plan, and are they acting on it?
+        description: This includes family finders.
       returnHomeAssessmentsUnderWay:
         <<: *question
-        description: Whether all assessments for a return home are under way, with clear dates
+        title: Are all assessments for a return home under way, with clear dates?
       familyAndFriendsViabilityStarted:
         <<: *question
-        description: Whether relatives or friends could care for the child, and their viability is being assessed
+        title: Are relatives or friends being assessed as possible carers?
       orderOptionsAssessed:
         <<: *question
-        description: Whether adoption, a private-law order or permanent fostering is possible, and is being assessed with clear dates
+        title: Are the other options being assessed, with clear dates?
+        description: These are adoption, a private-law order and permanent fostering.
       siblingAssessmentNeeded:
         <<: *question
-        description: Whether a sibling assessment is needed
+        title: Is a sibling assessment needed?
       outsideCarersIdentified:
         <<: *question
-        description: Whether permanent carers outside the family have been identified
+        title: Have permanent carers outside the family been identified?
       timescalesMeetNeeds:
         <<: *question
-        description: Whether the timescales meet the child's needs
-      concernsIdentified: { type: boolean, description: Whether tracking raised a concern about permanence }
-      nextStep: { type: string, maxLength: 4000, description: What is to happen next }
+        title: Do the timescales meet the child's needs?
+      concernsIdentified: { title: 'Is there a concern about permanence?', type: boolean }
+      nextStep: { title: Next step, type: string, maxLength: 4000 }
 
 trackers:
 - code: permanence_panel_tracker

@@ -30,6 +30,7 @@ values:
   requests_about_carers: [permanent_fostering_match, staying_put, special_guardianship_support, sgo_financial_assessment,
     connected_person_temporary_approval]
   panel_outcomes: [ratified, alternative_course_set, deferred, return_for_review, refused]
+  tracking_outcomes: [on_track, ratified, alternative_course_set, deferred, return_for_review, refused]
   deferral_details: [information_required, information_due_on]
 
   # Papers

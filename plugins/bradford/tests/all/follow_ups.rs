@@ -30,7 +30,6 @@ fn a_decision_creates_its_records_and_the_distribution_of_the_minutes() {
         expected(&[
             "distribution minutes, panel_administrator, by 2025-09-29 (BRA-DISTRIBUTION-01)",
             "record minutes, panel_administrator, by 2025-09-29 (BRA-MINUTES-01)",
-            "record panel_decision_tracker, court_consultant (BRA-RECORD-02)",
             "record summary, court_consultant, by 2025-09-24 (BRA-RECORD-01)",
         ])
     );
@@ -44,7 +43,6 @@ fn a_decision_outside_panel_creates_no_summary() {
         expected(&[
             "distribution minutes, panel_administrator (BRA-DISTRIBUTION-01)",
             "record minutes, panel_administrator (BRA-MINUTES-01)",
-            "record panel_decision_tracker, court_consultant (BRA-RECORD-02)",
         ])
     );
 }
