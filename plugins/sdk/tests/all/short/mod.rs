@@ -2,6 +2,7 @@
 
 mod carers;
 mod expansion;
+mod filing;
 mod limits;
 mod long_term;
 mod mistakes;

@@ -31,9 +31,6 @@ on_both_databases!(
     async fn a_corrected_word_leaves_each_task_as_it_was(database: &TestDatabase) {
         let office = Office::with(database, "bradford", "permanence_panel").await;
         let (wren, first) = decided(&office, "approved", json!({})).await;
-        for code in ["summary", "panel_decision_tracker"] {
-            office.act(&office.task(&wren.case, code).await, "completion", json!({})).ok().await;
-        }
 
         office.on("03-26");
         let before = office.work(&wren.case).await;

@@ -8,6 +8,7 @@ mod makers;
 mod privacy;
 mod recommendations;
 mod recommending;
+mod tracking_sheet;
 mod urgent;
 
 use std::collections::BTreeMap;
