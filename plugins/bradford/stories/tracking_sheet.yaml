@@ -11,8 +11,11 @@ steps:
     timescale: 2026-05-29
     actions: [{ action: visit_child, dueOn: 2026-04-30 }]
 - panel_administrator listTrackerSections: { tracker: panel_decision_tracker }
+  gives: { BRA-RECORD-02: { tracker: panel_decision_tracker, entries: 1 } }
   has: { items: [{ schema: { properties: { completedOn: { format: date } } } }] }
-- panel_administrator recordTrackerEntry: { tracker: panel_decision_tracker }
+- panel_administrator listTrackerEntries: { tracker: panel_decision_tracker }
+  name: sheet
+- panel_administrator getTrackerEntry: { entryId: $sheet.items.0.id }
   gives: { BRA-ACTION-02: { status: open, dueDate: 2026-05-29 } }
 - day: 2026-05-01
 - team_manager listExceptions:
@@ -23,7 +26,7 @@ steps:
 - day: 2026-06-01
 - team_manager listExceptions:
   finds: { BRA-ACTION-02: { code: decision_not_carried_out, dueOn: 2026-05-29 } }
-- panel_administrator updateTrackerEntry: { content: { completedOn: 2026-06-01 } }
+- panel_administrator updateTrackerEntry: { entryId: $sheet.items.0.id, content: { completedOn: 2026-06-01 } }
   gives: { BRA-ACTION-02: { status: completed_late } }
 - team_manager listExceptions:
   clears: [BRA-ACTION-02]

@@ -40,14 +40,12 @@ steps:
     - { code: sign_off_support_plan, responsibleRole: panel_chair }
     - { code: give_signed_copy_to_carer, responsibleRole: social_worker }
     - { code: attach_signed_copy_to_file, responsibleRole: social_worker }
-    - { code: add_minutes_to_child_file, responsibleRole: minute_taker }
     - { code: chair_case_note, responsibleRole: panel_chair }
     - { code: my_life_my_journey_note, responsibleRole: social_worker }
 - panel_chair correctDecision: { reason: Entered wrongly., decision: { outcome: rejected, rationale: Doubts remain. } }
   gives:
     DER-ACTION-SGO-REJECTED-00:
     - { code: visit_child_and_carer, responsibleRole: social_worker }
-    - { code: add_minutes_to_child_file, responsibleRole: minute_taker }
     - { code: chair_case_note, responsibleRole: panel_chair }
     - { code: urgent_care_planning, responsibleRole: social_worker }
     - { code: my_life_my_journey_note, responsibleRole: social_worker }
@@ -66,7 +64,6 @@ steps:
     - { code: sign_off_staying_put_agreement, responsibleRole: panel_chair }
     - { code: give_signed_copy_to_carer, responsibleRole: social_worker }
     - { code: attach_signed_copy_to_file, responsibleRole: social_worker }
-    - { code: add_minutes_to_child_file, responsibleRole: social_worker }
     - { code: chair_liaise_with_social_worker, responsibleRole: panel_chair }
     - { code: chair_case_note, responsibleRole: panel_chair }
     - { code: my_life_my_journey_note, responsibleRole: social_worker }
@@ -74,7 +71,6 @@ steps:
   gives:
     DER-ACTION-SP-REJECTED-00:
     - { code: visit_child_and_carer, responsibleRole: social_worker }
-    - { code: add_minutes_to_child_file, responsibleRole: social_worker }
     - { code: chair_liaise_with_social_worker, responsibleRole: panel_chair }
     - { code: chair_case_note, responsibleRole: panel_chair }
     - { code: urgent_care_planning, responsibleRole: social_worker }
@@ -83,7 +79,6 @@ steps:
   gives:
     DER-ACTION-SP-DEFERRED-00:
     - { code: visit_child_and_carer, responsibleRole: social_worker }
-    - { code: add_minutes_to_child_file, responsibleRole: social_worker }
     - { code: chair_liaise_with_social_worker, responsibleRole: panel_chair }
     - { code: chair_case_note, responsibleRole: panel_chair }
     - { code: urgent_care_planning, responsibleRole: social_worker }

@@ -24,6 +24,22 @@
   results: { accepted: false }
   findings: [outcome_not_allowed]
 
+- clause: SOM-DECISION-01
+  about: a tracked plan can be on track
+  as_of: 2025-09-18
+  facts: { request_type: permanence_plan_tracking, outcome: on_track }
+  results:
+    accepted: true
+    outcomes: [on_track, ratified, alternative_course_set, deferred, return_for_review, refused]
+  findings: []
+
+- clause: SOM-DECISION-01
+  about: a request cannot
+  as_of: 2025-09-18
+  facts: { request_type: placement_move, outcome: on_track }
+  results: { accepted: false }
+  findings: [outcome_not_allowed]
+
 - clause: SOM-DECISION-02
   about: without a timescale
   as_of: 2025-09-18

@@ -6,8 +6,9 @@ steps:
 - panel_administrator createBooking: { requestType: permanence_plan_tracking }
 - day: 2026-01-08
 - include: all_present
-- panel_chair recordDecision: &on_track { outcome: ratified, rationale: The plan is on track., timescale: 2026-06-30 }
+- panel_chair recordDecision: &on_track { outcome: on_track, rationale: Each step is on time. }
   finds: { SOM-TRACKER-10: tracking_incomplete }
+  has: { followUps: [{ code: fill_in_item_form }] }
 - day: 2026-01-09
 - team_manager getCaseOverview:
   finds: { SOM-TRACKER-10: tracking_incomplete }
@@ -25,6 +26,8 @@ steps:
       timescalesMeetNeeds: { answer: "yes" }
 - team_manager getCaseOverview:
   clears: [SOM-TRACKER-10]
+- panel_administrator listTasks:
+  lacks: { items: [{ followUp: { code: fill_in_item_form } }] }
 # A form that is filled in at the sitting comes before the decision.
 - day: 2026-04-16
 - panel_administrator createSitting: { heldOn: 2026-04-16 }
@@ -32,4 +35,4 @@ steps:
 - include: all_present
 - panel_administrator submitForm: { form: permanence_tracking, content: { <<: *answers, panelDate: 2026-04-16 } }
 - panel_chair recordDecision: *on_track
-  lacks: { findings: [{ code: tracking_incomplete }] }
+  lacks: { findings: [{ code: tracking_incomplete }], followUps: [{ code: fill_in_item_form }] }

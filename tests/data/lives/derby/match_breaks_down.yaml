@@ -21,7 +21,7 @@ steps:
   with: { on: 2026-06-01, status: C2, placement: U6, why: CREQB }
 - team_manager listExceptions:
   finds: { DER-BOOKING-01: { code: permanent_fostering_not_booked, since: 2026-06-01, certainty: certain } }
-- panel_administrator listTasks: { kind: action, status: [open, completed, cancelled] }
+- panel_administrator listTasks: { kind: [action, record], status: [open, completed, cancelled] }
   has:
     items:
     - { followUp: { code: change_carer_approval_long_term, status: cancelled, details: { cancelledBecause: placement_ended } } }
