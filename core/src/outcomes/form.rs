@@ -150,7 +150,7 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
         ("consensus", "Agreement", agreement),
         ("memberViews", "Views of the members", list(&view, 100)),
         ("actions", "Further actions", list(&action, 50)),
-        ("decidedOn", "Date of the decision, if after the sitting", day()),
+        ("decidedOn", "Date of the decision, if it was not today", day()),
         ("reviewOn", "Date of a review", day()),
         ("onBehalfOf", "Who decided, if you record it for them", text(200)),
     ];

@@ -112,6 +112,8 @@ pub struct Marks<I: Ids> {
     pub issued_sha256: Option<String>,
     /// The version of the decision from which that letter was written. Letters from before version 2.0 have none.
     pub issued_for: Option<I::Decision>,
+    /// The same for one of those, from the first correction of its decision.
+    pub corrected_from: Option<I::Decision>,
     /// The digest of the letter that was issued for all siblings.
     pub joint_sha256: Option<String>,
     /// For a sitting's minutes: whether only the approval meets the policy's clauses.
@@ -239,6 +241,7 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
                 files_decision: all.take("filesDecision"),
                 issued_sha256: all.take("issuedSha256"),
                 issued_for: all.take("issuedFor"),
+                corrected_from: all.take("correctedFrom"),
                 joint_sha256: all.take("jointSha256"),
                 met_by_approval: all.take("metByApproval"),
                 minutes_version: all.take("minutesVersion"),

@@ -4,7 +4,7 @@ use permanence_core::contract::code::task::CHECK_SENT_LETTER;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, RATIFY};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError, Unit};
-use permanence_store::ids::{FollowUpId, PersonId};
+use permanence_store::ids::{DecisionId, FollowUpId, PersonId};
 
 use super::continued::continued_among;
 use super::correction::Replacement;
@@ -19,8 +19,8 @@ use crate::follow_ups::corrections::{correct_minutes_in_txn, due_after};
 use crate::follow_ups::engine::{self, add_in_txn, apply_in_txn};
 use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::follow_up_list_of_decision;
-use crate::letters::text::changes_words;
+use crate::follow_ups::store::{follow_up_list_of_decision, follow_up_list_of_decisions};
+use crate::letters::text::{changes_words, siblings};
 use crate::people::names::Names;
 
 /// Why a task was cancelled that the corrected decision no longer has.
@@ -47,7 +47,9 @@ impl Amendment {
             .retain(|it| it.kind == FollowUpKind::Letter && it.status == FollowUpState::Completed);
         let mut changed = Vec::new();
         for letter in letters {
-            if changes_words(context, &letter, old, new).await? {
+            if changes_words(context, &letter, old, new).await?
+                && !is_asked_for_sibling(context, &letter).await?
+            {
                 let writer = letter.completed_by.clone();
                 let known = Names::load(context, [], [], writer.clone()).await?;
                 let writer = writer.filter(|it| !known.has_left(it, context.services.today()));
@@ -97,8 +99,9 @@ impl Amendment {
             .await?;
         for mut task in tasks.kept {
             task.decision_id = Some(decision.id);
-            if task.details.marks.issued_sha256.is_some() {
-                task.details.marks.issued_for.get_or_insert(old.id);
+            let marks = &mut task.details.marks;
+            if marks.issued_sha256.is_some() && marks.issued_for.is_none() {
+                marks.corrected_from.get_or_insert(old.id);
             }
             unit.update(task, reason.clone()).await?;
         }
@@ -136,6 +139,23 @@ impl Amendment {
         }
         engine::store_in_txn(unit, plan, None).await.map(drop)
     }
+}
+
+/// One letter for several children gives its writer one question.
+async fn is_asked_for_sibling(
+    context: &CouncilContext,
+    letter: &Task,
+) -> Result<bool, ServiceError> {
+    let twins = siblings(context, letter).await?;
+    let ids: Vec<DecisionId> = twins.iter().filter_map(|it| it.follow_up.decision_id).collect();
+    if ids.is_empty() {
+        return Ok(false);
+    }
+    let read =
+        context.read(async |conn, council| follow_up_list_of_decisions(conn, council, &ids).await);
+    let is_about_twin =
+        |task: &Task| twins.iter().any(|it| task.details.letter_id == Some(it.follow_up.id));
+    Ok(read.await?.iter().any(|it| it.is_open() && is_about_twin(it)))
 }
 
 /// A person who corrects the words of a decision has not made it.

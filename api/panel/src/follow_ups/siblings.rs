@@ -36,8 +36,11 @@ pub(crate) fn was_done_with_sibling(one: &Task) -> bool {
 
 /// The decision of a task. For a sent letter it is the version from which that was written.
 pub(crate) fn written_from(task: &Task) -> Option<DecisionId> {
-    let sent_for =
-        task.details.marks.issued_for.filter(|_| task.status == FollowUpState::Completed);
+    let marks = &task.details.marks;
+    let sent_for = marks
+        .issued_for
+        .or(marks.corrected_from)
+        .filter(|_| task.status == FollowUpState::Completed);
     sent_for.or(task.decision_id)
 }
 
