@@ -1,4 +1,4 @@
-//! The first panel and the sync program of the manual need only the core operations.
+//! The first panel and the programs of the manual need only the core operations.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -57,15 +57,11 @@ async fn the_first_panel_gets_from_the_booking_to_the_letter_with_the_core() {
 }
 
 #[test]
-fn the_sync_program_calls_only_the_core() {
-    let blocks = blocks("integration.md", "python");
-    let program = blocks.iter().find(|it| it.contains("import case_system")).expect("the program");
-    // Every text that begins with a slash is a path. Without a method before it, a list is read.
-    let request = Regex::new(r#"(?:"([A-Z]+)", )?f?"(/[^"?]+)"#).expect("a pattern");
-    let requests =
-        request.captures_iter(program).filter(|it| !it[2].starts_with("/v1/")).map(|it| {
-            let method = it.get(1).map_or("GET", |method| method.as_str());
-            (method.to_owned(), format!("/v1/councils/anytown{}", &it[2]))
-        });
-    assert_core(requests, &["syncCases", "listEvents", "listDecisions"]);
+fn the_programs_to_sync_and_to_file_call_only_the_core() {
+    let programs = blocks("integration.md", "python").concat();
+    let request = Regex::new(r#""([A-Z]+)", f?"(?:\{council\})?(/[^"?]+)"#).expect("a pattern");
+    let requests = request
+        .captures_iter(&programs)
+        .map(|it| (it[1].to_owned(), format!("/v1/councils/anytown{}", &it[2])));
+    assert_core(requests, &["syncCases", "listTasks", "completeTask"]);
 }

@@ -246,11 +246,13 @@ async fn take_the_values_of_the_source(app: &TestApp, today: NaiveDate) -> usize
     panic!("a conflict cannot be resolved");
 }
 
-async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value, decisions: usize) {
-    let mut open = 0;
+async fn assert_agreement(app: &TestApp, system: &CaseSystem, decisions: usize) {
+    let (mut open, mut decided) = (0, 0);
     for child in &system.children {
         let case = case_of(app, child).await;
         assert_eq!(MEMBERS.map(|it| &case[it]), MEMBERS.map(|it| &child[it]), "{case}");
+        let made = format!("/decisions?caseId={}&status=in_force&status=withdrawn", id(&case));
+        decided += read(app, &made).await["items"].as_array().unwrap().len();
         let sent = child["careEvents"].as_array().unwrap();
         let (episodes, reviews) = episodes_and_reviews(child);
         let left_on = date(&episodes.last().unwrap()["endedOn"])
@@ -284,22 +286,13 @@ async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value, d
             worker["leftOn"]
         );
     }
-    assert_eq!(written["notes"].as_object().unwrap().len(), decisions);
-    for (id, note) in written["notes"].as_object().unwrap() {
-        let decision = read(app, &format!("/decisions/{id}")).await;
-        assert_eq!(note["text"], decision["caseNote"]["text"]);
-        assert_eq!(case_of(app, &json!({ "id": note["child"] })).await["id"], decision["caseId"]);
-    }
+    assert_eq!(decided, decisions, "a merge has lost a decision");
 }
 
 async fn both_sides_agree_after(nights: usize, database: TestDatabase) {
     let now: &'static AtomicI64 = Box::leak(Box::new(AtomicI64::new(0)));
     let app = TestApp::with_clock(database, councils(), Clock::Moved(now), &[]).await;
     let folder = tempfile::tempdir().unwrap();
-    let written = || {
-        serde_json::from_slice::<Value>(&std::fs::read(folder.path().join("written.json")).unwrap())
-            .unwrap()
-    };
     let worker = |it| {
         (
             format!("w{it}"),
@@ -353,19 +346,17 @@ async fn both_sides_agree_after(nights: usize, database: TestDatabase) {
             );
         }
         if day % 5 == 4 && day % 7 != 3 {
-            let position = written()["position"].clone();
+            let client = app.client("east-riding", Role::IntegrationClient);
+            let changes = async || client.all("/events?since=0&recordKind=case&limit=200").await;
+            let before = changes().await.len();
             system.run(&app, folder.path()).await;
-            assert_eq!(
-                written()["position"],
-                position,
-                "a repeated job made an event on day {day}"
-            );
+            assert_eq!(changes().await.len(), before, "a repeated job made an event on day {day}");
         }
     }
     let reached = [TOO_CLOSE, OUTSIDE_CARE, AFTER_END].map(|it| system.warned.contains(it));
     assert_eq!(reached, [true, true, nights == 100], "the warnings that this seed reaches");
     assert!(take_the_values_of_the_source(&app, today).await > nights / 5);
-    assert_agreement(&app, &system, &written(), nights / 10).await;
+    assert_agreement(&app, &system, nights / 10).await;
 
     system.workers.get_mut("w1").unwrap()["kind"] = "robot".into();
     system.children[0]["dateOfBirth"] = "unknown".into();
