@@ -14,6 +14,7 @@ mod documents;
 mod due_work;
 mod duties;
 mod facts;
+mod filing;
 mod forms;
 mod hearings;
 mod holders;

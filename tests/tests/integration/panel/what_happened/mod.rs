@@ -26,7 +26,7 @@ use super::MATCH_PAPERS;
 use crate::databases::TestDatabase;
 use crate::support::{Asked, Client, TestApp, compiled, councils, id, text};
 
-const MATCH: &str = "permanent_fostering_match";
+pub(super) const MATCH: &str = "permanent_fostering_match";
 
 /// The carer with whom each child lives at first.
 const ROBIN: &str = "Robin Heath";
@@ -41,32 +41,47 @@ static ANYTOWN: LazyLock<Councils> = LazyLock::new(|| {
 static TAG: LazyLock<Regex> = LazyLock::new(|| Regex::new("<[^>]*>").expect("a pattern"));
 
 /// A council on 2 March 2026, with a sitting on 25 March. Rowan Ashdown chairs, and Harper Example is the head of service.
-struct Office {
-    app: TestApp,
-    council: &'static str,
+pub(super) struct Office {
+    pub(super) app: TestApp,
+    pub(super) council: &'static str,
     panel: &'static str,
-    time: &'static AtomicI64,
-    sitting: String,
+    pub(super) time: &'static AtomicI64,
+    pub(super) sitting: String,
 }
 
 /// A child in care with a booking.
-struct Booked {
-    case: String,
+pub(super) struct Booked {
+    pub(super) case: String,
     /// The path of the booking.
-    path: String,
-    id: String,
+    pub(super) path: String,
+    pub(super) id: String,
 }
 
 impl Office {
-    async fn open(council: &'static str) -> Self {
+    pub(super) async fn open(council: &'static str) -> Self {
         let panel = if council == "dudley" { "fostering_panel" } else { "permanence_panel" };
         Self::with(&TestDatabase::sqlite(), council, panel).await
     }
 
-    async fn with(database: &TestDatabase, council: &'static str, panel: &'static str) -> Self {
-        let time: &AtomicI64 = Box::leak(Box::new(AtomicI64::new(0)));
+    pub(super) async fn with(
+        database: &TestDatabase,
+        council: &'static str,
+        panel: &'static str,
+    ) -> Self {
         let councils = if council == "anytown" { ANYTOWN.clone() } else { councils() };
-        let app = TestApp::with_clock(database.clone(), councils, Clock::Moved(time), &[]).await;
+        Self::start(database, councils, &[], council, panel).await
+    }
+
+    pub(super) async fn start(
+        database: &TestDatabase,
+        councils: Councils,
+        settings: &[(&str, &str)],
+        council: &'static str,
+        panel: &'static str,
+    ) -> Self {
+        let time: &AtomicI64 = Box::leak(Box::new(AtomicI64::new(0)));
+        let clock = Clock::Moved(time);
+        let app = TestApp::with_clock(database.clone(), councils, clock, settings).await;
         let mut office = Self { app, council, panel, time, sitting: String::new() };
         office.on("03-02");
         let clerk = office.clerk();
@@ -79,32 +94,32 @@ impl Office {
     }
 
     /// Goes on in the afternoon of a day in 2026.
-    fn on(&self, day: &str) {
+    pub(super) fn on(&self, day: &str) {
         let now = DateTime::parse_from_rfc3339(&format!("2026-{day}T16:00:00Z")).unwrap();
         self.time.store(now.timestamp(), Ordering::SeqCst);
     }
 
-    fn user(&self, name: &str, role: Role) -> Client {
+    pub(super) fn user(&self, name: &str, role: Role) -> Client {
         self.app.user(self.council, name, role, &["north"]).any_version()
     }
 
-    fn clerk(&self) -> Client {
+    pub(super) fn clerk(&self) -> Client {
         self.user("clerk", Role::PanelAdministrator)
     }
 
-    fn chair(&self) -> Client {
+    pub(super) fn chair(&self) -> Client {
         self.user("chair", Role::PanelChair)
     }
 
-    fn worker(&self) -> Client {
+    pub(super) fn worker(&self) -> Client {
         self.user("worker", Role::SocialWorker)
     }
 
-    fn head(&self) -> Client {
+    pub(super) fn head(&self) -> Client {
         self.user("head", Role::HeadOfService)
     }
 
-    async fn call_sitting(&self, day: &str) -> String {
+    pub(super) async fn call_sitting(&self, day: &str) -> String {
         let sitting = self.clerk().sitting(&format!("2026-{day}"));
         sitting.set("panel", self.panel).set("reason", "As agreed.").id().await
     }
@@ -141,18 +156,18 @@ impl Office {
         booking.set("papers", papers).with(more).request()
     }
 
-    async fn book(&self, case: &str, request: &str, more: Value) -> Booked {
+    pub(super) async fn book(&self, case: &str, request: &str, more: Value) -> Booked {
         let id = id(&self.booking(case, request, more).created().await);
         Booked { case: case.to_owned(), path: format!("/bookings/{id}"), id }
     }
 
     /// A new child with a booking.
-    async fn booked(&self, name: &str, request: &str, more: Value) -> Booked {
+    pub(super) async fn booked(&self, name: &str, request: &str, more: Value) -> Booked {
         self.book(&self.child(name).await, request, more).await
     }
 
     /// Wren and Ash, who are heard together about the same carers.
-    async fn siblings(&self, request: &str) -> (Booked, Booked) {
+    pub(super) async fn siblings(&self, request: &str) -> (Booked, Booked) {
         let wren = self.booked("Wren", request, json!({})).await;
         let together = json!({ "withBookingId": wren.id, "sameCarers": true });
         let ash = self.booked("Ash", request, together).await;
@@ -160,7 +175,7 @@ impl Office {
     }
 
     /// Goes to the day of the sitting, at which Bradford's panel is quorate.
-    async fn sit(&self) {
+    pub(super) async fn sit(&self) {
         self.on("03-25");
         if self.council == "bradford" {
             let members = ["head_of_service", "social_work_service_manager", "court_consultant"];
@@ -170,18 +185,18 @@ impl Office {
     }
 
     /// The chair records the panel's decision.
-    async fn decide(&self, booked: &Booked, outcome: &str, more: Value) -> Value {
+    pub(super) async fn decide(&self, booked: &Booked, outcome: &str, more: Value) -> Value {
         let path = format!("{}/decision", booked.path);
         self.chair().post(&path, outcome_with(outcome, more)).created().await
     }
 
     /// The chair records the panel's recommendation.
-    fn recommend(&self, booked: &Booked, outcome: &str, more: Value) -> Asked {
+    pub(super) fn recommend(&self, booked: &Booked, outcome: &str, more: Value) -> Asked {
         self.chair().post(&format!("{}/recommendation", booked.path), outcome_with(outcome, more))
     }
 
     /// The chair edits what the form of the correction has, as on a screen.
-    async fn correct(&self, booked: &Booked, edit: impl FnOnce(&mut Value)) -> Value {
+    pub(super) async fn correct(&self, booked: &Booked, edit: impl FnOnce(&mut Value)) -> Value {
         let hearing = format!("{}/hearing", booked.path);
         let mut form = self.chair().get(&hearing).ok().await["correction"].take();
         let mut decision = form["recorded"].take();
@@ -189,7 +204,7 @@ impl Office {
         correct(&self.chair(), &json!({ "id": form["decisionId"] }), decision).await
     }
 
-    async fn read(&self, path: &str) -> Value {
+    pub(super) async fn read(&self, path: &str) -> Value {
         self.clerk().get(path).ok().await
     }
 
@@ -206,7 +221,7 @@ impl Office {
     }
 
     /// Drafts and approves the minutes, and returns their path.
-    async fn approve_minutes(&self) -> String {
+    pub(super) async fn approve_minutes(&self) -> String {
         let draft = self.clerk().post(&format!("/sittings/{}/minutes", self.sitting), json!({}));
         let minutes = format!("/minutes/{}", id(&draft.created().await));
         self.chair().post(&format!("{minutes}/approval"), json!({})).ok().await;
@@ -214,7 +229,7 @@ impl Office {
     }
 
     /// A child's tasks with a code, without cancelled ones.
-    async fn tasks(&self, case: &str, code: &str) -> Vec<Value> {
+    pub(super) async fn tasks(&self, case: &str, code: &str) -> Vec<Value> {
         let filters = format!("caseId={case}&code={code}&status=open&status=completed");
         self.clerk().tasks(&filters).await
     }
@@ -264,7 +279,7 @@ impl Office {
     }
 
     /// Checks the audit log, and compares every record with it.
-    async fn verify(&self) {
+    pub(super) async fn verify(&self) {
         let auditor = self.user("auditor", Role::Auditor);
         let chain = auditor.get("/audit-chain?compareRecords=true").ok().await;
         assert!(chain["intact"] == true && chain["differences"] == json!([]), "{chain}");
@@ -278,7 +293,7 @@ fn episode(started_on: &str, start: &str) -> Value {
 }
 
 /// The body of a decision or a recommendation. Its default reasons have a typing error.
-fn outcome_with(outcome: &str, mut more: Value) -> Value {
+pub(super) fn outcome_with(outcome: &str, mut more: Value) -> Value {
     more["outcome"] = json!(outcome);
     if more["rationale"].is_null() {
         more["rationale"] = json!("The child is setled.");
@@ -286,7 +301,7 @@ fn outcome_with(outcome: &str, mut more: Value) -> Value {
     more
 }
 
-fn mend_word(decision: &mut Value) {
+pub(super) fn mend_word(decision: &mut Value) {
     decision["rationale"] = json!("The child is settled.");
 }
 
@@ -296,7 +311,7 @@ async fn correct(user: &Client, made: &Value, decision: Value) -> Value {
 }
 
 /// The words of a printed page, with one space between them.
-async fn page(user: &Client, path: &str) -> String {
+pub(super) async fn page(user: &Client, path: &str) -> String {
     let html = user.get(path).header("accept", "text/html").await.expect(200).text;
     let words = TAG.replace_all(html.split_once("</head>").expect("a page").1, " ");
     words.replace("&#39;", "'").split_whitespace().collect::<Vec<_>>().join(" ")
@@ -307,17 +322,17 @@ fn note(decision: &Value) -> String {
 }
 
 #[track_caller]
-fn says(text: &str, words: &str) {
+pub(super) fn says(text: &str, words: &str) {
     assert!(text.contains(words), "\"{words}\" is not in: {text}");
 }
 
 /// Whatever their case.
 #[track_caller]
-fn omits(text: &str, words: &str) {
+pub(super) fn omits(text: &str, words: &str) {
     assert!(!text.to_lowercase().contains(&words.to_lowercase()), "\"{words}\" is in: {text}");
 }
 
 /// One member of each record.
-fn each(records: &[Value], member: &str) -> Value {
+pub(super) fn each(records: &[Value], member: &str) -> Value {
     records.iter().map(|it| it[member].clone()).collect()
 }
