@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::check::Checker;
+use super::mistakes::Checker;
 use crate::calendar::Offset;
 use crate::code::{ClauseId, Code};
 use crate::contract::code::MINUTES;
