@@ -97,8 +97,9 @@ on_both_databases!(
 
     async fn the_next_import_gives_the_day_after_an_undo(database: &TestDatabase) {
         let trial = Server::on(database, "2025-12-01", &[]).await;
+        // This child has left care, so later lists do not change their case.
         let row =
-            "TRIAL,2018-06-11,2025-11-03,C2,2025-11-03,U6,2025-11-03,2025-12-01,Return home,,";
+            "TRIAL,2018-06-11,2025-11-03,C2,2025-11-03,U6,2025-11-03,,Return home,2025-11-20,E4A";
         let file = json!({ "name": "2025-12-01/list 8.csv", "content": list_8(&[row.to_owned()]) });
         let first = trial.system().import_files([file]).await;
         let staff = json!({ "name": "staff.csv", "content": "User ID,Name\nsw-1,Jo Hazel\n" });
