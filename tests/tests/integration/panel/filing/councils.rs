@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Heard, MATCH, NONE, TRACKING, listed, path_of, timescale};
+use super::{Heard, MATCH, NONE, TRACKING, approved_carers, listed, path_of, timescale};
 use crate::on_both_databases;
 use crate::panel::what_happened::{Office, omits, page, says};
 use crate::support::id;
@@ -89,12 +89,12 @@ on_both_databases!(
 #[tokio::test]
 async fn somerset_files_every_child_on_the_agenda_and_each_siblings_minute_for_the_carers() {
     let office = Office::open("somerset").await;
-    let (wren, _) = office.siblings(MATCH).await;
+    let (wren, ash) = office.siblings(MATCH).await;
     office.booked("Fern", TRACKING, json!({})).await;
     office.sit().await;
-    let mut both = timescale();
-    both["forSiblings"] = json!(true);
-    office.decide(&wren, "refused", both).await;
+    for child in [&wren, &ash] {
+        office.decide(child, "ratified", approved_carers()).await;
+    }
     office.approve_minutes().await;
 
     let of_carers = format!("/tasks?code=add_minutes_to_carer_file&caseId={}", wren.case);

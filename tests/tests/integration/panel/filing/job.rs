@@ -3,7 +3,9 @@
 use serde_json::{Value, json};
 
 use super::case_system::CaseSystem;
-use super::{FILING, Heard, MATCH, NONE, PANEL, TRACKING, anytown, listed, path_of, timescale};
+use super::{
+    FILING, Heard, MATCH, NONE, PANEL, TRACKING, anytown, approved_carers, listed, path_of,
+};
 use crate::databases::TestDatabase;
 use crate::panel::what_happened::{Office, mend_word};
 use crate::support::{id, text};
@@ -139,7 +141,7 @@ async fn it_leaves_to_staff_what_has_no_document_or_no_known_file() {
     let carers = json!({ "carers": ["C77", "Sam Fenwick"] });
     let wren = office.known("Wren", MATCH, carers).await;
     office.sit().await;
-    office.decide(&wren, "ratified", timescale()).await;
+    office.decide(&wren, "ratified", approved_carers()).await;
     let mut system = CaseSystem::new().await;
     let left = async |why: &str| -> String {
         let line = |it: &Value| format!("{} is left to staff: {why}\n", id(it));

@@ -80,7 +80,8 @@ impl Heard {
         let ash = office.known("Ash", request, json!({ "carers": carers[1] })).await;
         office.sit().await;
         for child in [&wren, &ash] {
-            office.decide(child, outcome, timescale()).await;
+            let more = if office.council == "somerset" { approved_carers() } else { timescale() };
+            office.decide(child, outcome, more).await;
         }
         Self { office, wren, ash }
     }
@@ -183,6 +184,11 @@ impl Office {
 
 fn timescale() -> Value {
     json!({ "timescale": "2026-06-30" })
+}
+
+/// What Somerset needs for a decision on a match.
+fn approved_carers() -> Value {
+    json!({ "timescale": "2026-06-30", "facts": { "carersApprovedLongTerm": true } })
 }
 
 fn path_of(task: &Value) -> String {
