@@ -75,6 +75,10 @@ impl<'a> Reader<'a> {
         }
         for made in self.versions().filter(|it| it.end.is_none()) {
             let shown = find(&page["decisions"], "id", &made.id).unwrap_or(&Value::Null);
+            // The page has a recommendation only as the standing of its booking.
+            if shown.is_null() && made.kind == Kind::Recommendation {
+                continue;
+            }
             self.decision(PLACE, shown, made);
             self.stands(PLACE, shown, made, &withdrawn);
         }

@@ -90,7 +90,17 @@ pub async fn have_owners(driver: &Driver) -> Outcome<Vec<Fault>> {
         false => task.fault(driver, Symptom::TaskCannotBeCompleted, "without the permission"),
     };
     let tasks = open_tasks(driver).await?;
-    Ok(tasks.iter().filter(|task| task.owner.is_none()).map(fault).collect())
+    let lacks_owner = |task: &&Task| task.owner.is_none() && !waits_for_sitting(driver, task);
+    Ok(tasks.iter().filter(lacks_owner).map(fault).collect())
+}
+
+/// Once an urgent decision is booked, its task is on no list until the panel ends it.
+fn waits_for_sitting(driver: &Driver, task: &Task) -> bool {
+    let ledger = &driver.records.ledger;
+    let mut brought = ledger.requests.iter().filter_map(|it| ledger.brought_by(it));
+    task.follow_up["code"] == RATIFY
+        && task.operation.id == "recordDecision"
+        && brought.any(|it| task.follow_up["decisionId"] == it.id)
 }
 
 /// Each owner completes the tasks that need no other record.
