@@ -179,6 +179,8 @@ const STEPS = {
     await openChild(user);
     await user.follow(user.main.getByText(used("Book a panel"), { exact: true }));
     await user.choose("What is the panel asked to consider?", REQUEST);
+    await user.choose("Which carers is the request about?", "The present carers");
+    await user.main.getByLabel("Name", { exact: true }).fill("Robin Heath");
     assert.equal(await user.save(used("Book")), "The child is booked.");
   },
 

@@ -12,6 +12,7 @@ import { Restrict } from "./screens/access/Restrict";
 import { RestrictedCases } from "./screens/access/RestrictedCases";
 import { TakeEmergencyAccess } from "./screens/access/TakeEmergencyAccess";
 import { Booking } from "./screens/bookings/Booking";
+import { ChangeCarers } from "./screens/bookings/ChangeCarers";
 import { CorrectDecision } from "./screens/bookings/CorrectDecision";
 import { CorrectPaper } from "./screens/bookings/CorrectPaper";
 import { GiveAdvice } from "./screens/bookings/GiveAdvice";
@@ -50,6 +51,7 @@ import { ApproveMinutes } from "./screens/sittings/ApproveMinutes";
 import { Attendance } from "./screens/sittings/Attendance";
 import { BookSeveral } from "./screens/sittings/BookSeveral";
 import { ChangeSitting } from "./screens/sittings/ChangeSitting";
+import { CheckCarers } from "./screens/sittings/CheckCarers";
 import { CorrectMinutes } from "./screens/sittings/CorrectMinutes";
 import { Minutes } from "./screens/sittings/Minutes";
 import { ScheduleSittings } from "./screens/sittings/ScheduleSittings";
@@ -115,6 +117,7 @@ export default function App(): ReactElement {
           <Route path="form-submissions/:id" element={<SubmittedForm />} />
           <Route path="form-submissions/:id/change" element={<ChangeForm />} />
           <Route path="bookings/:id" element={<Booking />} />
+          <Route path="bookings/:id/carers" element={<ChangeCarers />} />
           <Route path="bookings/:id/paper" element={<SendPaper />} />
           <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />
           <Route path="bookings/:id/legal-advice" element={<GiveAdvice />} />
@@ -130,6 +133,7 @@ export default function App(): ReactElement {
           <Route path="sittings/:id" element={<Sitting />} />
           <Route path="sittings/:id/change" element={<ChangeSitting />} />
           <Route path="sittings/:id/book" element={<BookSeveral />} />
+          <Route path="sittings/:id/carers" element={<CheckCarers />} />
           <Route path="sittings/:id/times" element={<AgendaTimes />} />
           <Route path="sittings/:id/attendance" element={<Attendance />} />
           <Route path="sittings/:id/minutes" element={<Minutes />} />

@@ -1,6 +1,7 @@
 // Dates and names as staff read them.
 
 const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "long", timeZone: "Europe/London" });
+const LIST = new Intl.ListFormat("en-GB");
 
 /** "2 March 2026", from a date or a time of the API. */
 export function day(value: string | null | undefined): string {
@@ -36,6 +37,11 @@ export function ageOf({ age }: { age: number | null }): string {
 /** Joins the parts that have a value. */
 export function joined(parts: (string | false | null | undefined)[], separator = ", "): string {
   return parts.filter(Boolean).join(separator);
+}
+
+/** "Ash, Birch and Fern". */
+export function listOf(parts: string[]): string {
+  return LIST.format(parts);
 }
 
 /** "1 day" or "3 days". */

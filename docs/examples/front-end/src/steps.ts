@@ -34,6 +34,7 @@ const SCREENS: Partial<Record<Api["Operation"], [name: string, permission: Api["
   recordUrgentDecision: ["Record the decision", "panel.record", "/children/{caseId}/decision"],
   reopenCase: ["Reopen the case", "cases.write", "/children/{caseId}/status"],
   reopenFollowUp: ["See why it was dropped, or reopen it", "panel.read", "/follow-ups/{followUpId}"],
+  setBookingCarers: ["Name the carers", "panel.book", "/bookings/{bookingId}/carers"],
   setCaseRestriction: ["Restrict the case", "access.manage", "/access/{caseId}/restriction"],
   signOffExceptionReport: ["Sign the report", "exceptions.write", "/exception-reports/{exceptionReportId}"],
   submitForm: ["Fill in a form", "forms.write", "/children/{caseId}/form"],

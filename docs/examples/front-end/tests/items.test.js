@@ -3,14 +3,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, beforeEach, describe, test } from "node:test";
 import { inspect } from "./support/inspect.js";
-import { addChild, ADMINISTRATOR, prepareSitting } from "./support/sitting.js";
+import { addChild, ADMINISTRATOR, begin, MATCH, prepareSitting } from "./support/sitting.js";
 import { startStage } from "./support/stage.js";
 import { EXAMPLE } from "./support/tools.js";
 
-/** @typedef {import("./support/sitting.js").Stage} Stage */
 /** @typedef {import("./support/user.js").User} User */
-
-const MATCH = "permanent_fostering_match";
 
 /** Submits the form, and returns its errors. @type {(user: User, button: string, expected: RegExp) => Promise<string>} */
 async function refusal(user, button, expected) {
@@ -18,15 +15,6 @@ async function refusal(user, button, expected) {
   const summary = user.page.locator(".govuk-error-summary").filter({ hasText: expected });
   await summary.waitFor();
   return summary.innerText();
-}
-
-/** A sitting today, at which all members are present. @type {(stage: Stage, items: string[][], requestType?: string) => ReturnType<typeof prepareSitting>} */
-async function begin(stage, items, requestType = MATCH) {
-  const sitting = await prepareSitting(stage, requestType, items);
-  await stage.moveClock(sitting.heldOn);
-  const membersPresent = sitting.members.map(({ id }) => id);
-  await stage.call(ADMINISTRATOR, "PUT", `${sitting.path}/attendance`, { present: [], membersPresent });
-  return sitting;
 }
 
 describe("a panel that decides", async () => {
@@ -68,6 +56,31 @@ describe("a panel that decides", async () => {
     await user.main.getByLabel(/^The list was wrong/).check();
     await user.save("Save and stay");
     assert.equal((await stage.call(ADMINISTRATOR, "GET", "/tasks?code=confirm_decision")).items.length, 1);
+    await user.leave();
+  });
+
+  test("keeps the typed decision while the quorum is lost and restored, and with no decision yet", async () => {
+    const { children } = await begin(stage, [["Ash"]]);
+    const user = await stage.signIn(ADMINISTRATOR, `/bookings/${children[0].bookingId}/decision`);
+    const room = user.main.getByRole("group", { name: "In the room" }).getByRole("checkbox");
+    const reasons = user.main.getByLabel("Reasons", { exact: true });
+    await user.choose("What was decided?", "Approved");
+    await reasons.fill("A good match.");
+    await user.choose("What was decided?", "No decision yet");
+    await user.save("Save and stay");
+    assert.match(await user.main.innerText(), /for the decision is not saved.*What you had typed.*A good match\./s);
+
+    await user.choose("What was decided?", "Approved");
+    for (const box of (await room.all()).slice(1)) await box.uncheck();
+    await refusal(user, "Save and stay", /Saved: who is present/);
+    assert(await user.main.getByRole("radio", { name: "Approved (not possible now)" }).isChecked());
+    await refusal(user, "Save and stay", /This outcome is not possible now/);
+    assert.equal(await reasons.inputValue(), "A good match.");
+    await inspect(user.page, "a lost quorum", process.env.PICTURES && `${process.env.PICTURES}/quorum-lost`);
+    for (const box of await room.all()) await box.check();
+    assert.equal(await user.save("Save and stay"), "Saved for Ash Example: who is present and the decision.");
+    const [{ outcome, rationale }] = (await stage.call(ADMINISTRATOR, "GET", "/decisions")).items;
+    assert.deepEqual([outcome, rationale], ["approved", "A good match."]);
     await user.leave();
   });
 
@@ -124,6 +137,7 @@ describe("a panel that decides", async () => {
     assert.equal(await user.main.getByRole("checkbox").count(), 2, "a booked child is offered");
     for (const name of ["Ash", "Birch"]) await user.main.getByRole("checkbox", { name }).check();
     assert.equal(await user.save("Book them"), "Booked: 2 children.");
+    await user.save("Save the carers");
 
     await user.follow("Set the order and the times");
     await user.press("Move down Wren Example and Lark Example");
@@ -185,7 +199,7 @@ for (const [council, request] of [
     await user.follow("Minutes");
     assert.match(
       await user.main.innerText(),
-      /Recommendation\s.*The child is at home there\..*Decision\s+Not made yet/s,
+      /Recommendation: .*The child is at home there\..*Decision\s+Not made yet/s,
     );
     const worker = await stage.signIn("social_worker");
     /** @type {(expected: RegExp) => Promise<void>} */
@@ -197,9 +211,7 @@ for (const [council, request] of [
     };
     await checkStatus(/Status\s+Waiting for the decision/);
     await worker.open(`/children/${children[0].caseId}/history`);
-    // In East Riding the recommendation is the panel's own outcome.
-    const entry = council === "east-riding" ? /Decision: Recommend/ : /Recommendation: /;
-    assert.match(await worker.main.innerText(), entry);
+    assert.match(await worker.main.innerText(), /Recommendation: /);
 
     if (isStatutory) {
       const minutes = `/minutes/${(await stage.call(ADMINISTRATOR, "GET", `${path}/minutes`)).items[0].id}`;
@@ -231,25 +243,15 @@ for (const [council, request] of [
     );
     await checkStatus(/Status\s+Decided/);
     await worker.leave();
-    // Approved minutes do not change.
-    if (isStatutory) return head.leave();
     await user.open(`${path}/minutes`);
+    // Approved minutes do not change, and only name the later decision.
     assert.match(
       await user.main.innerText(),
-      /Recommendation\s.*at home there\..*Decision\s.*I agree with the panel\./s,
+      isStatutory
+        ? /at home there\..*After these minutes were approved\s+Decision: /s
+        : /Recommendation: .*at home there\..*Decision: .*I agree with the panel\./s,
     );
     await head.leave();
     await user.leave();
   });
 }
-
-test("somerset: an urgent yes is recorded with its timescale", async (context) => {
-  const stage = await startStage("somerset", "--children", "0");
-  context.after(() => stage.stop());
-  const user = await stage.signIn(ADMINISTRATOR, `/children/${await addChild(stage, "Ash")}/decision`);
-  await user.choose("What was the request?", "Placement move");
-  await user.choose("What was decided?", "Ratified");
-  await user.fillIn("2026-03-02");
-  assert.equal(await user.save("Record the decision"), "The decision is recorded.");
-  await user.leave();
-});

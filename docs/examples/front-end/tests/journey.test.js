@@ -122,6 +122,9 @@ async function book(stage, { panel, request }) {
   await worker.follow("Book a panel");
   await worker.choose("What is the panel asked to consider?", request);
   await worker.choose("Which sitting?", `${heldOn}, ${panel.label}`);
+  // Only a request about carers asks for them.
+  for (const radio of await worker.main.getByRole("radio", { name: `The present carers: ${CARER}` }).all())
+    await radio.press("Space");
   assert.equal(await worker.save("Book"), "The child is booked.");
   await worker.leave();
   return child;

@@ -81,12 +81,16 @@ test("a social worker books a child together with a sibling", async () => {
     if (bookings.length > 0) {
       await user.choose("brother or sister", await user.main.getByText(/^With Wren Example on /).innerText());
       await user.choose("same carers", "Yes");
+    } else {
+      await user.choose("Which carers", "The present carers");
+      await user.main.getByLabel("Name", { exact: true }).fill("Robin Heath");
     }
     assert.equal(await user.save("Book"), "The child is booked.");
     bookings.push((await stage.call(WORKER, "GET", `/bookings?caseId=${id}`)).items[0]);
   }
   const [first, second] = await Promise.all(bookings.map(({ id }) => stage.call(WORKER, "GET", `/bookings/${id}`)));
   assert(first.booking.itemId);
+  assert.deepEqual(second.booking.carers, ["Robin Heath"]);
   assert.equal(second.booking.itemId, first.booking.itemId);
   assert(!JSON.stringify(second.findings).includes("same_carers_unknown"));
   await user.leave();

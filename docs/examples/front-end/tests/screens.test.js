@@ -96,9 +96,11 @@ async function visitChildren({ call, signIn }) {
   await visit(user, report);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
   await save(user, /report is signed/);
+  await visit(user, `${child}/book`);
+  await user.choose("Which carers", "The present carers");
+  await save(user, /booked/);
   await saveAll(user, child, {
     "/details": /saved/,
-    "/book": /booked/,
     "/event": /recorded/,
     "/task": /action is saved/,
     "/form": /saved/,
@@ -154,7 +156,7 @@ async function visitPanel({ call, signIn, moveClock }) {
   await user.main.getByLabel("Member of staff").selectOption({ index: 1 });
   await save(user, /appointed/);
   await saveAll(user, "", { "/sittings/new": /1 sitting/, [`/members/${(await first("/members")).id}`]: /changed/ });
-  await saveAll(user, `/bookings/${listed.id}`, { "/legal-advice": /recorded/ });
+  await saveAll(user, `/bookings/${listed.id}`, { "/legal-advice": /recorded/, "/carers": /carers are saved/ });
   await visit(user, `/bookings/${listed.id}/paper`);
   await user.main.getByLabel("Where the paper is kept").fill("Case system, document 12");
   await save(user, /recorded/);
@@ -162,7 +164,7 @@ async function visitPanel({ call, signIn, moveClock }) {
     user,
     `/bookings/${listed.id}/paper/${(await call(ADMINISTRATOR, "GET", `/bookings/${listed.id}`)).papers[0].id}`,
   );
-  await saveAll(user, `/sittings/${listed.sittingId}`, { "/change": /changed/ });
+  await saveAll(user, `/sittings/${listed.sittingId}`, { "/change": /changed/, "/carers": /carers are saved/ });
   await visit(user, `/sittings/${listed.sittingId}/attendance`);
   await visit(user, `${held}/attendance`, "-recorded");
   await visit(user, `/sittings/${listed.sittingId}/times`);

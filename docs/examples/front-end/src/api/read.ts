@@ -96,6 +96,15 @@ export function useSitting(sittingId: string): Api["SittingDetail"] {
   return useRead(sittingId, () => body(api.GET("/sittings/{sittingId}", { params: { path: { sittingId } } })));
 }
 
+/** The decisions and recommendations in force. Without `kind`, the list would lack the recommendations. */
+export function readDecisions(filter: { caseId: string } | { sittingId: string }): Promise<Api["DecisionSummary"][]> {
+  return all((page) =>
+    api.GET("/decisions", {
+      params: { query: { ...page, ...filter, kind: ["panel", "chair", "urgent", "recommendation"] } },
+    }),
+  );
+}
+
 export function useTask(): Api["TaskView"] {
   const followUpId = useId();
   return useRead("task", () => body(api.GET("/tasks/{followUpId}", { params: { path: { followUpId } } })));

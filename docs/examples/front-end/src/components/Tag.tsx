@@ -14,15 +14,19 @@ const COLOURS = {
     "signed_off",
   ],
   red: ["missing", "not_quorate", "overdue", "removed_from_list"],
-  yellow: ["awaiting_signatures", "deferred", "draft"],
-  grey: ["cancelled", "closed", "skipped", "withdrawn"],
+  yellow: ["awaiting_decision", "awaiting_ratification", "awaiting_signatures", "deferred", "draft"],
+  grey: ["cancelled", "closed", "corrected", "replaced", "skipped", "withdrawn"],
 };
 
 /** Plainer words than the server's labels. */
 const WORDS: Record<string, string> = {
+  awaiting_decision: "Waiting for the decision",
+  awaiting_ratification: "Waiting for ratification",
+  corrected: "Corrected",
   distributed: "Approved and sent out",
   listed: "On the agenda",
   no_signature_rule: "No signature needed",
+  replaced: "Replaced",
   removed_from_list: "Taken off for late papers",
 };
 

@@ -39,7 +39,8 @@ interface Props<Body> {
   within?: string;
   button: string;
   cancel: string;
-  save(answers: Body, header: Guards): Promise<Saved>;
+  /** `before` has the stored values that the user saw when they began. */
+  save(answers: Body, header: Guards, before: Body): Promise<Saved>;
   children?: ReactNode;
 }
 
@@ -57,7 +58,8 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
   const origin = useOrigin();
   const reads = useQueryClient();
   const [draft, setDraft] = useState<Draft>(
-    () => drafts.get(address) ?? { schema, values: stored, etag, idempotencyKey: crypto.randomUUID() },
+    () =>
+      drafts.get(address) ?? { schema, values: stored, recorded: stored, etag, idempotencyKey: crypto.randomUUID() },
   );
   const [errors, setErrors] = useState<FormError[]>([]);
   const [hasConflict, setConflict] = useState(false);
@@ -92,7 +94,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
     try {
       const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
       // The server checks the answers against the type.
-      const saved = await props.save(answers as Body, header);
+      const saved = await props.save(answers as Body, header, draft.recorded as Body);
       drafts.delete(address);
       const about = document.querySelector("main .govuk-caption-l")?.textContent;
       const record = [origin, props.cancel].includes(saved.to) ? undefined : saved.to;

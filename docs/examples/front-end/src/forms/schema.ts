@@ -17,6 +17,11 @@ export const time = (title: string): Schema => ({ ...text(title), format: "time"
 export const number = (title: string): Schema => ({ type: "integer", title });
 export const tick = (title: string): Schema => ({ type: "boolean", title, default: false });
 
+/** Make it required, so that it begins with one row. A row that stays empty is not sent. */
+export function names(title: string, description?: string): Schema {
+  return { type: "array", title, description, minItems: 1, items: text("Name") };
+}
+
 export function oneOf(title: string, choices: Choices, description?: string): Schema {
   return { ...text(title, description), oneOf: choices.map(([code, label]) => ({ const: code, title: label })) };
 }
@@ -134,6 +139,10 @@ function answerOf(field: Schema, value: unknown): unknown {
   if (Array.isArray(value))
     return value.map((item) => answerOf(partOf(field, "") ?? {}, item)).filter((item) => !isBlank(item));
   return field.properties ? answersOf(field, (value ?? {}) as Values) : value;
+}
+
+export function isSame(one: unknown, other: unknown): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
 }
 
 export function isBlank(value: unknown): boolean {

@@ -5,15 +5,41 @@ import { execFileSync } from "node:child_process";
 /** @typedef {{ name: string, caseId: string, bookingId: string }} Child */
 
 export const ADMINISTRATOR = "panel_administrator";
+export const MATCH = "permanent_fostering_match";
 
 /** @type {(pdf: { content: Buffer }) => string} */
 export const textOf = ({ content }) =>
   execFileSync("pdftotext", ["-", "-"], { input: content, encoding: "utf8" }).replace(/\s+/g, " ");
 
-/** @type {(stage: Stage, givenName: string) => Promise<string>} */
-export async function addChild({ call }, givenName) {
+/** @type {(stage: Stage, givenName: string, more?: object) => Promise<string>} */
+export async function addChild({ call }, givenName, more) {
   const details = { reference: `CH-${givenName}`, givenName, familyName: "Example", dateOfBirth: "2016-05-04" };
-  return (await call(ADMINISTRATOR, "POST", "/cases", { ...details, socialWorker: "social_worker", team: "north" })).id;
+  const staff = { socialWorker: "social_worker", team: "north" };
+  return (await call(ADMINISTRATOR, "POST", "/cases", { ...details, ...staff, ...more })).id;
+}
+
+/** Sends the required papers that a booking lacks. @type {(stage: Stage, bookingId: string) => Promise<void>} */
+export async function sendPapers({ call }, bookingId) {
+  for (const { document, required, counts } of (await call(ADMINISTRATOR, "GET", `/bookings/${bookingId}`)).checklist) {
+    const paper = { document: document.split("|")[0], reference: "Case system", approvals: ["team_manager"] };
+    if (required && !counts) await call(ADMINISTRATOR, "POST", `/bookings/${bookingId}/papers`, paper);
+  }
+}
+
+/** Moves the clock to a sitting, and records all members as present. @type {(stage: Stage, path: string) => Promise<void>} */
+export async function attend({ call, moveClock }, path) {
+  const { sitting } = await call(ADMINISTRATOR, "GET", path);
+  await moveClock(sitting.heldOn);
+  /** @type {{ id: string }[]} */
+  const members = (await call(ADMINISTRATOR, "GET", `/members?panel=${sitting.panel}`)).items;
+  await call(ADMINISTRATOR, "PUT", `${path}/attendance`, { present: [], membersPresent: members.map(({ id }) => id) });
+}
+
+/** A sitting today, at which all members are present. @type {(stage: Stage, items: string[][], requestType?: string) => ReturnType<typeof prepareSitting>} */
+export async function begin(stage, items, requestType = MATCH) {
+  const sitting = await prepareSitting(stage, requestType, items);
+  await attend(stage, sitting.path);
+  return sitting;
 }
 
 /**
@@ -36,11 +62,8 @@ export async function prepareSitting(stage, requestType, items) {
       const caseId = await addChild(stage, name);
       const withBookingId = place > 0 ? children.at(-1)?.bookingId : undefined;
       const request = { caseId, sittingId: sitting.id, requestType, withBookingId, sameCarers: place > 0 || undefined };
-      const { id: bookingId, checklist } = await call("social_worker", "POST", "/bookings", request);
-      for (const { document, required, counts } of checklist) {
-        const paper = { document: document.split("|")[0], reference: "Case system", approvals: ["team_manager"] };
-        if (required && !counts) await call(ADMINISTRATOR, "POST", `/bookings/${bookingId}/papers`, paper);
-      }
+      const { id: bookingId } = await call("social_worker", "POST", "/bookings", request);
+      await sendPapers(stage, bookingId);
       children.push({ name: `${name} Example`, caseId, bookingId });
     }
   }

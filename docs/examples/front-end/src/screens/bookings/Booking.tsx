@@ -6,14 +6,17 @@ import { Button } from "../../components/Button";
 import { CarersLeft } from "../../components/CarersLeft";
 import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
+import { Standing } from "../../components/Standing";
 import { Summary } from "../../components/Summary";
 import { TaskRows } from "../../components/TaskRows";
-import { day, joined, nameOf, prose } from "../../format";
+import { UrgentDecision } from "../../components/UrgentDecision";
+import { day, joined, listOf, nameOf, prose } from "../../format";
 import { CHECK_BOOKING } from "../../steps";
 import { useHearing } from "../item/reads";
+import { takesCarers } from "./carers";
 import { LegalAdvice } from "./LegalAdvice";
 import { Papers } from "./Papers";
-import { BookingStatus, Recorded } from "./Recorded";
+import { Recorded } from "./Recorded";
 
 export function Booking(): ReactElement {
   const view = useBooking();
@@ -43,7 +46,8 @@ export function Booking(): ReactElement {
                 {joined([day(view.heldOn), booking.slotStartTime])}
               </Link>,
             ],
-            ["Status", <BookingStatus key="status" view={view} recommendationId={recommendationId} />],
+            ["Carers", listOf(booking.carers) || (takesCarers(booking) && "Not named yet")],
+            ["Status", <Standing key="status" standing={booking.standing} status={booking.status} />],
             ["Reason", !booking.decisionId && label("server", booking.statusReason)],
             ["Papers due", day(dates.find(({ name }) => name === "paperworkDueOn")?.on)],
           ]}
@@ -54,6 +58,11 @@ export function Booking(): ReactElement {
               <Button to="decision" isMain={booking.operations.includes("recordDecision")}>
                 Notes and decision
               </Button>
+            </li>
+          )}
+          {takesCarers(booking) && (
+            <li>
+              <Link to="carers">{booking.carers.length > 0 ? "Correct the carers" : "Name the carers"}</Link>
             </li>
           )}
           {booking.operations.includes("recordLegalAdvice") && (
@@ -81,6 +90,7 @@ export function Booking(): ReactElement {
           )}
         </ul>
       </div>
+      <UrgentDecision decision={view.urgentDecision} />
       {!booking.decisionId && <Findings findings={findings.filter(({ code }) => code !== "booked_carers_left")} />}
       <Recorded view={view} recommendationId={recommendationId} />
       {booking.decisionId && (

@@ -6,7 +6,7 @@ import { Offered } from "../../components/Offered";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf, longText, type Schema, type Values } from "../../forms/schema";
-import { decisionOf, FOLDED, inWordsOnly } from "../item/outcomes";
+import { decisionOf, FOLDED, forStaff } from "../item/outcomes";
 import { useDecision, useHearing } from "../item/reads";
 import { BookingPage } from "./BookingPage";
 
@@ -20,13 +20,32 @@ export function CorrectDecision(): ReactElement {
   );
 }
 
+export function WhatCorrectingDoes({ what }: { what: string }): ReactElement {
+  return (
+    <div className="narrow">
+      <p>The form has what was recorded. The child's history will show both versions, and why you corrected it.</p>
+      <ul className="govuk-list govuk-list--bullet">
+        <li>
+          If you keep the outcome and any carers, the {what} still stands, with its tasks and letters. Only the tasks of
+          an action, date or answer that you change are affected. If the words of a sent letter change, its writer is
+          asked whether to send it again.
+        </li>
+        <li>
+          If you change the outcome or the carers, the earlier {what} is withdrawn and replaced. Staff get the tasks of
+          the new one, and are asked to tell those who were sent a letter.
+        </li>
+      </ul>
+    </div>
+  );
+}
+
 function Correction({ correction, what }: { correction: Api["CorrectionForm"]; what: string }): ReactElement {
   const { decisionId, outcomes, recorded } = correction;
   const decision = useDecision(decisionId);
   const to = `/bookings/${useBooking().id}/decision`;
 
   function form(outcome: string): ReactElement {
-    const own = inWordsOnly(outcomes.find(({ code }) => code === outcome)?.schema ?? {});
+    const own = forStaff(outcomes.find(({ code }) => code === outcome)?.schema ?? {});
     const schema: Schema = {
       ...own,
       properties: {
@@ -60,10 +79,7 @@ function Correction({ correction, what }: { correction: Api["CorrectionForm"]; w
 
   return (
     <Offered by={decision} operation="correctDecision">
-      <p className="narrow">
-        The form has what was recorded. What has been done on an action stays, unless you remove the action. The earlier
-        version stays in the child's history.
-      </p>
+      <WhatCorrectingDoes what={what} />
       <Choice
         name={decisionId}
         title="What was the outcome?"

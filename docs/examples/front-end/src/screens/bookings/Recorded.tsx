@@ -1,12 +1,11 @@
-import type { ReactElement, ReactNode } from "react";
+import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Findings } from "../../components/Findings";
 import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
-import { Tag } from "../../components/Tag";
-import { day, joined, prose } from "../../format";
+import { day, joined, listOf, prose } from "../../format";
 import { useDecision } from "../item/reads";
 
 interface Heard {
@@ -14,22 +13,10 @@ interface Heard {
   recommendationId: string | null;
 }
 
-/** A policy can take what was sent as the decision for a recommendation. */
-function decisionOf({ view: { booking }, recommendationId }: Heard): string | null {
-  return booking.decisionId === recommendationId ? null : booking.decisionId;
-}
-
-/** A booking with only a recommendation is `listed` or `decided`, depending on the panel. */
-export function BookingStatus(heard: Heard): ReactNode {
-  const { status } = heard.view.booking;
-  const isWaiting = heard.recommendationId && !decisionOf(heard) && ["listed", "decided"].includes(status);
-  return isWaiting ? "Waiting for the decision" : <Tag status={status} />;
-}
-
 /** The panel's recommendation on a booking, and beside it the decision. */
-export function Recorded(heard: Heard): ReactElement {
-  const { view, recommendationId } = heard;
-  const decisionId = decisionOf(heard);
+export function Recorded({ view, recommendationId }: Heard): ReactElement {
+  // A policy can take what was sent as the decision for a recommendation.
+  const decisionId = view.booking.decisionId !== recommendationId && view.booking.decisionId;
   return (
     <>
       {recommendationId && <One what="recommendation" decisionId={recommendationId} bookingId={view.id} />}
@@ -51,13 +38,12 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
   return (
     <section>
       <h2>{isDecision ? "Decision" : "The panel's recommendation"}</h2>
+      <p>
+        <strong>{decision.summary}</strong>
+      </p>
       <Summary
         rows={[
-          [isDecision ? "Outcome" : "Recommended outcome", label("outcomes", decision.outcome)],
-          [
-            isDecision ? "Decided" : "Recommended",
-            joined([day(decision.decidedOn), label("roles", decision.decidedBy), decision.onBehalfOf]),
-          ],
+          ["Carers", listOf(decision.carers)],
           ["Reasons", decision.rationale],
           sentFactsRow(decision.facts),
           ["Conditions", decision.conditions.join("\n")],

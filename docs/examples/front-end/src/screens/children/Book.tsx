@@ -1,20 +1,15 @@
 import type { ReactElement } from "react";
 import { all, api, body } from "../../api/client";
 import { choices, council, panelName } from "../../api/council";
-import { useId, useRead, useSitting } from "../../api/read";
-import { mistake } from "../../api/refusal";
-import type { Api } from "../../api/types";
-import { Offered } from "../../components/Offered";
+import { useId, useRead } from "../../api/read";
+import { UrgentDecision } from "../../components/UrgentDecision";
 import { day, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
-import { Form, type Guards, type Saved } from "../../forms/Form";
-import { type Choices, type Fields, fieldsOf, without } from "../../forms/schema";
+import type { Choices } from "../../forms/schema";
+import { BookingDetails, useBookingForm } from "./BookingDetails";
 import { ChildPage } from "./ChildPage";
 
 const ALONE = "alone";
-const SIBLINGS = {
-  sameCarers: { type: "boolean", title: "Is the request about the same carers for both children?" },
-} satisfies Fields<Api["BookingCreate"]>;
 
 export function Book(): ReactElement {
   // A panel without a list of its own hears every type of request.
@@ -30,16 +25,18 @@ export function Book(): ReactElement {
         choices={requests}
         empty="The council's policy has no panel."
       >
-        {(requestType) => <Siblings requestType={requestType} />}
+        {(requestType) => <Request requestType={requestType} />}
       </Choice>
     </ChildPage>
   );
 }
 
-function useBookingForm(query: { requestType: string; sittingId?: string }): Api["BookingForm"] {
-  const caseId = useId();
-  return useRead(JSON.stringify(query), () =>
-    body(api.GET("/cases/{caseId}/booking-form", { params: { path: { caseId }, query } })),
+function Request({ requestType }: { requestType: string }): ReactElement {
+  return (
+    <>
+      <UrgentDecision decision={useBookingForm({ requestType }).urgentDecision} />
+      <Siblings requestType={requestType} />
+    </>
   );
 }
 
@@ -56,7 +53,11 @@ function Siblings({ requestType }: { requestType: string }): ReactElement {
 
   function details(code: string): ReactElement {
     const sibling = others.find(({ id }) => id === code);
-    return sibling ? <Details requestType={requestType} sittingId={sibling.sittingId} withBookingId={code} /> : alone;
+    return sibling ? (
+      <BookingDetails requestType={requestType} sittingId={sibling.sittingId} sibling={sibling} />
+    ) : (
+      alone
+    );
   }
 
   return (
@@ -72,9 +73,13 @@ function Siblings({ requestType }: { requestType: string }): ReactElement {
   );
 }
 
+/** An urgent decision can go to a sitting whose papers are already due. */
 function Sittings({ requestType }: { requestType: string }): ReactElement {
+  const { offeredSitting } = useBookingForm({ requestType });
   const sittings = useRead(requestType, async () => {
-    const { sitting } = await body(api.GET("/next-free-sitting", { params: { query: { requestType } } }));
+    const { sitting } = offeredSitting
+      ? await body(api.GET("/sittings/{sittingId}", { params: { path: { sittingId: offeredSitting.id } } }))
+      : await body(api.GET("/next-free-sitting", { params: { query: { requestType } } }));
     if (!sitting) return [];
     return all((page) =>
       api.GET("/sittings", {
@@ -87,44 +92,10 @@ function Sittings({ requestType }: { requestType: string }): ReactElement {
       name="sitting"
       title="Which sitting?"
       choices={sittings.map(({ id, heldOn, panel }) => [id, `${day(heldOn)}, ${panelName(panel)}`])}
-      suggested={sittings[0]?.id}
+      suggested={offeredSitting?.id ?? sittings[0]?.id}
       empty="No sitting has room for this request in time for its papers. Ask the panel administrator to schedule one."
     >
-      {(sittingId) => <Details requestType={requestType} sittingId={sittingId} />}
+      {(sittingId) => <BookingDetails requestType={requestType} sittingId={sittingId} />}
     </Choice>
-  );
-}
-
-function Details(request: Pick<Api["BookingCreate"], "requestType" | "sittingId" | "withBookingId">): ReactElement {
-  const caseId = useId();
-  const { requestType, sittingId, withBookingId } = request;
-  const { sitting, notOffered } = useSitting(sittingId);
-  const whole = useBookingForm({ requestType, sittingId }).schema ?? {};
-  const form = without<Api["BookingCreate"]>(whole, "caseId", "sittingId", "requestType");
-  const joint = { ...SIBLINGS, ...fieldsOf(without<Api["BookingCreate"]>(form, "session")) };
-  const schema = withBookingId ? { ...form, properties: joint } : form;
-
-  async function save(answers: Api["BookingCreate"], header: Guards): Promise<Saved> {
-    // Without it the server would choose.
-    if (fieldsOf(schema).session && !answers.session) throw mistake("/session", "Choose the session.");
-    const { id, booking } = await body(
-      api.POST("/bookings", { params: { header }, body: { ...answers, ...request, caseId } }),
-    );
-    return {
-      to: `/bookings/${id}`,
-      message: booking.status === "listed" ? "The child is booked." : "The child is on the waiting list.",
-    };
-  }
-
-  return (
-    <Offered by={{ ...sitting, notOffered }} operation="createBooking">
-      <Form
-        schema={schema}
-        uiSchema={{ "ui:options": { folded: ["requestedBy", "about", "waitIfFull"] } }}
-        button="Book"
-        cancel={`/children/${caseId}`}
-        save={save}
-      />
-    </Offered>
   );
 }

@@ -7,7 +7,7 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, object, oneOf, text } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
-const FIELDS = ["givenName", "familyName", "dateOfBirth", "socialWorker", "team", "people"] as const;
+const FIELDS = ["kind", "givenName", "familyName", "dateOfBirth", "socialWorker", "team", "people"] as const;
 
 export function ChangeDetails(): ReactElement {
   const child = useCase();
@@ -36,12 +36,20 @@ export function ChangeDetails(): ReactElement {
     givenName: text("First name"),
     familyName: text("Family name"),
     dateOfBirth: date("Date of birth"),
+    kind: oneOf(
+      "Whose record is this?",
+      [
+        ["child", "A child's"],
+        ["carer", "A carer's"],
+      ],
+      "A carer's record, such as an applicant's, is not on the lists of children.",
+    ),
     socialWorker: oneOf("Social worker", staff),
     team: text("Team"),
     people: {
       type: "array",
       title: "Carers and other staff",
-      description: "Letters are addressed to these people.",
+      description: "Letters are addressed to these people. A letter about a match goes to the carers on its decision.",
       items: person,
     },
   });

@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { all, api } from "../../api/client";
-import { can, label } from "../../api/council";
+import { label } from "../../api/council";
 import { useId, useOverview, usePolicy } from "../../api/read";
 import type { Api } from "../../api/types";
 import { CarersLeft } from "../../components/CarersLeft";
@@ -16,6 +16,7 @@ import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { count, day, joined, nameOf, prose } from "../../format";
 import { ChildMenu } from "./ChildMenu";
+import { Decisions } from "./Decisions";
 import { EnteredFacts } from "./EnteredFacts";
 import { NotChecked } from "./NotChecked";
 import { Story } from "./Story";
@@ -23,29 +24,35 @@ import { Story } from "./Story";
 export function Child(): ReactElement {
   const caseId = useId();
   const overview = useOverview();
-  const { case: child, steps, bookings, decisions, tasks, exceptionReports, formSubmissions } = overview;
+  const { case: child, steps, tasks, exceptionReports, formSubmissions } = overview;
   // Only a fact that was set by name has no such date.
   const entered = overview.facts.filter(({ knownOn }) => knownOn === null);
-  const outsidePanel = decisions?.filter(({ bookingId }) => !bookingId) ?? [];
+  const isCarer = child.kind === "carer";
   const caption = [
     `Reference ${child.reference}`,
-    child.dateOfBirth ? `born ${day(child.dateOfBirth)}` : "date of birth not recorded",
+    child.dateOfBirth ? `born ${day(child.dateOfBirth)}` : !isCarer && "date of birth not recorded",
+    isCarer && "A carer's own record",
     child.restricted && "Restricted",
     child.status === "closed" && `Closed on ${day(child.closedOn)}`,
   ];
   return (
-    <Page title="Child" heading={nameOf(child)} caption={joined(caption, " · ")} back={listOfRow(caseId)}>
+    <Page
+      title={isCarer ? "Carer" : "Child"}
+      heading={nameOf(child)}
+      caption={joined(caption, " · ")}
+      back={listOfRow(caseId)}
+    >
       <div className="with-side">
         <div>
           {child.status !== "closed" && <DataDay asOf={overview.asOf} knownTo={overview.knownTo} />}
-          <Story overview={overview} />
+          {!isCarer && <Story overview={overview} />}
           {overview.bookingsToCheck?.map(({ bookingId, carersLeftOn }) => (
             <CarersLeft key={bookingId} on={carersLeftOn}>
               {" "}
               <Link to={`/bookings/${bookingId}`}>Check the booking</Link>
             </CarersLeft>
           ))}
-          {steps && <Steps overview={overview} steps={steps} />}
+          {steps && !isCarer && <Steps overview={overview} steps={steps} />}
           <NotChecked caseId={caseId} all={overview.notChecked ?? []} />
         </div>
         <ChildMenu child={child} />
@@ -65,43 +72,7 @@ export function Child(): ReactElement {
           </Folded>
         </section>
       )}
-      {bookings && (
-        <section>
-          <h2>Panel bookings</h2>
-          <Table
-            rows={bookings}
-            empty="The child has not been booked for a panel."
-            columns={{
-              Request: ({ id, requestType }) => (
-                <Link to={`/bookings/${id}`}>{label("request_types", requestType)}</Link>
-              ),
-              Sitting: ({ heldOn }) => day(heldOn),
-              Status: ({ status }) => <Tag status={status} />,
-              Decision: ({ decisionId }) => label("outcomes", decisions?.find(({ id }) => id === decisionId)?.outcome),
-            }}
-          />
-        </section>
-      )}
-      {outsidePanel.length > 0 && (
-        <section>
-          <h2>Decisions outside panel</h2>
-          <Table
-            rows={outsidePanel}
-            empty=""
-            columns={{
-              Request: ({ requestType }) => label("request_types", requestType),
-              Decided: ({ decidedOn, decidedBy }) => joined([day(decidedOn), label("roles", decidedBy)]),
-              Decision: ({ outcome, status }) =>
-                joined([label("outcomes", outcome), status === "withdrawn" && "withdrawn"]),
-              // Only the decision's own page knows whether the person who recorded it can still correct it.
-              Actions: ({ id, kind, status }) =>
-                kind === "urgent" &&
-                status !== "withdrawn" &&
-                can("panel.record") && <Link to={`/decisions/${id}/correction`}>Correct or withdraw</Link>,
-            }}
-          />
-        </section>
-      )}
+      <Decisions />
       {!!exceptionReports?.length && (
         <section>
           <h2>Accepted delays and exception reports</h2>

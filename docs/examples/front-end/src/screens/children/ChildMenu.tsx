@@ -21,12 +21,17 @@ const RARE = [
   ["reopenCase", "status", "Reopen the case"],
 ] as const;
 
+/** The screens that are only about a child's care. */
+const ABOUT_CARE = new Set(["event", "move", "report", "tracker"]);
+
 /** Who works with the child, and what the user can do. */
 export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
   const { id, team, people, operations } = child;
+  const isCarer = child.kind === "carer";
   // A reviewing officer records only reviews.
   const rare = RARE.filter(
-    ([operation, to]) => operations.includes(operation) && (to !== "move" || can("cases.write")),
+    ([operation, to]) =>
+      operations.includes(operation) && (to !== "move" || can("cases.write")) && !(isCarer && ABOUT_CARE.has(to)),
   );
   return (
     <div className="side">
@@ -51,14 +56,14 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
           </li>
         ))}
       </ul>
-      <Siblings />
+      {!isCarer && <Siblings />}
       <ul className="govuk-list">
         <li>
           <Link to="history">See the history</Link>
         </li>
         {operations.includes("setCaseRestriction") && (
           <li>
-            <Link to={`/access/${id}`}>Who can see this child</Link>
+            <Link to={`/access/${id}`}>Who can see this {isCarer ? "record" : "child"}</Link>
           </li>
         )}
       </ul>

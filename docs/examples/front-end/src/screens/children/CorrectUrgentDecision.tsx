@@ -9,6 +9,8 @@ import { nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, fieldsOf, longText, type Schema, without } from "../../forms/schema";
+import { WhatCorrectingDoes } from "../bookings/CorrectDecision";
+import { withCarers } from "../item/outcomes";
 
 type Decision = Api["DecisionView"];
 
@@ -22,8 +24,9 @@ export function CorrectUrgentDecision(): ReactElement {
       back={[`/children/${decision.caseId}`, nameOf(decision.child)]}
     >
       <Offered by={decision} operation="correctDecision">
+        <WhatCorrectingDoes what="decision" />
         <p className="narrow">
-          The form has what was recorded. If the decision was about another child or request,{" "}
+          If the decision was about another child or request,{" "}
           <Link to={`/decisions/${decision.id}/withdraw`}>withdraw it instead</Link>.
         </p>
         <Outcomes decision={decision} />
@@ -41,17 +44,6 @@ function Outcomes({ decision }: { decision: Decision }): ReactElement {
     return body(api.GET("/cases/{caseId}/urgent-decision-form", { params: { path: { caseId }, query } }));
   });
 
-  async function save(
-    { reason, ...answers }: Api["DecisionRecord"] & Api["ChangeReason"],
-    header: Guards,
-  ): Promise<Saved> {
-    const params = { path: { decisionId: id }, header };
-    const { findings } = await body(
-      api.POST("/decisions/{decisionId}/correction", { params, body: { reason, decision: answers } }),
-    );
-    return { to, message: "The decision is corrected.", warnings: findings };
-  }
-
   function form(outcome: string): ReactElement {
     const offered: Schema = outcomes.find(({ code }) => code === outcome)?.schema ?? {};
     const own = without<Api["UrgentDecisionRecord"]>(offered, "caseId", "requestType", "panel", "reason");
@@ -60,6 +52,17 @@ function Outcomes({ decision }: { decision: Decision }): ReactElement {
       properties: { ...fieldsOf(own), reason: longText("What was wrong?") },
       required: [...new Set([...(own.required ?? []), "reason"])],
     };
+
+    async function save(
+      { reason, ...answers }: Api["DecisionRecord"] & Api["ChangeReason"],
+      header: Guards,
+    ): Promise<Saved> {
+      const params = { path: { decisionId: id }, header };
+      const request = { reason, decision: withCarers(own, answers) };
+      const { findings } = await body(api.POST("/decisions/{decisionId}/correction", { params, body: request }));
+      return { to, message: "The decision is corrected.", warnings: findings };
+    }
+
     return (
       <Form
         name={outcome}

@@ -62,7 +62,7 @@ function Results({ id, words }: { id: string; words: Api["CaseSearch"] }): React
       empty="No child that you can see matches. Check the spelling, or fill in fewer boxes."
       columns={{
         Child: (child) => <Link to={`/children/${child.id}`}>{nameOf(child)}</Link>,
-        Reference: ({ reference }) => reference,
+        Reference: ({ reference, kind }) => (kind === "carer" ? `${reference} (a carer)` : reference),
         "Date of birth": ({ dateOfBirth }) => day(dateOfBirth),
         Team: ({ team }) => team,
         Case: ({ status }) => <Tag status={status} />,

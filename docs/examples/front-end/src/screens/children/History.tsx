@@ -1,13 +1,15 @@
 import type { ReactElement, ReactNode } from "react";
 import { Link } from "react-router";
-import { all, api } from "../../api/client";
+import { all, api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useId, useOverview, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Carers } from "../../components/Carers";
+import { Standing } from "../../components/Standing";
 import { Table } from "../../components/Table";
-import { Tag } from "../../components/Tag";
 import { day, joined, prose } from "../../format";
 import { ChildPage } from "./ChildPage";
+import { useDecisions } from "./Decisions";
 import { RECORDED_KINDS } from "./events";
 import { kindOfMove, reasonOfMove, routeOfMove } from "./moves";
 
@@ -28,6 +30,17 @@ export function History(): ReactElement {
     ]),
   );
 
+  const earlier = useRead("earlier", () =>
+    Promise.all(
+      entries
+        .filter(({ kind }) => kind === "earlier_decision")
+        .map(({ subjectId }) =>
+          body(api.GET("/decisions/{decisionId}", { params: { path: { decisionId: subjectId } } })),
+        ),
+    ),
+  );
+
+  const decisions = useDecisions();
   const { moves, keptHere } = useOverview().timeline;
   const isEpisode = ({ code, subjectId }: Entry): boolean =>
     code === "episode" && events.find(({ id }) => id === subjectId)?.counts !== false;
@@ -37,15 +50,15 @@ export function History(): ReactElement {
   const listed = moves
     .filter((move) => !entries.some((entry) => moveOf(entry) === move))
     .map(({ movedOn }): Entry => {
-      return { kind: "care_event", code: "episode", dayOn: movedOn, untilOn: null, subjectId: "", status: null };
+      const blank = { untilOn: null, subjectId: "", status: null, standing: null, summary: null, carers: [] };
+      return { ...blank, kind: "care_event", code: "episode", dayOn: movedOn };
     });
   const rows = [...entries, ...listed].toSorted((one, other) => one.dayOn.localeCompare(other.dayOn)).toReversed();
 
-  function describe({ kind, code, status, subjectId }: Entry): string {
+  function describe({ kind, code, summary, subjectId }: Entry): string {
     if (kind === "import") return "Records imported";
     if (kind === "booking") return `Booked for a panel: ${label("request_types", code)}`;
-    if (kind === "decision")
-      return `${status === "recommendation" ? "Recommendation" : "Decision"}: ${label("outcomes", code)}`;
+    if (summary) return kind === "earlier_decision" ? `Earlier version. ${summary}` : summary;
     if (kind === "follow_up")
       return `Task: ${prose(tasks.find(({ id }) => id === subjectId)?.title ?? label("actions", code))}`;
     const { legalStatus, placement, option } = events.find(({ id }) => id === subjectId)?.details ?? {};
@@ -54,6 +67,14 @@ export function History(): ReactElement {
       ["In care", label("ssda903_legal_status", legalStatus), label("ssda903_placement", placement)],
       " · ",
     );
+  }
+
+  function note({ kind, subjectId, carers }: Entry): ReactNode {
+    const isIt = ({ id }: { id: string }): boolean => id === subjectId;
+    if (kind === "booking") return <Carers names={carers} />;
+    if (kind === "decision") return <Reasons decision={decisions.find(isIt)} />;
+    if (kind === "earlier_decision") return <Reasons decision={earlier.find(isIt)} />;
+    return events.find(isIt)?.details.note;
   }
 
   return (
@@ -90,12 +111,35 @@ export function History(): ReactElement {
             ) : (
               describe(entry)
             ),
-          Note: ({ subjectId }) => events.find(({ id }) => id === subjectId)?.details.note,
-          Status: ({ kind, status }) =>
-            kind === "follow_up" && status === "cancelled" ? "No longer needed" : status && <Tag status={status} />,
+          Note: note,
+          // The status of a decision is its type, which its summary has.
+          Status: ({ kind, status, standing }) =>
+            kind === "follow_up" && status === "cancelled" ? (
+              "No longer needed"
+            ) : (
+              <Standing standing={standing} status={kind === "decision" ? null : status} />
+            ),
         }}
       />
     </ChildPage>
+  );
+}
+
+type Decision = Pick<Api["DecisionView"], "rationale" | "carers"> & Partial<Pick<Api["DecisionView"], "withdrawal">>;
+
+function Reasons({ decision }: { decision?: Decision }): ReactNode {
+  if (!decision) return null;
+  const { rationale, carers, withdrawal } = decision;
+  return (
+    <>
+      {rationale && <div className="typed">Reasons: {rationale}</div>}
+      <Carers names={carers} />
+      {withdrawal && (
+        <div className="typed">
+          Why it was {withdrawal.correctedBy ? "corrected" : "withdrawn"}: {withdrawal.reason}
+        </div>
+      )}
+    </>
   );
 }
 

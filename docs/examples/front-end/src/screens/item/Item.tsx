@@ -6,12 +6,14 @@ import { useRead } from "../../api/read";
 import { nullOn } from "../../api/refusal";
 import { Failure } from "../../components/Failure";
 import { Page } from "../../components/Page";
+import { Standing } from "../../components/Standing";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
-import { day, joined, nameOf, prose } from "../../format";
+import { UrgentDecision } from "../../components/UrgentDecision";
+import { day, joined, listOf, nameOf, prose } from "../../format";
 import { LegalAdvice } from "../bookings/LegalAdvice";
 import { PapersInBrief } from "../bookings/Papers";
-import { BookingStatus, Recorded } from "../bookings/Recorded";
+import { Recorded } from "../bookings/Recorded";
 import { ItemForm } from "./ItemForm";
 import { attendanceForm, takesNotes } from "./questions";
 import { type Item as Records, useItem } from "./reads";
@@ -37,6 +39,7 @@ export function Item(): ReactElement {
               <InBrief item={item} />
             </Suspense>
           </Failure>
+          <UrgentDecision decision={view.urgentDecision} />
           <Warnings item={item} />
         </div>
         <div className="side">
@@ -63,8 +66,7 @@ export function Item(): ReactElement {
 }
 
 function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactElement {
-  const { caseId, child, about, status } = view.booking;
-  const { recommendationId } = hearing;
+  const { caseId, child, about, carers, standing, status } = view.booking;
   const overview = useRead("overview", () =>
     body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } }))
       .catch(nullOn(403))
@@ -88,10 +90,11 @@ function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactE
         ["Stage", stage && joined([stage, overview.stageSince && `since ${day(overview.stageSince)}`])],
         ["Social worker", agenda.find(({ bookingId }) => bookingId === view.id)?.socialWorkerName],
         ["About", label("options", about)],
+        ["Carers", listOf(carers)],
         [
           "Status",
-          (status !== "listed" || recommendationId) && (
-            <BookingStatus key="status" view={view} recommendationId={recommendationId} />
+          (status !== "listed" || standing !== "awaiting_panel") && (
+            <Standing key="status" standing={standing} status={status} />
           ),
         ],
         ["Chair", hearing.chairName],
@@ -122,7 +125,9 @@ function Warnings({ item }: { item: Records }): ReactNode {
       attendanceForm(item) &&
       "The list does not show who chairs this item. Choose the chair's post in the sitting's attendance, or type their name with the decision.",
     ...[...(quorum?.findings ?? []), ...findings].map(({ message }) => message),
-    ...hearing.obstacles.map(({ outcome, message }) => `"${label("outcomes", outcome)}" will be refused: ${message}`),
+    ...hearing.obstacles.map(
+      ({ outcome, message }) => `"${label("outcomes", outcome)}" is not possible now: ${message}`,
+    ),
     can("panel.record") && !hasForm && refused,
     siblings.length > 0 &&
       !hearing.canShare &&

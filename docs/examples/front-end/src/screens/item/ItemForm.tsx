@@ -3,19 +3,20 @@ import { type ReactElement, useRef, useState } from "react";
 import { Link, useLocation, useNavigate } from "react-router";
 import { Refusal } from "../../api/refusal";
 import { announce } from "../../components/Notice";
-import { nameOf } from "../../format";
+import { listOf, nameOf } from "../../format";
 import { Answers } from "../../forms/Answers";
 import { drafts } from "../../forms/drafts";
 import { errorsOf, type FormError, ID_PREFIX } from "../../forms/errors";
 import { ErrorSummary } from "../../forms/ErrorSummary";
-import { fieldsOf, isBlank, type Schema } from "../../forms/schema";
+import { answersOf, fieldsOf, isBlank, isSame, type Schema } from "../../forms/schema";
 import { SchemaForm } from "../../forms/SchemaForm";
-import { outcomesOf } from "./outcomes";
-import { questions, recordedOf, UI, UNDECIDED } from "./questions";
+import { outcomesOf, withOvertaken } from "./outcomes";
+import { layoutOf, questions, recordedOf } from "./questions";
 import type { Item } from "./reads";
 import { type ItemDraft, Saving } from "./saving";
 
-const LIST = new Intl.ListFormat("en-GB");
+const UNRECORDED =
+  "What you typed for the decision is not saved. It stays on the item until you choose an outcome or discard it.";
 
 /** Unlike `Form`, it saves several records, and its questions follow the chosen outcome. */
 export function ItemForm({ item }: { item: Item }): ReactElement | null {
@@ -26,7 +27,7 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
   const [draft, setDraft] = useState<ItemDraft>(() => {
     const recorded = recordedOf(item);
     const blank = { schema: {}, values: recorded, etag: item.hearing.etag, idempotencyKey: crypto.randomUUID() };
-    return { recorded, ...(drafts.get(address) ?? blank) };
+    return withCurrentCarers({ recorded, ...(drafts.get(address) ?? blank) }, recorded.decision?.carers);
   });
   const [errors, setErrors] = useState<FormError[]>([]);
   const [isSaving, setSaving] = useState(false);
@@ -34,17 +35,17 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
   const isSending = useRef(false);
   const stays = useRef(false);
 
-  const outcomes = outcomesOf(item.view, item.hearing);
+  const offered = outcomesOf(item.view, item.hearing);
+  const outcomes = withOvertaken(offered, draft.outcome, draft.values.outcome);
   const chosen = outcomes.find(({ key }) => key === draft.values.outcome);
   const schema = questions(item, outcomes, draft.values);
-  // A colleague may have decided while the user typed, or the quorum may be lost.
-  const isOvertaken = !chosen && draft.values.outcome !== UNDECIDED;
+  // The user has chosen "No decision yet", or a colleague has decided while they typed.
+  const isSetAside = hasTypedDecision(draft) && !chosen;
   const child = nameOf(item.view.booking.child);
 
   function keep(changed: ItemDraft): void {
-    const isShown = outcomes.some(({ key }) => key === changed.values.outcome) || changed.values.outcome === UNDECIDED;
-    const form = isShown ? questions(item, outcomes, changed.values) : changed.schema;
-    const kept = { ...changed, schema: form, title: `Agenda item, ${child}` };
+    const outcome = offered.find(({ key }) => key === changed.values.outcome) ?? changed.outcome;
+    const kept = { ...changed, outcome, schema, title: `Agenda item, ${child}` };
     drafts.set(address, kept);
     setDraft(kept);
   }
@@ -52,51 +53,65 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
   async function submit(): Promise<void> {
     if (isSending.current) return;
     const unfinished = halfTyped();
-    if (isOvertaken && outcomes.length > 0) {
-      unfinished.push({ id: `${ID_PREFIX}.outcome`, message: "Your outcome is no longer possible. Choose another." });
-    }
     if (unfinished.length > 0) return setErrors(unfinished);
     isSending.current = true;
     setSaving(true);
     const saving = new Saving(item, draft);
     try {
-      await saving.all(chosen);
-      drafts.delete(address);
+      const isDecided = await saving.all();
       const { saved, warnings } = saving;
-      const message = saved.length > 0 ? `Saved for ${child}: ${LIST.format(saved)}.` : `Nothing changed for ${child}.`;
+      if (isSetAside && offered.length > 0) {
+        keep(saving.draft);
+        warnings.push({ message: UNRECORDED });
+      } else {
+        drafts.delete(address);
+      }
+      const message = saved.length > 0 ? `Saved for ${child}: ${listOf(saved)}.` : `Nothing changed for ${child}.`;
       // The next screen is another child's.
       announce({ message, warnings: warnings.map((one) => ({ ...one, message: `${child}: ${one.message}` })) });
-      const isShared = chosen !== undefined && draft.values.decidesForSiblings === true && item.hearing.canShare;
+      const isShared = isDecided && draft.values.decidesForSiblings === true && item.hearing.canShare;
       await navigate(stays.current ? pathname : next(item, isShared), { replace: stays.current });
     } catch (failure) {
       const isReused = failure instanceof Refusal && failure.problem.code === "key_reused";
       keep({ ...saving.draft, ...(isReused && { idempotencyKey: crypto.randomUUID() }) });
       await reads.invalidateQueries();
-      const saved = saving.saved.length > 0 ? [`Saved: ${LIST.format(saving.saved)}. The rest is not saved yet.`] : [];
+      const saved = saving.saved.length > 0 ? [`Saved: ${listOf(saving.saved)}. The rest is not saved yet.`] : [];
       setErrors([...saved.map((message) => ({ message })), ...errorsIn(saving.part, failure, schema, item)]);
       isSending.current = false;
       setSaving(false);
     }
   }
 
-  if (isBlank(fieldsOf(schema)) && !isOvertaken) return null;
+  if (isBlank(fieldsOf(schema)) && !isSetAside) return null;
   return (
     <div className="narrow item">
       {errors.length > 0 && <ErrorSummary errors={errors} />}
-      {isOvertaken && (
-        <section className="govuk-inset-text">
-          <h2 className="govuk-heading-s">What you had typed for the decision</h2>
-          <Answers schema={fieldsOf(draft.schema).decision} value={draft.values.decision} />
-        </section>
-      )}
       <SchemaForm
         schema={schema}
-        uiSchema={UI}
+        uiSchema={layoutOf(chosen)}
         values={draft.values}
         errors={errors}
         onChange={(values, isByUser) => isByUser && keep({ ...draft, values: { ...draft.values, ...values } })}
         onSubmit={submit}
       >
+        {isSetAside && (
+          <section className="govuk-inset-text">
+            <h2 className="govuk-heading-s">What you had typed for the decision</h2>
+            <Answers schema={draft.outcome?.schema} value={draft.values.decision} />
+            {offered.length > 0 && (
+              <p>
+                It is saved only with an outcome.{" "}
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => keep({ ...draft, values: { ...draft.values, decision: draft.recorded.decision } })}
+                >
+                  Discard it
+                </button>
+              </p>
+            )}
+          </section>
+        )}
         <div className="govuk-button-group">
           <button className="govuk-button" aria-disabled={isSaving} onClick={() => (stays.current = false)}>
             {isSaving ? "Saving…" : "Save and next"}
@@ -115,6 +130,22 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
       </SchemaForm>
     </div>
   );
+}
+
+/** The user may have corrected the booking's carers since they began. Names that they typed here stay. */
+function withCurrentCarers(draft: ItemDraft, carers: unknown): ItemDraft {
+  const { values, recorded } = draft;
+  const isUntouched = isSame(values.decision?.carers, recorded.decision?.carers);
+  return {
+    ...draft,
+    values: isUntouched ? { ...values, decision: { ...values.decision, carers } } : values,
+    recorded: { ...recorded, decision: { ...recorded.decision, carers } },
+  };
+}
+
+function hasTypedDecision({ outcome, values, recorded }: ItemDraft): boolean {
+  const form = outcome?.schema ?? {};
+  return !isSame(answersOf(form, values.decision ?? {}), answersOf(form, recorded.decision ?? {}));
 }
 
 /** The next child on the agenda, or after the last one the sitting. */

@@ -11,6 +11,7 @@ import {
   type Schema,
   text,
   type Values,
+  without,
 } from "../../forms/schema";
 
 export interface Outcome {
@@ -50,12 +51,15 @@ export function outcomesOf(
           label: `Recommend: ${label}`,
           code,
           operation: "recordRecommendation" as const,
-          schema: form,
+          schema: forStaff(form),
         }))
       : []),
     ...decided.map(({ code, label, schema, decidedBy }) => {
       const decider = decidedByOthers.includes(code)
-        ? decidedBy.map((post) => labelOf("roles", post)).join(" or ")
+        ? decidedBy
+            .filter((post) => post !== "panel")
+            .map((post) => labelOf("roles", post))
+            .join(" or ") || "Decision maker"
         : undefined;
       const name = form ? `Decide now: ${label}` : label;
       return {
@@ -63,7 +67,7 @@ export function outcomesOf(
         label: decider ? `${name} (decided by: ${decider})` : name,
         code,
         operation: "recordDecision" as const,
-        schema: inWordsOnly(schema),
+        schema: forStaff(schema),
         decider,
       };
     }),
@@ -71,12 +75,18 @@ export function outcomesOf(
   ];
 }
 
+/** The outcome that the user chose, if it is no longer offered. It keeps its form, because the quorum can come back. */
+export function withOvertaken(offered: Outcome[], last: Outcome | undefined, key: string | undefined): Outcome[] {
+  const isOvertaken = last && last.key === key && offered.length > 0 && !offered.some((one) => one.key === key);
+  return isOvertaken ? [...offered, last] : offered;
+}
+
 /** The fields that few decisions need. */
 export const FOLDED = ["consensus", "memberViews", "decidedOn", "decidedBy", "onBehalfOf", "chairDecision"];
 
-/** Staff describe a further action in words. An action that already has a code keeps it. */
-export function inWordsOnly(schema: Schema): Schema {
-  return mapFields(schema, (field, name) =>
+/** Staff describe a further action in words. An action that already has a code keeps it. Siblings have their own question. */
+export function forStaff(schema: Schema): Schema {
+  return mapFields(without<Api["DecisionRecord"]>(schema, "forSiblings"), (field, name) =>
     name === "action" && field.pattern ? { type: "string", readOnly: true } : field,
   );
 }
@@ -88,5 +98,10 @@ export function decisionOf(schema: Schema, outcome: string, values: Values): Api
     ([name, value]) => !fields[name]?.oneOf || choiceOf(fields[name], value) !== undefined,
   );
   // The server checks the answers against the type.
-  return { ...Object.fromEntries(answers), outcome } as Api["DecisionRecord"];
+  return withCarers(schema, { ...Object.fromEntries(answers), outcome } as Api["DecisionRecord"]);
+}
+
+/** A list that the user has emptied means no carers. Without it, the server would keep the earlier ones. */
+export function withCarers(schema: Schema, answers: Api["DecisionRecord"]): Api["DecisionRecord"] {
+  return fieldsOf(schema).carers ? { carers: [], ...answers } : answers;
 }

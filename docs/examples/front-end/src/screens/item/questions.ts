@@ -5,6 +5,7 @@ import type { Api } from "../../api/types";
 import { nameOf } from "../../format";
 import {
   defaultsOf,
+  fieldsOf,
   formFor,
   longText,
   object,
@@ -15,7 +16,7 @@ import {
   type Values,
   without,
 } from "../../forms/schema";
-import { FOLDED, type Outcome } from "./outcomes";
+import { FOLDED, type Outcome, outcomesOf } from "./outcomes";
 import type { Item } from "./reads";
 
 export const UNDECIDED = "undecided";
@@ -38,11 +39,15 @@ export interface ItemValues extends Values {
   decidesForSiblings?: boolean;
 }
 
-export const UI: UiSchema = {
-  attendance: { interests: { items: { "ui:order": ["attendeeId", "*"] } } },
-  notes: { discussion: { "ui:options": { rows: 10 } }, "ui:options": { folded: ["privileged"] } },
-  decision: { "ui:options": { folded: FOLDED } },
-};
+/** Another post's decision shows its day and its maker, because they are not the sitting's. */
+export function layoutOf(chosen: Outcome | undefined): UiSchema {
+  const shown = chosen?.decider ? ["decidedBy", "decidedOn"] : [];
+  return {
+    attendance: { interests: { items: { "ui:order": ["attendeeId", "*"] } } },
+    notes: { discussion: { "ui:options": { rows: 10 } }, "ui:options": { folded: ["privileged"] } },
+    decision: { "ui:options": { folded: FOLDED.filter((name) => !shown.includes(name)) } },
+  };
+}
 
 /** Whether the user has come to decide on the panel's recommendation after the sitting. They then need only the outcome. */
 export function decidesLater({ view, hearing }: Item): boolean {
@@ -62,9 +67,12 @@ export function takesNotes(item: Item): boolean {
     : sitting.operations.includes("draftMinutes");
 }
 
-/** The siblings who can get the same decision. */
-export function undecided({ hearing, siblings }: Item): Api["AgendaEntry"][] {
-  return siblings.filter(({ outcome }) => hearing.canShare && !outcome);
+/** The siblings who can get the same outcome. One who has a recommendation waits only for the decision. */
+export function undecided({ hearing, siblings }: Item, { operation }: Outcome): Api["AgendaEntry"][] {
+  return siblings.filter(
+    ({ outcome, standing }) =>
+      hearing.canShare && !outcome && (operation === "recordDecision" || standing !== "awaiting_decision"),
+  );
 }
 
 export function notesOf(minutes: Api["MinutesView"] | null, { view, hearing }: Item): Notes {
@@ -80,11 +88,13 @@ export function notesOf(minutes: Api["MinutesView"] | null, { view, hearing }: I
 export function recordedOf(item: Item): ItemValues {
   const { chairName, recommendationId, sharesByDefault } = item.hearing;
   const isForChair = !can("panel.decide") && !recommendationId;
+  const forms = outcomesOf(item.view, item.hearing).map(({ schema }) => fieldsOf(schema));
+  const carers = forms.find((form) => form.carers)?.carers?.default ?? item.view.booking.carers;
   return {
     attendance: defaultsOf(attendanceForm(item) ?? {}),
     notes: notesOf(item.minutes, item),
     outcome: UNDECIDED,
-    decision: { onBehalfOf: (isForChair && chairName) || undefined },
+    decision: { onBehalfOf: (isForChair && chairName) || undefined, carers },
     decidesForSiblings: sharesByDefault,
   };
 }
@@ -100,8 +110,16 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
       can("minutes.privileged.read") &&
       longText("Legally privileged text", "It is printed only in the restricted part."),
   });
-  const choices = outcomes.map(({ key, label }): [string, string] => [key, label]);
+  const offered = outcomesOf(item.view, item.hearing).map(({ key }) => key);
+  const choices = outcomes.map(({ key, label }): [string, string] => [
+    key,
+    offered.includes(key) ? label : `${label} (not possible now)`,
+  ]);
+  const siblings = chosen ? undecided(item, chosen) : [];
   const asksDecider = !!chosen?.decider && !can("panel.decide");
+  const otherwise = item.hearing.recommendationId
+    ? 'choose "No decision yet"'
+    : "record the panel's recommendation instead";
   const filledIn = chosen?.decider ? (["outcome", "onBehalfOf"] as const) : (["outcome"] as const);
   const state = item.hearing.quorum?.state;
   const hint =
@@ -117,15 +135,9 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
       outcome: choices.length > 0 && oneOf("What was decided?", [...choices, [UNDECIDED, "No decision yet"]], hint),
       deciderName:
         asksDecider &&
-        text(
-          "Who decided?",
-          `The name of the ${chosen?.decider}. If they have not decided yet, record the panel's recommendation instead.`,
-        ),
+        text("Who decided?", `The name of the ${chosen?.decider}. If they have not decided yet, ${otherwise}.`),
       decision: chosen ? { ...without<Api["DecisionRecord"]>(chosen.schema, ...filledIn), title: undefined } : false,
-      decidesForSiblings:
-        chosen !== undefined &&
-        undecided(item).length > 0 &&
-        tick(`The same outcome, reasons and actions for ${names(undecided(item))}`),
+      decidesForSiblings: siblings.length > 0 && tick(`The same outcome, reasons and actions for ${names(siblings)}`),
     },
     asksDecider ? ["outcome", "deciderName"] : ["outcome"],
   );

@@ -5,15 +5,20 @@ import { mistake, nullOn, Refusal } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { nameOf } from "../../format";
 import type { Draft } from "../../forms/drafts";
-import { answersOf, defaultsOf, formFor, type Values } from "../../forms/schema";
-import { decisionOf, type Outcome } from "./outcomes";
-import { attendanceForm, type ItemValues, type Notes, notesOf, takesNotes, undecided } from "./questions";
+import { answersOf, defaultsOf, formFor, isSame, type Values } from "../../forms/schema";
+import { decisionOf, type Outcome, outcomesOf } from "./outcomes";
+import { attendanceForm, type ItemValues, type Notes, notesOf, takesNotes, UNDECIDED, undecided } from "./questions";
 import { type Item, latestMinutes } from "./reads";
 
 export interface ItemDraft extends Draft {
   values: ItemValues;
   recorded: ItemValues;
+  /** The last outcome that the user chose. Its form shows what they typed for it. */
+  outcome?: Outcome;
 }
+
+const NOT_POSSIBLE =
+  "This outcome is not possible now. If the quorum is missing, change who is present and save again. Otherwise choose another.";
 
 /** One attempt to save. Each part changes `draft` when it is saved, so that the next attempt does not send it again. */
 export class Saving {
@@ -22,16 +27,28 @@ export class Saving {
   readonly warnings: { message: string }[] = [];
   /** The pointer in the form of the part that is being saved. */
   part = "";
+  /** The item, with the outcomes that are possible after a change of the attendance. */
+  private current: Pick<Item, "view" | "hearing">;
 
   constructor(
     private readonly item: Item,
     public draft: ItemDraft,
-  ) {}
+  ) {
+    this.current = item;
+  }
 
-  async all(outcome: Outcome | undefined): Promise<void> {
+  /** Returns whether an outcome was saved. */
+  async all(): Promise<boolean> {
     await this.attendance();
     await this.notes();
-    if (outcome) await this.outcome(outcome);
+    const { outcome: key } = this.draft.values;
+    const offered = outcomesOf(this.current.view, this.current.hearing);
+    if (key === UNDECIDED || offered.length === 0) return false;
+    const outcome = offered.find((one) => one.key === key);
+    this.part = "/decision";
+    if (!outcome) throw mistake("/outcome", NOT_POSSIBLE);
+    await this.outcome(outcome);
+    return true;
   }
 
   private change(values: ItemValues, recorded: ItemValues = {}): void {
@@ -43,7 +60,7 @@ export class Saving {
     const { values, recorded, etag = "*" } = this.draft;
     const form = attendanceForm(this.item);
     const answers = answersOf(form ?? {}, values.attendance ?? {});
-    if (!form || isSame(answers, answersOf(form, recorded.attendance ?? {}))) return;
+    if (!form || isSameList(answers, answersOf(form, recorded.attendance ?? {}))) return;
     this.part = "/attendance";
     const path = { bookingId: this.item.view.id };
     let hearing: Api["HearingView"];
@@ -74,6 +91,10 @@ export class Saving {
     this.follow(hearing);
     if (hearing.quorum?.state === "not_quorate") this.warnings.push({ message: "There is no quorum for this item." });
     this.followChair(hearing);
+    // An outcome that was offered is sent, so that the server gives its own reason for a refusal.
+    const isOffered = outcomesOf(this.item.view, this.item.hearing).some(({ key }) => key === values.outcome);
+    if (isOffered || values.outcome === UNDECIDED) return;
+    this.current = { hearing, view: await body(api.GET("/bookings/{bookingId}", { params: { path } })) };
   }
 
   private follow(hearing: Api["HearingView"], typed: Values = {}): void {
@@ -91,7 +112,7 @@ export class Saving {
     if (onBehalfOf && onBehalfOf !== typed) {
       this.warnings.push({ message: `${onBehalfOf} chairs this item, so its outcome is in their name.` });
     }
-    this.change({ decision: { ...values.decision, onBehalfOf } }, { decision: { onBehalfOf } });
+    this.change({ decision: { ...values.decision, onBehalfOf } }, { decision: { ...recorded.decision, onBehalfOf } });
   }
 
   private async notes(): Promise<void> {
@@ -136,48 +157,43 @@ export class Saving {
     return minutes;
   }
 
-  private async outcome({ code, schema, operation, decider }: Outcome): Promise<void> {
-    this.part = "/decision";
-    const { values, idempotencyKey } = this.draft;
+  private async outcome(outcome: Outcome): Promise<void> {
+    const { code, schema, operation, decider } = outcome;
+    const { values, recorded, idempotencyKey } = this.draft;
     const { id: bookingId, etag } = this.item.view;
-    // The chair's name is filled in, but another post's decision is never in it.
-    const answers = decisionOf(schema, code, {
-      ...values.decision,
-      ...(decider && { onBehalfOf: values.deciderName }),
-    });
-    const siblings = values.decidesForSiblings ? undecided(this.item) : [];
-    const paramsOf = (booking: { bookingId: string; etag: string }) => ({
-      path: { bookingId: booking.bookingId },
-      header: { "If-Match": booking.etag, "Idempotency-Key": `${idempotencyKey}-${booking.bookingId}` },
-    });
+    const params = { path: { bookingId }, header: { "If-Match": etag, "Idempotency-Key": idempotencyKey } };
+    const forSiblings = values.decidesForSiblings === true && undecided(this.item, outcome).length > 0;
+    const forWhom = forSiblings ? " for each child" : "";
     if (operation === "adjournBooking") {
-      const reason = { reason: String(values.decision?.reason ?? "") };
-      for (const booking of [...siblings, { bookingId, etag }]) {
-        await api.POST("/bookings/{bookingId}/adjournment", { params: paramsOf(booking), body: reason });
-      }
-      this.saved.push("the deferral");
+      const reason = String(values.decision?.reason ?? "");
+      await api.POST("/bookings/{bookingId}/adjournment", { params, body: { reason, forSiblings } });
+      this.saved.push(`the deferral${forWhom}`);
       this.warnings.push({ message: "Afterwards, open the booking and move it to its next sitting." });
       return;
     }
-    if (operation === "recordRecommendation") {
-      // The child's own is the last, so that the form is still offered if a sibling's is refused.
-      for (const sibling of siblings.filter(({ operations }) => operations.includes("recordRecommendation"))) {
-        await api.POST("/bookings/{bookingId}/recommendation", { params: paramsOf(sibling), body: answers });
-        this.saved.push(`the recommendation for ${nameOf(sibling)}`);
-      }
-      await api.POST("/bookings/{bookingId}/recommendation", { params: paramsOf({ bookingId, etag }), body: answers });
-      this.saved.push("the recommendation");
-      return;
-    }
-    const request = { params: paramsOf({ bookingId, etag }), body: { ...answers, forSiblings: siblings.length > 0 } };
-    const { findings } = await body(api.POST("/bookings/{bookingId}/decision", request));
-    this.saved.push(siblings.length > 0 ? "the decision for each child" : "the decision");
+    // The chair's name is filled in, but another post's decision is never in it.
+    const { carers, ...answers } = decisionOf(schema, code, {
+      ...values.decision,
+      ...(decider && { onBehalfOf: values.deciderName }),
+    });
+    // Unless the user changed them, each child keeps the carers of their own booking.
+    const changed = isSame(carers, recorded.decision?.carers) ? undefined : carers;
+    const request = { params, body: { ...answers, carers: changed, forSiblings } };
+    const isDecision = operation === "recordDecision";
+    const { findings } = await body(
+      isDecision
+        ? api.POST("/bookings/{bookingId}/decision", request)
+        : api.POST("/bookings/{bookingId}/recommendation", request),
+    );
+    this.saved.push(`the ${isDecision ? "decision" : "recommendation"}${forWhom}`);
     this.warnings.push(...findings);
   }
 }
 
-function isSame(one: Values, other: Values): boolean {
-  const text = (values: Values): string =>
-    JSON.stringify({ ...values, present: (values.present as string[] | undefined)?.toSorted() });
-  return text(one) === text(other);
+function isSameList(one: Values, other: Values): boolean {
+  const sorted = (values: Values): Values => ({
+    ...values,
+    present: (values.present as string[] | undefined)?.toSorted(),
+  });
+  return isSame(sorted(one), sorted(other));
 }

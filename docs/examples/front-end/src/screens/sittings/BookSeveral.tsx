@@ -1,6 +1,6 @@
 import { useQueryClient } from "@tanstack/react-query";
 import type { ReactElement } from "react";
-import { all, api } from "../../api/client";
+import { all, api, body } from "../../api/client";
 import { can, choices, label, panelOf } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
 import { mistake, Refusal } from "../../api/refusal";
@@ -10,6 +10,7 @@ import { count, type Named, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, type Choices, object, oneOf } from "../../forms/schema";
+import { takesCarers } from "../bookings/carers";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
 
@@ -28,7 +29,8 @@ export function BookSeveral(): ReactElement {
     <SittingPage title="Book several children">
       <Offered by={{ ...sitting, notOffered }} operation="createBooking">
         <p className="narrow">
-          Each child gets an item of their own. To book siblings together, open one child's page.
+          Each child gets an item of their own. If the request is about carers, the next screen asks for them. To book
+          siblings together, or a child who is to move to new carers, open the child's page.
         </p>
         <Choice
           title="What is the panel asked to consider?"
@@ -106,18 +108,23 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
     if (sessions.length > 1 && !session) throw mistake("/session", "Choose the session.");
     if (ticked.length === 0) throw mistake("/children", "Tick at least one child.");
     const refusals: string[] = [];
+    let hasCarers = false;
     for (const caseId of ticked) {
       const header = { "Idempotency-Key": `${guards["Idempotency-Key"]}-${caseId}` };
-      const body: Api["BookingCreate"] = { caseId, sittingId, requestType, session };
-      await api.POST("/bookings", { params: { header }, body }).catch((failure: unknown) => {
+      const request: Api["BookingCreate"] = { caseId, sittingId, requestType, session };
+      try {
+        const { booking } = await body(api.POST("/bookings", { params: { header }, body: request }));
+        hasCarers ||= takesCarers(booking);
+      } catch (failure) {
         if (!(failure instanceof Refusal)) throw failure;
         refusals.push(`${names.get(caseId)} is not booked. ${failure.problem.errors?.[0]?.message ?? failure.message}`);
-      });
+      }
     }
     const booked = `Booked: ${count(ticked.length - refusals.length, "child", "children")}.`;
-    if (refusals.length === 0) return { to: `/sittings/${sittingId}`, message: booked };
+    if (refusals.length === 0) return { to: `/sittings/${sittingId}${hasCarers ? "/carers" : ""}`, message: booked };
     await reads.invalidateQueries({ queryKey: ["agenda"] });
     const messages = [booked, ...refusals, "If a booking needs more answers, book it from the child's page."];
+    if (hasCarers) messages.push('Then choose "Check the carers" on the sitting\'s page.');
     throw new Refusal(422, {
       errors: messages.map((message) => ({ in: "body", pointer: "", code: "invalid", message })),
     });

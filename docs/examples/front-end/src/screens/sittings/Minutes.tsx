@@ -11,7 +11,7 @@ import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
-import { day, joined, prose } from "../../format";
+import { day, joined, listOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
 import { viewsOf } from "../bookings/Recorded";
@@ -151,17 +151,21 @@ function named({ name, role }: Api["MinutesPersonView"]): string {
 
 function Entry({ entry }: { entry: Api["MinutesItemView"] }): ReactElement {
   const results = [entry.recommendation, entry.decision].filter((result) => result !== null);
+  const { urgentDecision: urgent, laterDecision } = entry;
   const isAwaited = entry.decision?.kind === "recommendation";
   return (
     <Summary
       rows={[
         ["Also present", entry.alsoPresent.map(named).join("\n")],
         ["Interests", entry.interests.join("\n")],
+        ["Urgent decision, to ratify", urgent?.summary],
+        ["Why it could not wait", urgent?.reason],
         ["Discussion", entry.discussion ?? "Nothing is written."],
         ["Legally privileged", entry.privileged],
         ...results.flatMap(rowsOf),
         ["Postponed", label("server", entry.postponed)],
-        ["Decision", !entry.postponed && (isAwaited ? "Not made yet" : !entry.decision && "None")],
+        ["Decision", !entry.postponed && !laterDecision && (isAwaited ? "Not made yet" : !entry.decision && "None")],
+        ["After these minutes were approved", laterDecision],
       ]}
     />
   );
@@ -169,7 +173,10 @@ function Entry({ entry }: { entry: Api["MinutesItemView"] }): ReactElement {
 
 function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
   return [
-    [result.kind === "recommendation" ? "Recommendation" : "Decision", label("outcomes", result.outcome)],
+    ["Outcome", <strong key="outcome">{result.summary}</strong>],
+    ["Withdrawn", result.withdrawnOn && <Changed on={result.withdrawnOn} />],
+    ["Corrected", result.correctedOn && <Changed on={result.correctedOn} />],
+    ["Carers", listOf(result.carers)],
     ["Reasons", result.rationale],
     sentFactsRow(result.facts),
     ["Conditions", result.conditions.join("\n")],
@@ -181,6 +188,10 @@ function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
       result.actions.length > 0 && <ul className="govuk-list govuk-list--bullet">{result.actions.map(action)}</ul>,
     ],
   ];
+}
+
+function Changed({ on }: { on: string }): ReactElement {
+  return <span className="late">On {day(on)}. These minutes have the earlier version.</span>;
 }
 
 function action(

@@ -1,14 +1,16 @@
 import { type ReactElement, type ReactNode, Suspense } from "react";
 import { Link } from "react-router";
-import { all, api, body } from "../../api/client";
+import { api, body } from "../../api/client";
 import { label, panelName, me } from "../../api/council";
-import { useId, useRead, useSitting } from "../../api/read";
+import { readDecisions, useId, useRead, useSitting } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
+import { Carers } from "../../components/Carers";
 import { Download } from "../../components/Download";
 import { Failure } from "../../components/Failure";
 import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
+import { Standing } from "../../components/Standing";
 import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
@@ -16,6 +18,8 @@ import { TaskRows } from "../../components/TaskRows";
 import { WayLink } from "../../components/WayLink";
 import { count, day, joined, nameOf } from "../../format";
 import { NotInPack, notInPack, paperName } from "../bookings/Papers";
+import { takesCarers } from "../bookings/carers";
+import { Summaries } from "../children/Decisions";
 
 const QUORUM: Record<string, string> = {
   quorate: "The panel may decide.",
@@ -27,23 +31,14 @@ export function useAgenda(sittingId: string): Api["Agenda"] {
   return useRead("agenda", () => body(api.GET("/sittings/{sittingId}/agenda", { params: { path: { sittingId } } })));
 }
 
-/** The recommended outcomes by their bookings. */
-function useRecommendations(sittingId: string): Map<string | null, string> {
-  const recommendations = useRead("recommendations", () =>
-    all((page) => api.GET("/decisions", { params: { query: { ...page, sittingId, kind: ["recommendation"] } } })),
-  );
-  return new Map(recommendations.map(({ bookingId, outcome }) => [bookingId, outcome]));
-}
-
 export function Sitting(): ReactElement {
   const id = useId();
   const detail = useSitting(id);
   const { sitting, attendance } = detail;
   const { entries } = useAgenda(id);
-  const recommendations = useRecommendations(id);
-  const isOpen = ({ bookingId, operations }: Api["AgendaEntry"]): boolean =>
-    operations.includes("adjournBooking") && !recommendations.has(bookingId);
-  const first = entries.find(isOpen);
+  const first = entries.find(
+    ({ standing, operations }) => operations.includes("adjournBooking") && standing !== "awaiting_decision",
+  );
   return (
     <Page
       title="Sitting"
@@ -106,6 +101,11 @@ export function Sitting(): ReactElement {
               <Link to="book">Book several children</Link>
             </li>
           )}
+          {entries.some(takesCarers) && (
+            <li>
+              <Link to="carers">Check the carers</Link>
+            </li>
+          )}
           {sitting.operations.includes("createBooking") &&
             entries.some(({ operations }) => operations.includes("moveBooking")) && (
               <li>
@@ -131,7 +131,7 @@ const seesAll = me.permissions.some(({ permission, cases }) => permission === "p
 
 function Agenda({ sittingId }: { sittingId: string }): ReactElement {
   const { entries, removed, complete } = useAgenda(sittingId);
-  const recommendations = useRecommendations(sittingId);
+  const decisions = useRead("decisions", () => readDecisions({ sittingId }));
   return (
     <section>
       <h2>Agenda</h2>
@@ -149,14 +149,7 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
               {entry.number}. {nameOf(entry)}
             </Link>
           ),
-          Request: ({ requestType, slotStartTime, carersLeftOn }) => (
-            <>
-              {joined([slotStartTime, label("request_types", requestType)])}
-              {carersLeftOn && (
-                <span className="quiet late">Check this booking: the child moved on {day(carersLeftOn)}</span>
-              )}
-            </>
-          ),
+          Request: (entry) => <Request entry={entry} />,
           Papers: ({ bookingId, outcome, papers }) =>
             outcome ? (
               count(new Set(papers).size, "paper")
@@ -167,7 +160,7 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
                 </Suspense>
               </Failure>
             ),
-          Decision: (entry) => decision(entry, recommendations.get(entry.bookingId)),
+          Decision: (entry) => decision(entry, decisions),
         }}
       />
       {removed.map(({ id, child, status }) => (
@@ -176,6 +169,24 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
         </p>
       ))}
     </section>
+  );
+}
+
+function Request({ entry }: { entry: Api["AgendaEntry"] }): ReactElement {
+  const { requestType, slotStartTime, carers, carersLeftOn, urgentDecision: urgent } = entry;
+  return (
+    <>
+      {joined([slotStartTime, label("request_types", requestType)])}
+      <Carers names={carers} />
+      {carers.length === 0 && takesCarers(entry) && <span className="quiet">No carers are named yet</span>}
+      {carersLeftOn && <span className="quiet late">Check this booking: the child moved on {day(carersLeftOn)}</span>}
+      {urgent && (
+        <span className="quiet">
+          <strong>Urgent decision, to ratify.</strong> {urgent.summary}{" "}
+          {urgent.reason && `Why it could not wait: ${urgent.reason}`}
+        </span>
+      )}
+    </>
   );
 }
 
@@ -199,14 +210,17 @@ function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
   );
 }
 
-function decision(entry: Api["AgendaEntry"], recommended: string | undefined): ReactNode {
-  const { bookingId, outcome, operations } = entry;
-  const isHeard = outcome || recommended || operations.includes("adjournBooking");
+function decision(entry: Api["AgendaEntry"], ofSitting: Api["DecisionSummary"][]): ReactNode {
+  const { bookingId, standing, operations } = entry;
+  const decisions = ofSitting.filter((one) => one.bookingId === bookingId);
+  const isHeard = decisions.length > 0 || operations.includes("adjournBooking");
   const to = `/bookings/${bookingId}/decision`;
   return (
     <>
-      {recommended && <div>Recommended: {label("outcomes", recommended)}</div>}
-      {outcome && <div>{label("outcomes", outcome)}</div>}
+      <Summaries decisions={decisions} />
+      <div>
+        <Standing standing={standing} />
+      </div>
       {isHeard ? <WayLink way={{ to, name: "Notes and decision" }} about={nameOf(entry)} /> : "None yet"}
     </>
   );

@@ -16,7 +16,8 @@ export function ReopenTask(): ReactElement {
 
   async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await api.POST("/follow-ups/{followUpId}/reopening", { params: { path: { followUpId: task.id }, header }, body });
-    return { to, message: "The task is open again." };
+    const steps = task.followUp.kind === "letter" ? " Download the letter, post it, and then mark it as sent." : "";
+    return { to, message: `The task is open again.${steps}` };
   }
 
   return (

@@ -14,22 +14,22 @@ import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
 import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { fieldsOf } from "../../forms/schema";
 import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
 import { ToApprove } from "../bookings/Papers";
 import { ReportRows, useReports } from "../week/Reports";
+import { ADDRESSEES, lackedBy, NO_ADDRESSEE, SentLetter } from "./letters";
 
+const CHECK_LETTER = "check_sent_letter";
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
 const RESTRICTION_TASKS = ["check_waiting_cases", "check_imported_restrictions"];
 
 export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
-  const { description, cancelledBy, cancelledBecause } = facts.details as Record<string, string | undefined>;
+  const { description, cancelledBy, cancelledBecause, letterId } = facts.details as Record<string, string | undefined>;
   const isToDo = isOpen(task.followUp);
-  const { facts: content } = fieldsOf(task.schema);
-  const lacksContent = content?.required?.some((name) => fieldsOf(content)[name]?.default === undefined);
-  const isUnwritten = operations.includes("draftLetter") && lacksContent;
+  const lacked = operations.includes("draftLetter") ? lackedBy(task) : [];
+  const isUnwritten = lacked.length > 0;
   return (
     <Page title="Task" heading={prose(task.title)} caption={nameOf(task) || undefined} back={["/tasks", "My work"]}>
       <Summary
@@ -47,6 +47,7 @@ export function Task(): ReactElement {
           ],
           ["For", facts.assigneeName ?? label("roles", facts.responsibleRole)],
           ["Due", day(facts.dueOn)],
+          ["Next sitting that can take it", day(task.offeredSitting?.heldOn)],
           ["Status", <Tag key="status" status={facts.status} />],
           ["Done on", day(facts.completedOn)],
           ["Dropped by", cancelledBy && <StaffName key="by" userId={cancelledBy} />],
@@ -79,6 +80,7 @@ export function Task(): ReactElement {
       </div>
       {isToDo && !caseId && !sittingId && facts.clauses.length > 0 && can("reports.read") && <Figures task={task} />}
       {isToDo && bookingId && facts.code === "approve_paper" && <PapersOf task={task} bookingId={bookingId} />}
+      {isToDo && facts.code === CHECK_LETTER && letterId && <SentLetter letterId={letterId} />}
       {kind === "letter" && !isUnwritten && facts.status !== "cancelled" && (
         <p>
           <Download path={`/letters/${id}/page`} name="letter">
@@ -87,7 +89,10 @@ export function Task(): ReactElement {
         </p>
       )}
       {facts.status === "cancelled" ? null : isUnwritten ? (
-        <p>Write the letter first. You can then download it, and mark it as sent.</p>
+        <p>
+          {lacked.includes(ADDRESSEES) && <strong>{NO_ADDRESSEE} </strong>}Write the letter first. You can then download
+          it, and mark it as sent.
+        </p>
       ) : isToDo && task.nextOperation !== "completeTask" ? (
         <OtherStep task={task} />
       ) : (
@@ -141,6 +146,12 @@ function wordsFor({ kind, code, caseId }: Api["FollowUpView"]): Record<"heading"
       heading: "When you have posted the letter",
       button: "Mark as sent",
       message: "The letter is recorded as sent.",
+    };
+  if (code === CHECK_LETTER)
+    return {
+      heading: "If the change is too small to send it again",
+      button: "Do not send it again",
+      message: "The letter stays as it was sent.",
     };
   if (code === CHECK_BOOKING)
     return {
