@@ -97,11 +97,12 @@ on_both_databases!(
 
     async fn the_next_import_gives_the_day_after_an_undo(database: &TestDatabase) {
         let trial = Server::on(database, "2025-12-01", &[]).await;
-        // This child has left care, so later lists do not change their case.
-        let row =
-            "TRIAL,2018-06-11,2025-11-03,C2,2025-11-03,U6,2025-11-03,,Return home,2025-11-20,E4A";
-        let file = json!({ "name": "2025-12-01/list 8.csv", "content": list_8(&[row.to_owned()]) });
-        let first = trial.system().import_files([file]).await;
+        // A return with a child who has left care, whose case no list 8 changes.
+        let episodes = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n\
+            TRIAL,03/11/2025,S,C2,N1,U6,PR1,20/11/2025,E4A\n";
+        let files = [("header", "CHILD,SEX,DOB\nTRIAL,F,11/06/2018\n"), ("episodes", episodes)]
+            .map(|(name, it)| json!({ "name": format!("2025-12-01/{name}.csv"), "content": it }));
+        let first = trial.system().import_files(files).await;
         let staff = json!({ "name": "staff.csv", "content": "User ID,Name\nsw-1,Jo Hazel\n" });
         Server::on(database, "2026-01-05", &[]).await.system().import_files([staff]).await;
         Server::on(database, "2026-02-02", &[]).await.import(false).await;
