@@ -238,7 +238,7 @@ fn a_worker_cannot_sign_for_their_manager() {
 async fn each_panel_decides() {
     for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
         let mut driver = Driver::start(council, TestDatabase::sqlite()).await.unwrap();
-        for step in fitting("Life(B, Enters); Book(B); Wait(25); Hear").unwrap() {
+        for step in fitting("Life(A, Enters); Book(A); Wait(25); Hear").unwrap() {
             driver.take(step).await.unwrap();
         }
         let decisions = driver.server.list(Person::Officer, "/decisions").await.unwrap();
