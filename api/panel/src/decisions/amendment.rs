@@ -13,7 +13,7 @@ use super::service::{Decided, create_in_txn};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
-use crate::filing::drafts::of_changed_decision;
+use crate::filing::drafts::{files_decision, of_changed_decision};
 use crate::follow_ups::carried_over::CarriedOver;
 use crate::follow_ups::corrections::{correct_minutes_in_txn, due_after};
 use crate::follow_ups::engine::{self, add_in_txn, apply_in_txn};
@@ -99,8 +99,9 @@ impl Amendment {
             .await?;
         for mut task in tasks.kept {
             task.decision_id = Some(decision.id);
+            let is_filed = files_decision(&task.details) && task.status == FollowUpState::Completed;
             let marks = &mut task.details.marks;
-            if marks.issued_sha256.is_some() && marks.issued_for.is_none() {
+            if is_filed || (marks.issued_sha256.is_some() && marks.issued_for.is_none()) {
                 marks.corrected_from.get_or_insert(old.id);
             }
             unit.update(task, reason.clone()).await?;

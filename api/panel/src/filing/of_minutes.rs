@@ -133,7 +133,7 @@ impl MinutesToFile {
         };
         let (today, open) = (local_day(unit.now), own.iter().filter(|it| it.is_open()).cloned());
         if !is_needed {
-            for mut task in open.collect_vec() {
+            for mut task in open.filter(|it| it.details.revision.is_none()).collect_vec() {
                 task.details.revision = Some(self.revision);
                 unit.update(task, None).await?;
             }

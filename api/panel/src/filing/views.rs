@@ -21,6 +21,7 @@ use crate::bookings::store::booking_list_of_sittings;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
 use crate::follow_ups::record::Task;
+use crate::follow_ups::siblings::written_from;
 use crate::minutes::record::Revision;
 use crate::minutes::store::revisions_of_sittings;
 use crate::people::names::Names;
@@ -127,7 +128,9 @@ impl FilingView {
     ) -> Option<Self> {
         let (document, document_id, path, revision) = match entry.document {
             FiledDocument::Minutes => {
-                let (sitting_id, number) = (task.sitting_id?, task.details.revision);
+                // A later revision cancels an open task, unless it has the same text for this child.
+                let (sitting_id, number) =
+                    (task.sitting_id?, task.details.revision.filter(|_| !task.is_open()));
                 let revision = records.revisions.iter().rfind(|it| {
                     it.sitting_id == sitting_id
                         && it.approved_on.is_some()
@@ -137,9 +140,9 @@ impl FilingView {
                 (FilingDocument::Minutes, task.id.into(), path, revision.map(|it| it.number))
             }
             FiledDocument::Decision => {
-                let id = task.decision_id.or(task.details.withdrawn_decision_id)?;
+                let id = written_from(task).or(task.details.withdrawn_decision_id)?;
                 // The note of a withdrawn decision is another text than the one that was filed.
-                let version = task.decision_id.map_or(task.id.into(), Uuid::from);
+                let version = written_from(task).map_or(task.id.into(), Uuid::from);
                 (FilingDocument::Decision, version, Some(format!("decisions/{id}/page")), None)
             }
         };

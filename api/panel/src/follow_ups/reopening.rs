@@ -36,7 +36,8 @@ pub async fn reopen(
         apply_move(&mut follow_up, FollowUpMove::Reopen)?;
         follow_up.forget_completion();
         (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
-        follow_up.details.reopened_on = Some(today);
+        (follow_up.details.reopened_on, follow_up.details.marks.corrected_from) =
+            (Some(today), None);
         letters.follow_in_txn(unit, &follow_up).await?;
         sends_again_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, Some(reason)).await

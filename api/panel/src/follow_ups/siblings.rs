@@ -34,7 +34,7 @@ pub(crate) fn was_done_with_sibling(one: &Task) -> bool {
     one.is_completed_by_record() && one.details.completed_with_sibling.is_some()
 }
 
-/// The decision of a task. For a sent letter it is the version from which that was written.
+/// The decision of a task. For a sent letter or a filed note it is the version from which that was written.
 pub(crate) fn written_from(task: &Task) -> Option<DecisionId> {
     let marks = &task.details.marks;
     let sent_for = marks

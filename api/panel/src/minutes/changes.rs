@@ -1,4 +1,4 @@
-//! What has changed since the chair approved minutes: in a corrected revision, or in the records that they copied.
+//! What has changed since the chair read or approved minutes: in a corrected revision, or in the records that they copied.
 
 use itertools::Itertools as _;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
@@ -8,7 +8,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
 
-use super::draft::drafted;
+use super::draft::{drafted, up_to_date};
 use super::record::{Minutes, MinutesContent, MinutesItem};
 use super::service::{Shown, shown};
 use super::store::minutes_list_of_sitting;
@@ -76,8 +76,7 @@ pub(crate) async fn follow_records(context: &CouncilContext, id: SittingId) {
 
 async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), ServiceError> {
     let Some(approved) = last_approved(context, id).await? else { return Ok(()) };
-    let mut server = context.clone();
-    server.caller = Caller::of_jobs(&context.caller.council);
+    let server = of_server(context);
     let (old, new) = (&approved.content, &drafted(&server, id, Some(&approved.content)).await?);
     let is_same = |before: &MinutesItem| {
         let now = new.items.iter().find(|it| it.booking_id == before.booking_id);
@@ -106,6 +105,30 @@ async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), 
         engine::store_in_txn(unit, plan, None).await.map(drop)
     });
     write.await
+}
+
+/// Stores a sitting's draft as the records now give it. The chair's task follows its version, and so changes with all of its text.
+pub(crate) async fn refresh_draft(
+    context: &CouncilContext,
+    id: SittingId,
+) -> Result<(), ServiceError> {
+    let read = context.read(async |conn, council| minutes_list_of_sitting(conn, council, id).await);
+    let Some(stored) = read.await?.pop() else { return Ok(()) };
+    let now = up_to_date(&of_server(context), stored.clone()).await?;
+    if now == stored {
+        return Ok(());
+    }
+    match own_work(context).write(async move |unit| unit.update(now, None).await).await {
+        // Another request has stored it.
+        Ok(_) | Err(ServiceError::Stale) => Ok(()),
+        Err(other) => Err(other),
+    }
+}
+
+fn of_server(context: &CouncilContext) -> CouncilContext {
+    let mut server = context.clone();
+    server.caller = Caller::of_jobs(&context.caller.council);
+    server
 }
 
 /// Whether two lists have the same entries, in any order.
