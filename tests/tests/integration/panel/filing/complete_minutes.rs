@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{MATCH, timescale};
+use super::{MATCH, PANEL, timescale};
 use crate::on_both_databases;
 use crate::panel::what_happened::{Booked, Office, each, omits, page, says};
 
@@ -30,7 +30,7 @@ async fn entries(office: &Office, minutes: &str) -> Vec<Value> {
 
 on_both_databases!(
     async fn an_item_without_a_quorum_says_so(database: &TestDatabase) {
-        let office = Office::with(database, "bradford", super::PANEL).await;
+        let office = Office::with(database, "bradford", PANEL).await;
         let wren = office.booked("Wren", MATCH, json!({})).await;
         let ash = office.booked("Ash", MATCH, json!({})).await;
         sit(&office, &["head_of_service", "social_work_service_manager"], &ash).await;
