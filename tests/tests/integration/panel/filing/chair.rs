@@ -25,7 +25,7 @@ fn send_back(user: &Client, minutes: &str, comment: &str) -> Asked {
 
 /// The sitting's one open task on its minutes, with its code.
 async fn step(office: &Office, code: &str) -> Value {
-    let mut all = office.of_sitting("minutes&code=approve_minutes").await;
+    let mut all = office.steps().await;
     assert!(all.len() == 1 && all[0]["followUp"]["code"] == code, "{code}: {all:?}");
     all.remove(0)
 }
@@ -125,7 +125,7 @@ async fn a_draft_can_go_back_before_it_was_sent_and_where_no_rule_asks_for_minut
         // The chair may also think again, and approve a draft that they have sent back.
         send_back(&office.chair(), &minutes, COMMENT).ok().await;
         office.approve(&minutes).await;
-        let open = office.of_sitting("minutes&code=approve_minutes").await;
+        let open = office.steps().await;
         assert!(open.iter().all(|it| it["followUp"]["kind"] == "distribution"), "{open:?}");
     }
 }
@@ -167,6 +167,7 @@ async fn the_comment_is_hidden_from_those_who_read_only_their_own_children() {
         format!("{minutes}/page"),
         format!("/sittings/{}", office.sitting),
         format!("/sittings/{}/minutes", office.sitting),
+        "/tasks".to_owned(),
         "/tasks?code=minutes".to_owned(),
         format!("/tasks/{task}"),
         format!("/follow-ups/{task}"),

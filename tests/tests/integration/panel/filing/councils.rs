@@ -135,6 +135,7 @@ async fn a_council_without_filing_has_no_such_task() {
     office.sit().await;
     office.decide(&wren, "advice_given", timescale()).await;
     office.approve_minutes().await;
+    office.clerk().post("/actions", json!({ "description": "Book a room." })).created().await;
     assert_eq!(listed(&office.unfiled().await), NONE);
     let others = office.clerk().all("/tasks").await;
     assert!(!others.is_empty() && others.iter().all(|it| it["filing"].is_null()), "{others:?}");

@@ -11,7 +11,7 @@ const FORM: &str = "permanence_tracking";
 const CHILDREN: [&str; 8] = ["Alder", "Birch", "Cedar", "Fern", "Hazel", "Lark", "Teal", "Wren"];
 
 async fn form(office: &Office, child: &Booked) -> Value {
-    office.read(&format!("{}/hearing", child.path)).await["itemForms"][0].take()
+    office.read(&format!("{}/hearing", child.path)).await["itemForms"][0].clone()
 }
 
 fn answers(comment: &str) -> Value {
@@ -58,9 +58,9 @@ on_both_databases!(
         let approved = office.approve(&minutes).await;
         for (place, (name, child)) in children.iter().enumerate() {
             let answers = &approved["entries"][place]["forms"][0]["answers"];
-            let unanswered = json!({ "question": "Whether a permanence planning meeting has taken place", "answer": "Not answered" });
+            let unanswered = json!({ "question": "Has a permanence planning meeting taken place?", "answer": "Not answered" });
             assert_eq!(answers[0], unanswered);
-            assert_eq!(answers[5]["question"], "Whether a sibling assessment is needed");
+            assert_eq!(answers[5]["question"], "Is a sibling assessment needed?");
             assert_eq!(answers[5]["answer"], format!("Yes\nComment: {name} has a brother."));
             let path = path_of(&office.to_file(child, "minutes").await);
             let minute = page(&office.clerk(), &path).await;

@@ -165,10 +165,12 @@ impl Office {
         }
     }
 
-    /// The open tasks with a code that are about the whole sitting.
-    async fn of_sitting(&self, code: &str) -> Vec<Value> {
-        let mut all = self.clerk().all(&format!("/tasks?code={code}")).await;
-        all.retain(|it| it["followUp"]["caseId"].is_null());
+    /// The open tasks to write, approve or send the minutes, as the administrator's list has them.
+    async fn steps(&self) -> Vec<Value> {
+        let mut all = self.clerk().all("/tasks").await;
+        all.retain(|it| {
+            ["minutes", "approve_minutes"].iter().any(|code| it["followUp"]["code"] == *code)
+        });
         all
     }
 

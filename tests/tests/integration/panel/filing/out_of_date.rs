@@ -78,7 +78,7 @@ async fn a_corrected_or_withdrawn_decision_asks_for_a_correction() {
 async fn sent_minutes_with_a_replaced_outcome_are_to_be_corrected_and_not_sent_again() {
     let Heard { office, wren, .. } = Heard::at("bradford").await;
     let minutes = office.approve_minutes().await;
-    let task = office.of_sitting("minutes").await.remove(0);
+    let task = office.steps().await.remove(0);
     office.clerk().complete(&task, json!({})).ok().await;
     assert_eq!(office.read(&minutes).await["minutes"]["status"], "distributed");
 
@@ -89,7 +89,7 @@ async fn sent_minutes_with_a_replaced_outcome_are_to_be_corrected_and_not_sent_a
     assert_eq!(read["entries"][0]["decision"]["withdrawnOn"], "2026-03-27");
     assert_eq!(read["missingRecipients"], json!([]));
     assert_eq!(read["minutes"]["operations"], json!(["draftMinutes"]));
-    assert_eq!(office.of_sitting("minutes").await, Vec::<Value>::new());
+    assert_eq!(office.steps().await, Vec::<Value>::new());
 
     let corrected = office.approve(&office.begin_minutes().await).await;
     assert_eq!(corrected["entries"][0]["decision"]["outcome"], "rejected");
