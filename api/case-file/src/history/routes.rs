@@ -8,7 +8,7 @@ use permanence_core::panel::RequestStanding;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{Json, Listing, Page, Path, Query, Reply, Routes};
-use permanence_panel::decisions::wording::Wording;
+use permanence_panel::wording::Wording;
 use permanence_service::CouncilContext;
 use permanence_store::audit::record::AuditEvent;
 use serde_json::Value;

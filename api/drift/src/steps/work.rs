@@ -11,7 +11,7 @@ use permanence_core::outcomes::allowed;
 use permanence_core::vocabulary::CodeEntry;
 use permanence_core::{Code, Question};
 use permanence_panel::bookings::carers_left::BookedRequest;
-use permanence_panel::decisions::wording::Wording;
+use permanence_panel::wording::Wording;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_store::ids::{BookingId, ExceptionReportId, FollowUpId};
 

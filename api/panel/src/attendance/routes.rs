@@ -15,6 +15,7 @@ use super::service::{AttendanceList, Present, SentWith};
 use super::ticked::Ticked;
 use super::views::{ApologyRecord, InterestRecord};
 use super::{record as stored, service, ticked};
+use crate::minutes::changes::follow_records;
 use crate::sittings::routes::SittingPath;
 use crate::sittings::views::SittingDetail;
 
@@ -224,5 +225,6 @@ async fn record_attendance(
     let context = who.context()?;
     let list = body.0.list(&context, path.sitting_id.into()).await?;
     let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
+    follow_records(&context, attended.sitting.id).await;
     SittingDetail::tagged(&context, &attended).await
 }

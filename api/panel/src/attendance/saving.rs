@@ -15,7 +15,6 @@ use super::record::Attendance;
 use super::service::{Attended, of_booking};
 use super::store::attendance_replace_in_txn;
 use crate::bookings::store::booking_list_of_sitting;
-use crate::minutes::changes::follow_records;
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::store::sitting_lock_in_txn;
@@ -81,7 +80,6 @@ pub(crate) async fn save(
             Ok((changed, attendance, bookings))
         })
         .await?;
-    follow_records(context, id).await;
     Attended::new(context, sitting, attendance, &bookings).await
 }
 

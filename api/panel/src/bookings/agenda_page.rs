@@ -10,11 +10,11 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::carers_left::warning;
 use super::lists::AgendaItem;
 use super::unknown_papers::is_known;
-use crate::decisions::wording::{carers_line, to_ratify};
 use crate::papers::record::Paper;
 use crate::posts::record::on_behalf_sentence;
 use crate::sittings::page::{INCOMPLETE, hours_text, opened};
 use crate::sittings::record::{Sitting, chair_role};
+use crate::wording::{carers_line, to_ratify};
 
 pub fn agenda(
     context: &CouncilContext,

@@ -12,10 +12,11 @@ use permanence_core::{Code, Effect, Finding};
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
 use permanence_store::ids::BookingId;
+use serde_json::{Value, json};
 
 use super::additions::unchanged_in_txn;
 use super::item::Item;
-use super::record::{Booking, BookingStatus};
+use super::record::{Booking, BookingStatus, is_about_carers, is_match};
 use super::service::{Judged, judged, load};
 use crate::follow_ups::household::is_name;
 use crate::people::names::Names;
@@ -23,26 +24,31 @@ use crate::people::record::PersonKind;
 use crate::people::store::person_list_known;
 
 /// The most carers that a request can name.
-pub(crate) const MOST_CARERS: u32 = 6;
+const MOST_CARERS: u32 = 6;
 
 /// A type of request, with what its booking or decision says that it is about.
 #[derive(Clone, Copy)]
 pub(crate) struct Request<'a> {
     kind: &'a Code,
     scope: Option<Scope>,
+    /// Whether its type alone says that it is about carers.
+    has_carers: bool,
     about: About<'a>,
 }
 
 impl<'a> Request<'a> {
     pub(crate) fn new(policy: &Policy, kind: &'a Code, about: Option<&'a Code>) -> Self {
         let scope = policy.dictionary().scope(Scoped::Requests, kind.as_str());
-        Self { kind, scope, about: about.map_or(About::Unsaid, |it| About::from_code(it.as_str())) }
+        Self {
+            kind,
+            scope,
+            has_carers: is_about_carers(policy, kind),
+            about: about.map_or(About::Unsaid, |it| About::from_code(it.as_str())),
+        }
     }
 
     pub(crate) fn is_about_carers(self) -> bool {
-        self.is_match()
-            || self.scope.is_some_and(Scope::is_about_carers)
-            || matches!(self.about, About::PresentCarers | About::NextCarers)
+        self.has_carers || matches!(self.about, About::PresentCarers | About::NextCarers)
     }
 
     /// Whether it is about the present carers unless it names others.
@@ -66,10 +72,6 @@ impl<'a> Request<'a> {
     /// Whether its carers foster the child, or are to.
     pub(crate) fn is_about_foster_carers(self) -> bool {
         !self.is_about_adopters() || self.scope == Some(Scope::EarlyPermanencePlacement)
-    }
-
-    fn is_match(self) -> bool {
-        self.kind.as_str().ends_with("_match") || self.scope == Some(Scope::LongTermPlacement)
     }
 
     /// The carers that a user sends. Those who are `known` keep their references.
@@ -159,6 +161,18 @@ pub(crate) async fn present(
     Ok(named.into_iter().filter_map(carer).collect())
 }
 
+/// The field of a form for the names of the carers.
+pub(crate) fn field(default: &[String]) -> Value {
+    let mut field = json!({
+        "title": "Carers", "description": "The carers whom this request is about, one name in each box.", "type": "array",
+        "items": { "type": "string", "minLength": 1, "maxLength": 200, "title": "Name" }, "maxItems": MOST_CARERS,
+    });
+    if let Some(keywords) = field.as_object_mut().filter(|_| !default.is_empty()) {
+        keywords.insert("default".to_owned(), json!(default));
+    }
+    field
+}
+
 pub(crate) fn names(carers: &[Carer]) -> Vec<String> {
     carers.iter().map(|it| it.name.clone()).collect()
 }
@@ -231,7 +245,7 @@ pub(super) fn question(policy: &Policy, booking: &Booking) -> Option<Finding> {
     let is_open = booking.details.carers.is_empty()
         && booking.is_active()
         && takes_carers(booking).is_ok()
-        && Request::new(policy, &booking.request_type, None).is_match();
+        && is_match(policy, &booking.request_type);
     let message = "With whom is the match? Name the carers on the booking or in the decision, so that the minutes and the letter have them.";
     let code = Code::new("carers_not_named").ok().filter(|_| is_open)?;
     Some(Finding::new(code, Effect::Flag, message))

@@ -11,6 +11,7 @@ mod decided_outside;
 pub(crate) mod due;
 pub mod external;
 pub mod item;
+pub(crate) mod item_forms;
 pub mod judgement;
 mod kin;
 pub mod lists;

@@ -3,6 +3,8 @@
 use permanence_core::Code;
 pub use permanence_core::panel::BookingStatus;
 pub(crate) use permanence_core::panel::{ABOUT, about_in};
+use permanence_core::rulebook::Policy;
+use permanence_core::scope::{Scope, Scoped};
 pub use permanence_service::records::Booking;
 use permanence_store::ids::{CaseId, DecisionId, SittingId};
 
@@ -29,4 +31,16 @@ pub(crate) fn is_deferred_by_closure(booking: &Booking) -> bool {
 
 pub(crate) fn recommendation_of(booking: &Booking) -> Option<DecisionId> {
     booking.details.recommendation_id
+}
+
+/// Whether a type of request is about carers, whatever its booking says.
+pub(crate) fn is_about_carers(policy: &Policy, request_type: &Code) -> bool {
+    let scope = policy.dictionary().scope(Scoped::Requests, request_type.as_str());
+    is_match(policy, request_type) || scope.is_some_and(Scope::is_about_carers)
+}
+
+/// Whether it matches the child with carers.
+pub(crate) fn is_match(policy: &Policy, request_type: &Code) -> bool {
+    let scope = policy.dictionary().scope(Scoped::Requests, request_type.as_str());
+    request_type.as_str().ends_with("_match") || scope == Some(Scope::LongTermPlacement)
 }

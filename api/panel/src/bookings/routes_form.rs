@@ -22,7 +22,7 @@ use super::kin::booked_siblings;
 use super::ratifying::{awaiting, sitting_for};
 use super::service::unplaced;
 use crate::decisions::views_urgent::{OfferedSitting, UrgentDecisionBrief};
-use crate::offers::schemas::{self, add_field, fixed, with};
+use crate::offers::schemas::{add_field, fixed, with};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::views_forms;
@@ -139,7 +139,7 @@ fn form(context: &CouncilContext, child: Child, sitting: Sitting, kind: Code) ->
         true,
     );
     if Request::new(policy, &kind, None).is_about_carers() {
-        add_field(&mut form, "carers", schemas::carers(Vec::new()), false);
+        add_field(&mut form, "carers", carers::field(&[]), false);
     }
     let sessions = sitting.sessions_for(&kind, child.case.service.as_deref());
     let sessions = sessions.into_iter().map(|it| it.session.clone()).collect_vec();

@@ -26,9 +26,9 @@ use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdr
 use super::{recommendation, urgent};
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
-use crate::filing::drafts::files_decision;
 use crate::follow_ups::corrections::{due_after, hand_over_in_txn};
 use crate::follow_ups::creation::NewAction;
+use crate::follow_ups::filing::files_decision;
 use crate::follow_ups::judgement::is_approved;
 use crate::follow_ups::record::Task;
 use crate::follow_ups::service::Draft;

@@ -33,4 +33,3 @@ pub(crate) mod views_status;
 pub mod views_summary;
 pub(crate) mod views_urgent;
 pub mod withdrawal;
-pub mod wording;

@@ -19,7 +19,6 @@ use super::awaited::as_recommended;
 use crate::bookings::carers::{self, Request};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
-use crate::offers::schemas::{self, add_field};
 use crate::sittings::record::Sitting;
 
 pub(super) const UNKNOWN_OUTCOME: &str = "unknown_outcome";
@@ -42,10 +41,12 @@ pub(crate) fn outcomes_of(
     if Request::new(policy, &booking.request_type, about.as_ref()).is_about_carers()
         && context.caller.access.opens(&item.child.case)
     {
-        let field = schemas::carers(carers::names(&booking.details.carers));
-        outcomes
-            .iter_mut()
-            .for_each(|it| add_field(&mut it.schema, "carers", field.clone(), false));
+        let field = carers::field(&carers::names(&booking.details.carers));
+        for fields in
+            outcomes.iter_mut().filter_map(|it| it.schema.get_mut("properties")?.as_object_mut())
+        {
+            fields.insert("carers".to_owned(), field.clone());
+        }
     }
     Ok(outcomes)
 }

@@ -23,10 +23,10 @@ use super::service::NewDecision;
 use super::store_list::decision_ids_of_bookings;
 use crate::bookings::carers::{self, Request};
 use crate::bookings::item::Item;
+use crate::bookings::item_forms::to_fill_in;
 use crate::bookings::record::{about_in, recommendation_of};
 use crate::follow_ups::creation::{NewAction, arising};
 use crate::follow_ups::service::Draft;
-use crate::forms::of_item::to_fill_in;
 use crate::letters::people::without_known_names;
 
 pub(super) async fn prepare(

@@ -20,7 +20,6 @@ use super::service::Decided;
 use super::views_note::CaseNoteView;
 use super::views_status::{RatificationView, WithdrawalView};
 use super::withdrawal::{is_own_slip, withdrawable};
-use super::wording::Wording;
 use crate::bookings::carers;
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
@@ -28,6 +27,7 @@ use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW};
 use crate::offers::tasks::TaskOffers;
 use crate::posts::views::{OnBehalfView, RecorderView};
 use crate::views::QuorumState;
+use crate::wording::Wording;
 
 /// Whether the members agreed.
 #[dto(code)]

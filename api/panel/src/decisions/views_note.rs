@@ -14,12 +14,12 @@ use super::history::is_history;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
 use super::service::{Decided, heard_at};
-use super::wording::{Wording, carers_line, ratification};
 use crate::bookings::carers;
 use crate::bookings::record::Booking;
 use crate::minutes::record::{MinutesAction, MinutesDecision};
 use crate::minutes::{draft, facts};
 use crate::sittings::page::{date_text, in_words};
+use crate::wording::{Wording, carers_line, ratification};
 
 /// Whether a decision applies.
 #[dto(code)]

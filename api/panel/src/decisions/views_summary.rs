@@ -15,10 +15,10 @@ use super::record::{Decision, DecisionKind, DecisionStatus};
 use super::requests::Requests;
 use super::views::operations;
 use super::views_status::RatificationStatus;
-use super::wording::Wording;
 use crate::bookings::carers;
 use crate::offers::decisions::DecisionOffers;
 use crate::posts::views::OnBehalfView;
+use crate::wording::Wording;
 
 /// A decision in a list.
 #[dto(from(decision: &Decision, context: &CouncilContext, case: Option<&Case>, offers: &DecisionOffers, requests: &Requests))]

@@ -8,8 +8,8 @@ use permanence_service::records::UrgentDecision;
 use permanence_store::ids::DecisionId;
 use uuid::Uuid;
 
-use super::wording::Wording;
 use crate::sittings::record::Sitting;
+use crate::wording::Wording;
 
 /// A decision that was made outside panel, and that the panel is asked to ratify.
 #[dto]

@@ -12,11 +12,11 @@ use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
 
 use super::engine::{add_in_txn, end_notices_in_txn};
+use super::filing::{entry, required};
 use super::judgement::{Known, insert, is_approved, known, load};
 use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUpKind, FollowUpState, Task};
 use super::service::{Draft, Origin};
-use crate::filing::drafts::{entry, required};
 use crate::posts::approver::Approving;
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.

@@ -11,6 +11,7 @@ use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
 use super::engine::{add_in_txn, apply_in_txn};
+use super::filing::{files_decision, of_changed_decision};
 use super::judgement::is_approved;
 use super::record::{FollowUpKind, FollowUpState, Task, Verdict};
 use super::service::{Draft, Origin};
@@ -18,7 +19,6 @@ use super::store::{
     follow_up_list_of_booking, follow_up_list_of_decision, follow_up_list_of_sittings,
 };
 use crate::decisions::record::{Decision, DecisionKind};
-use crate::filing::drafts::{files_decision, of_changed_decision};
 use crate::minutes::record::{Minutes, MinutesItem};
 use crate::minutes::store::minutes_list_of_sitting;
 

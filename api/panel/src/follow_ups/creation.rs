@@ -13,11 +13,11 @@ use permanence_core::{Answer, Capability, Code, Effect, Facts};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 
+use super::filing::with_decision;
 use super::judgement::add_decided;
 use super::record::{FollowUpKind, TaskDetails};
 use super::service::{Draft, notices};
 use super::siblings::marked;
-use crate::filing::drafts::with_decision;
 
 /// An action set by the panel, in addition to those required by the policy.
 #[derive(Debug, Clone, PartialEq, Eq)]

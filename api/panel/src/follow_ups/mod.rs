@@ -8,6 +8,7 @@ pub(crate) mod corrections;
 pub mod creation;
 pub mod distribution;
 pub(crate) mod engine;
+pub(crate) mod filing;
 pub(crate) mod for_post;
 pub(crate) mod household;
 pub(crate) mod instruction;

@@ -1,16 +1,19 @@
 //! Opening a follow-up again that was completed or dropped by mistake. The mistake stays in the history, with the reason.
 
-use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, RATIFY};
 use permanence_core::life_cycle::FollowUpMove;
-use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::ids::FollowUpId;
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
+use permanence_store::ids::{FollowUpId, SittingId};
 
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
-use super::corrections::sends_again_in_txn;
+use super::corrections::{due_after, sends_again_in_txn};
+use super::engine::add_in_txn;
 use super::for_post::check_change;
 use super::judgement::load_any;
-use super::minutes_steps::Step;
+use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUpState, Task};
+use super::service::{Draft, Origin};
 use super::stand_ins::LetterActions;
 use crate::decisions::store::decision_get;
 
@@ -77,4 +80,27 @@ pub(super) fn reopenable(follow_up: &Task) -> Result<(), ServiceError> {
         return Err(ServiceError::Conflict(reason.into()));
     }
     Ok(())
+}
+
+/// Opens a sitting's task to write the minutes again. Each child's own task stays done, because the chair did get the minutes on that day.
+pub(crate) async fn write_again_in_txn(
+    unit: &mut Unit<'_>,
+    id: SittingId,
+) -> Result<(), ServiceError> {
+    let (progress, today) = (Progress::load(unit.tx, unit.council, id).await?, local_day(unit.now));
+    let Some(mut task) = progress.task(Step::Write).cloned() else {
+        let draft = Draft::own(MINUTES, PANEL_ADMINISTRATOR, due_after(today)).map(|it| {
+            let draft = Draft { kind: Step::Write.kind(), ..it };
+            draft
+                .with(|it| (it.revision, it.reopened_on) = (Some(progress.revision()), Some(today)))
+        });
+        let origin = Origin { sitting_id: Some(id), ..Origin::default() };
+        return add_in_txn(unit, origin, draft).await.map(drop);
+    };
+    if !task.is_open() && task.due_on < Some(today) {
+        task.set_due_on(Some(due_after(today)));
+    }
+    task.forget_completion();
+    (task.status, task.details.reopened_on) = (FollowUpState::Open, Some(today));
+    unit.update(task, None).await.map(drop)
 }

@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
-use permanence_core::contract::code::task::APPROVE_MINUTES;
 use permanence_core::panel::Notice;
 use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
@@ -18,7 +17,6 @@ use super::store::{follow_up_get, follow_up_get_within};
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
 use crate::due_work::{About, Extent, catch_up};
-use crate::minutes::changes::refresh_draft;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
@@ -142,10 +140,7 @@ pub(crate) async fn get(context: &CouncilContext, id: FollowUpId) -> Result<Task
         found => found.ok_or(ServiceError::NotFound),
     };
     let load = async || or_by_post(context, id, context.services.store.read(read).await).await;
-    let Task { case_id, sitting_id, code, .. } = load().await?;
-    if let Some(id) = sitting_id.filter(|_| code == *APPROVE_MINUTES) {
-        Box::pin(refresh_draft(context, id)).await?;
-    }
+    let Task { case_id, sitting_id, .. } = load().await?;
     let filter = FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() };
     catch_up(context, About::FollowUps(&filter), Extent::All).await?;
     load().await

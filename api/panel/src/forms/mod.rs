@@ -1,7 +1,7 @@
 //! The forms that a policy defines, and submitted forms.
 
 pub mod check;
-pub(crate) mod of_item;
+mod of_item;
 pub mod page;
 pub mod record;
 pub mod routes;

@@ -21,6 +21,7 @@ use crate::attendance::typed_names::name_guest;
 use crate::attendance::workers::{Worker, ticked};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
+use crate::minutes::changes::follow_records;
 use crate::sittings::order::numbers;
 
 /// One person in one post, with all their entries on the list. A member who is not on the list has none.
@@ -262,5 +263,7 @@ pub(super) async fn record(
     if let Some(fault) = context.services.store.read(read).await? {
         return Err(ServiceError::invalid("/present", fault.code, fault.message));
     }
-    save(context, sitting, list, None, change.keeps_quorum).await.map(drop)
+    let saved = save(context, sitting, list, None, change.keeps_quorum).await?;
+    follow_records(context, saved.sitting.id).await;
+    Ok(())
 }

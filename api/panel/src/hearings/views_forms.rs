@@ -8,7 +8,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
 use crate::bookings::item::Item;
-use crate::forms::of_item::{filled_in, needed};
+use crate::bookings::item_forms::{filled_in, needed};
 use crate::forms::views::FormSubmissionView;
 
 /// A form that the hearing of a request needs. Its answers are in the child's minute.

@@ -18,12 +18,12 @@ use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
-use crate::decisions::wording::{Wording, listed};
 use crate::follow_ups::record::{FollowUpState, Task};
 use crate::follow_ups::siblings::{Twin, twins, written_from};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
+use crate::wording::{Wording, listed};
 
 /// The template of a letter for which the council has none.
 const DEFAULT: &str = include_str!("default.md");

@@ -6,7 +6,7 @@ use permanence_core::contract::code::task::CORRECT_MINUTES;
 use permanence_core::tasks::{NO_LONGER_NEEDED, Returns};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, CouncilContext, ServiceError};
-use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::ids::{CaseId, FollowUpId, SittingId};
 
 use super::draft::{drafted, up_to_date};
 use super::record::{Minutes, MinutesContent, MinutesItem};
@@ -14,8 +14,9 @@ use super::service::{Shown, shown};
 use super::store::minutes_list_of_sitting;
 use crate::follow_ups::corrections::due_after;
 use crate::follow_ups::engine::{self, own_work};
-use crate::follow_ups::record::Verdict;
-use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::minutes_steps::Step;
+use crate::follow_ups::record::{Task, Verdict};
+use crate::follow_ups::service::{Draft, Origin, get};
 use crate::follow_ups::store::follow_up_list_of_sittings;
 use crate::sittings::store::sitting_lock_in_txn;
 
@@ -107,11 +108,20 @@ async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), 
     write.await
 }
 
-/// Stores a sitting's draft as the records now give it. The chair's task follows its version, and so changes with all of its text.
-pub(crate) async fn refresh_draft(
+/// Reads a task. That to approve minutes follows the version of their draft, so the draft is first stored as the records now give it.
+pub(crate) async fn task_with_text(
     context: &CouncilContext,
-    id: SittingId,
-) -> Result<(), ServiceError> {
+    id: FollowUpId,
+) -> Result<Task, ServiceError> {
+    let task = Box::pin(get(context, id)).await?;
+    match task.sitting_id.filter(|_| Step::of(&task) == Some(Step::Approve) && task.is_open()) {
+        Some(sitting_id) => Box::pin(refresh_draft(context, sitting_id)).await?,
+        None => return Ok(task),
+    }
+    Box::pin(get(context, id)).await
+}
+
+async fn refresh_draft(context: &CouncilContext, id: SittingId) -> Result<(), ServiceError> {
     let read = context.read(async |conn, council| minutes_list_of_sitting(conn, council, id).await);
     let Some(stored) = read.await?.pop() else { return Ok(()) };
     let now = up_to_date(&of_server(context), stored.clone()).await?;

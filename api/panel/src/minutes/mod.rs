@@ -5,6 +5,7 @@ pub(crate) mod changes;
 pub(crate) mod draft;
 mod extract;
 pub(crate) mod facts;
+mod filing;
 mod held;
 pub(crate) mod page;
 mod presence;

@@ -13,10 +13,10 @@ use super::service::Shown;
 use crate::attendance::record::Capacity;
 use crate::bookings::carers;
 use crate::decisions::record::DecisionKind;
-use crate::decisions::wording::{Wording, carers_line, to_ratify};
 use crate::posts::record::on_behalf_sentence;
 use crate::sittings::page::{INCOMPLETE, date_text, day_text, in_words, opened};
 use crate::sittings::record::Sitting;
+use crate::wording::{Wording, carers_line, to_ratify};
 
 /// The main part of minutes, or the part with restricted cases and privileged text.
 pub(crate) fn minutes(

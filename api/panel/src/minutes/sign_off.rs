@@ -12,12 +12,12 @@ use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
 
 use super::extract::minutes_follow_ups;
+use super::filing::MinutesToFile;
 use super::record::{Minutes, MinutesStatus};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::due_work::{About, follow_change};
-use crate::filing::of_minutes::MinutesToFile;
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;

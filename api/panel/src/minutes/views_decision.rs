@@ -10,8 +10,8 @@ use super::views::MinutesPersonView;
 use crate::bookings::carers;
 use crate::decisions::record::DecisionKind;
 use crate::decisions::views::MemberViewRecord;
-use crate::decisions::wording::Wording;
 use crate::posts::views::OnBehalfView;
+use crate::wording::Wording;
 
 /// A decision or recommendation in minutes.
 #[dto(from(decision: &MinutesDecision, context: &CouncilContext))]

@@ -9,7 +9,7 @@ use super::record::{MinutesContent, MinutesForm, MinutesItem, MinutesUrgentDecis
 use super::views::MinutesPersonView;
 use super::views_decision::MinutesDecisionView;
 use crate::decisions::views_urgent::UrgentDecisionBrief;
-use crate::decisions::wording::Wording;
+use crate::wording::Wording;
 
 /// A case in minutes.
 #[dto(from(item: &MinutesItem, context: &CouncilContext, restricted: bool, content: &MinutesContent))]

@@ -1,6 +1,5 @@
 //! The parts from which the forms of sittings, bookings and tasks are built.
 
-use crate::bookings::carers::MOST_CARERS;
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
 use serde_json::{Map, Value, json};
@@ -29,15 +28,6 @@ pub(crate) fn day() -> Value {
 
 pub(crate) fn text(longest: u32) -> Value {
     json!({ "type": "string", "minLength": 1, "maxLength": longest })
-}
-
-/// The field for the names of the carers whom a request is about.
-pub(crate) fn carers(default: Vec<String>) -> Value {
-    let field = json!({
-        "title": "Carers", "description": "The carers whom this request is about, one name in each box.",
-        "type": "array", "items": with(text(200), "title", "Name"), "maxItems": MOST_CARERS,
-    });
-    if default.is_empty() { field } else { with(field, "default", default) }
 }
 
 pub(crate) fn with(mut schema: Value, keyword: &str, value: impl Into<Value>) -> Value {

@@ -13,10 +13,10 @@ use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::json;
 
-use super::schemas::{add_field, carers, fixed, require, with};
-use crate::bookings::carers::Request;
+use super::schemas::{add_field, fixed, require, with};
+use crate::bookings::carers::{self, Request};
 use crate::decisions::record::DecisionKind;
-use crate::decisions::wording::outcome_label;
+use crate::wording::outcome_label;
 
 /// Those of a decision that is made today. `present` are the carers whom it names by default.
 pub(crate) fn outcomes(
@@ -45,7 +45,7 @@ pub(crate) fn outcomes(
         add_field(schema, "caseId", fixed("Case", json!(child.case.id)), true);
         add_field(schema, "requestType", fixed("Request", json!(kind)), true);
         if Request::new(policy, kind, None).is_about_carers() {
-            add_field(schema, "carers", carers(present.to_vec()), false);
+            add_field(schema, "carers", carers::field(present), false);
         }
         if !context.caller.rights.has(Right::PanelDecide) {
             require(schema, "onBehalfOf");

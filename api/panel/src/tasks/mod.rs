@@ -5,4 +5,5 @@ pub mod routes_completion;
 pub mod service;
 pub mod titles;
 mod views;
+mod views_filing;
 mod views_schema;

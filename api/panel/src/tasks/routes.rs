@@ -22,7 +22,7 @@ use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::follow_ups::routes::FollowUpPath;
 use crate::follow_ups::routes::names;
 use crate::follow_ups::routes::shown;
-use crate::follow_ups::service as follow_ups;
+use crate::minutes::changes::task_with_text;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_tasks).add(get_task);
@@ -185,7 +185,7 @@ async fn get_task(
 ) -> Reply<Tagged<TaskView>> {
     let (context, id) = (who.context()?, path.follow_up_id.into());
     let manager = who.if_permitted::<scope::AccessManage>().await?;
-    let (task, checked) = match (follow_ups::get(&context, id).await, &manager) {
+    let (task, checked) = match (task_with_text(&context, id).await, &manager) {
         (Err(ServiceError::NotFound), Some(manager)) => {
             let managed = manager.scope_of(Right::AccessManage);
             (service::about_access(&context, managed, id).await?, None)

@@ -19,9 +19,9 @@ use crate::follow_ups::judgement::load_any;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpKind, Task, TaskDetails};
 use crate::follow_ups::routes::{FollowUpPath, shown};
-use crate::follow_ups::service::get as up_to_date;
 use crate::follow_ups::views::FollowUpView;
 use crate::letters::issuing::{LetterDraft, issue};
+use crate::minutes::changes::task_with_text;
 use crate::minutes::sign_off::take_step;
 use crate::papers::service::{approvals_of, submit};
 
@@ -107,7 +107,7 @@ async fn complete_task(
     let (context, mut task) = permitted(&who, id).await?;
     // The version of these tasks follows the text that is approved.
     if [APPROVE_PAPER, APPROVE_MINUTES].contains(&task.code.as_str()) {
-        task = Box::pin(up_to_date(&context, id)).await?;
+        task = task_with_text(&context, id).await?;
     }
     body.fits(task.kind)?;
     let sent_to = match body.sent_to.filter(|roles| !roles.is_empty()) {

@@ -15,7 +15,7 @@ use permanence_store::of_cases::distinct;
 use crate::bookings::store::booking_requests;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
-use crate::filing::drafts::files_decision;
+use crate::follow_ups::filing::files_decision;
 use crate::follow_ups::instruction::instruction;
 use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::record::{

@@ -19,11 +19,11 @@ use uuid::Uuid;
 
 use super::service::ListedTask;
 use super::titles::Titles;
+use super::views_filing::FilingView;
 use super::views_schema::schema;
 use crate::bookings::ratifying::sitting_for_task;
 use crate::decisions::ratification::steps_to_ratify;
 use crate::decisions::views_urgent::OfferedSitting;
-use crate::filing::views::FilingView;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpState, Task};

@@ -9,8 +9,8 @@ use permanence_core::{Code, FactName};
 use permanence_service::codes::{known_code, label};
 use serde_json::{Map, Value, json};
 
-use crate::filing::drafts::entry;
 use crate::follow_ups::distribution::recipients;
+use crate::follow_ups::filing::entry;
 use crate::follow_ups::record::{FollowUpKind, Task};
 use crate::offers::schemas::{day, text, with};
 

@@ -15,11 +15,11 @@ use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 use uuid::Uuid;
 
-use super::drafts::entry;
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sittings;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
+use crate::follow_ups::filing::entry;
 use crate::follow_ups::record::Task;
 use crate::follow_ups::siblings::written_from;
 use crate::minutes::record::Revision;

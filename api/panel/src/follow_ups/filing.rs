@@ -5,10 +5,10 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::rulebook::{FiledDocument, FiledOn, Filing, Policy};
 
-use crate::bookings::carers::Request;
-use crate::follow_ups::corrections::due_after;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, TaskDetails};
-use crate::follow_ups::service::Draft;
+use super::corrections::due_after;
+use super::record::{FollowUpKind, FollowUpState, Task, TaskDetails};
+use super::service::Draft;
+use crate::bookings::record::is_about_carers;
 
 /// What the task with a code files.
 pub(crate) fn entry<'a>(policy: &'a Policy, code: &Code) -> Option<&'a Filing> {
@@ -23,7 +23,7 @@ pub(crate) fn required(
     request: Option<&Code>,
     from: NaiveDate,
 ) -> Vec<Draft> {
-    let has_carers = request.is_some_and(|it| Request::new(policy, it, None).is_about_carers());
+    let has_carers = request.is_some_and(|it| is_about_carers(policy, it));
     let draft = |entry: &Filing| {
         let own = Draft::own(entry.code(), PANEL_ADMINISTRATOR, from)?;
         let mut draft = if policy.rulebook.rules.iter().any(|rule| rule.can_create(&own.code)) {
@@ -66,7 +66,7 @@ pub(crate) fn files_decision(details: &TaskDetails) -> bool {
 }
 
 /// The task to file a document again that has changed since this task filed it.
-pub(super) fn again(filed: &Task, today: NaiveDate) -> Draft {
+pub(crate) fn again(filed: &Task, today: NaiveDate) -> Draft {
     let mut details = TaskDetails::default();
     details.marks.files_decision = filed.details.marks.files_decision;
     Draft {

@@ -10,24 +10,24 @@ use permanence_service::fact_sheet::{FactSheet, local_day};
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::{CaseId, SittingId};
 
-use super::drafts::{again, required};
+use super::changes::{Change, of_children};
+use super::record::{Minutes, MinutesItem};
 use crate::decisions::record::DecisionKind;
 use crate::decisions::store::decision_list_by_ids;
 use crate::follow_ups::corrections::due_after;
 use crate::follow_ups::engine::{add_in_txn, apply_in_txn};
+use crate::follow_ups::filing::{again, required};
 use crate::follow_ups::judgement::{facts_of, insert};
 use crate::follow_ups::record::{FollowUpState, Task, Verdict};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_sittings;
-use crate::minutes::changes::{Change, of_children};
-use crate::minutes::record::{Minutes, MinutesItem};
 use crate::sittings::service::get as sitting;
 
 /// Why a task was cancelled whose text a later revision has changed.
 const MINUTES_CORRECTED: &str = "minutes_corrected";
 
 #[derive(Clone)]
-pub(crate) struct MinutesToFile {
+pub(super) struct MinutesToFile {
     sitting_id: SittingId,
     revision: i64,
     /// The codes of the policy's tasks to file minutes.
@@ -39,7 +39,7 @@ pub(crate) struct MinutesToFile {
 
 impl MinutesToFile {
     /// For a draft that is approved on this day. It covers every child, whomever the chair may see.
-    pub(crate) async fn plan(
+    pub(super) async fn plan(
         context: &CouncilContext,
         minutes: &Minutes,
         on: NaiveDate,
@@ -99,7 +99,7 @@ impl MinutesToFile {
         }))
     }
 
-    pub(crate) async fn store_in_txn(self, unit: &mut Unit<'_>) -> Result<(), ServiceError> {
+    pub(super) async fn store_in_txn(self, unit: &mut Unit<'_>) -> Result<(), ServiceError> {
         let codes = self.codes.iter().map(String::as_str).collect_vec();
         let stored =
             follow_up_list_of_sittings(unit.tx, unit.council, &[self.sitting_id], &codes).await?;

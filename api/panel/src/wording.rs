@@ -8,7 +8,7 @@ use permanence_core::vocabulary::Vocabulary;
 use permanence_service::CouncilContext;
 use permanence_service::codes::{in_sentence, label};
 
-use super::record::{Decision, DecisionKind};
+use crate::decisions::record::{Decision, DecisionKind};
 use crate::sittings::page::date_text;
 
 /// The outcome that some councils give any request which they grant. It must not read as a ratification that is still awaited.
@@ -73,7 +73,7 @@ fn maker(post: &str, name: Option<&str>, vocabulary: &Vocabulary) -> String {
 }
 
 /// What the panel made of a decision outside panel. Its own decision says who spoke for it.
-pub(super) fn ratification(decision: &Decision) -> Option<String> {
+pub(crate) fn ratification(decision: &Decision) -> Option<String> {
     Some(match (decision.details.ratification.as_ref()?.state, decision.ratified_on) {
         (_, Some(on)) => format!("Ratified on {}.", date_text(on)),
         (RatificationState::Refused, _) => "The panel did not ratify it.".to_owned(),
