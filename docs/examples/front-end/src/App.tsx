@@ -42,6 +42,7 @@ import { Report } from "./screens/children/Report";
 import { SubmittedForm } from "./screens/children/SubmittedForm";
 import { Tracker } from "./screens/children/Tracker";
 import { WriteReport } from "./screens/children/WriteReport";
+import { FileSitting } from "./screens/filing/FileSitting";
 import { Item } from "./screens/item/Item";
 import { AppointMember } from "./screens/members/AppointMember";
 import { ChangeMember } from "./screens/members/ChangeMember";
@@ -55,6 +56,7 @@ import { CheckCarers } from "./screens/sittings/CheckCarers";
 import { CorrectMinutes } from "./screens/sittings/CorrectMinutes";
 import { Minutes } from "./screens/sittings/Minutes";
 import { ScheduleSittings } from "./screens/sittings/ScheduleSittings";
+import { SendBack } from "./screens/sittings/SendBack";
 import { SendMinutes } from "./screens/sittings/SendMinutes";
 import { Sitting } from "./screens/sittings/Sitting";
 import { Sittings } from "./screens/sittings/Sittings";
@@ -139,8 +141,10 @@ export default function App(): ReactElement {
           <Route path="sittings/:id/minutes" element={<Minutes />} />
           <Route path="sittings/:id/minutes/text" element={<WriteMinutes />} />
           <Route path="sittings/:id/minutes/approve" element={<ApproveMinutes />} />
+          <Route path="sittings/:id/minutes/return" element={<SendBack />} />
           <Route path="sittings/:id/minutes/send" element={<SendMinutes />} />
           <Route path="sittings/:id/minutes/correct" element={<CorrectMinutes />} />
+          <Route path="sittings/:id/filing" element={<FileSitting />} />
           <Route path="members" element={<Members />} />
           <Route path="members/new" element={<AppointMember />} />
           <Route path="members/:id" element={<ChangeMember />} />

@@ -62,9 +62,14 @@ export function isOpen({ status }: Api["FollowUpView"]): boolean {
   return status === "open" || status === "overdue";
 }
 
+/** The task of an item that was decided without its form. */
+export const FILL_IN_ITEM_FORM = "fill_in_item_form";
+
 /** The screen that ends a task, unless that is the task's own form. */
 export function wayOfTask({ nextOperation, followUp }: Api["TaskView"]): Way | undefined {
   if (nextOperation === "completeTask") return undefined;
+  if (followUp.code === FILL_IN_ITEM_FORM && followUp.bookingId && can("forms.write"))
+    return { to: `/bookings/${followUp.bookingId}/decision`, name: "Fill in the form" };
   const details = followUp.details as { exceptionReportId?: string; requestType?: string };
   const way = wayOf(nextOperation, { ...followUp, exceptionReportId: details.exceptionReportId });
   return way && { ...way, choice: nextOperation === "createBooking" ? details.requestType : undefined };

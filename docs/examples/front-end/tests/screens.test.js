@@ -193,6 +193,9 @@ async function visitPanel({ call, signIn, moveClock }) {
   await visit(user, `/bookings/${decided.id}/decision`, "-decided");
   await user.main.getByLabel("What was said").fill("The carer spoke.");
   assert.match(await user.save("Save and next"), /the notes/);
+  const chair = await signIn("panel_chair");
+  await saveAll(chair, `${held}/minutes`, { "/return": /back with the administrator/ });
+  await visit(user, `${held}/minutes`, "-sent-back");
   await saveAll(user, `${held}/minutes`, {
     "/text": /saved/,
     "/approve": /approved/,
@@ -200,7 +203,7 @@ async function visitPanel({ call, signIn, moveClock }) {
     "/correct": /new draft/,
   });
 
-  const chair = await signIn("panel_chair");
+  await visit(user, `${held}/filing`);
   await saveAll(chair, `/bookings/${decided.id}`, { "/correction": /corrected/ });
   const { decisionId } = (await call(ADMINISTRATOR, "GET", `/bookings/${decided.id}`)).booking;
   await saveAll(chair, `/decisions/${decisionId}`, { "/withdraw": /withdrawn/ });

@@ -19,24 +19,29 @@ const EXTENSIONS: Record<string, string> = {
 /** The media type of a list as CSV, with the same columns on each page. */
 export const TABLE = "text/csv; columns=fixed";
 
-/** Gives the browser a file to open. The browser's history keeps the name, so it must not name a child. */
-export async function download(path: string, name: string, mediaType: string): Promise<void> {
+/** Gives the browser a file, by default under the server's name. The browser's history keeps that, so it must not name a child. */
+export async function download(path: string, name: string | undefined, mediaType: string): Promise<void> {
+  const response = await get(path, mediaType);
+  const given = response.headers.get("Content-Disposition")?.match(/filename="([^"]+)"/)?.[1];
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob(await partsOf(path, mediaType), { type: mediaType }));
-  link.download = name + (EXTENSIONS[mediaType.split(";")[0] ?? ""] ?? "");
+  link.href = URL.createObjectURL(
+    new Blob([await response.blob(), ...(await pagesAfter(response, path, mediaType))], { type: mediaType }),
+  );
+  link.download = name ? name + (EXTENSIONS[mediaType.split(";")[0] ?? ""] ?? "") : (given ?? "");
   link.click();
   URL.revokeObjectURL(link.href);
 }
 
-/** The content of a file. A long table comes in pages, each of which begins with the headings. */
-async function partsOf(path: string, mediaType: string, cursor?: string): Promise<BlobPart[]> {
-  const address = councilUrl + path + (cursor ? `&cursor=${cursor}` : "");
-  const response = await withToken((Authorization) =>
-    fetch(address, { headers: { Authorization, Accept: mediaType } }),
-  );
-  const next = response.headers.get("Link")?.match(/[?&]cursor=([^&>]+)>; rel="next"/)?.[1];
-  const part = cursor ? (await response.text()).replace(/^[^\n]*\n/, "") : await response.blob();
-  return next ? [part, ...(await partsOf(path, mediaType, next))] : [part];
+function get(path: string, mediaType: string): Promise<Response> {
+  return withToken((Authorization) => fetch(councilUrl + path, { headers: { Authorization, Accept: mediaType } }));
+}
+
+/** A long table comes in pages, each of which begins with the headings. */
+async function pagesAfter(last: Response, path: string, mediaType: string): Promise<string[]> {
+  const cursor = last.headers.get("Link")?.match(/[?&]cursor=([^&>]+)>; rel="next"/)?.[1];
+  if (!cursor) return [];
+  const response = await get(`${path}&cursor=${cursor}`, mediaType);
+  return [(await response.text()).replace(/^[^\n]*\n/, ""), ...(await pagesAfter(response, path, mediaType))];
 }
 
 /** A path with those parameters that have a value. */

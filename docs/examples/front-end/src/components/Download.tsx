@@ -5,8 +5,8 @@ import { download } from "../api/files";
 interface Props {
   /** The path below the council's address. */
   path: string;
-  /** The name of the file, without its extension. */
-  name: string;
+  /** The name of the file, without its extension. Default: the server's name. */
+  name?: string;
   mediaType?: string;
   children: ReactNode;
 }

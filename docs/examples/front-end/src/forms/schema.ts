@@ -141,6 +141,19 @@ function answerOf(field: Schema, value: unknown): unknown {
   return field.properties ? answersOf(field, (value ?? {}) as Values) : value;
 }
 
+/** The merge patch that turns the stored answers into these: a cleared answer is sent as null. */
+export function patchOf(stored: Values, answers: Values): Values {
+  const changes = Object.entries(stored).map(([name, old]) => {
+    const now = answers[name];
+    return [name, isRecord(old) && isRecord(now) ? patchOf(old, now) : (now ?? null)];
+  });
+  return { ...answers, ...Object.fromEntries(changes) };
+}
+
+function isRecord(value: unknown): value is Values {
+  return typeof value === "object" && !!value && !Array.isArray(value);
+}
+
 export function isSame(one: unknown, other: unknown): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }

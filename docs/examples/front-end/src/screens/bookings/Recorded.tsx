@@ -6,6 +6,7 @@ import { Findings } from "../../components/Findings";
 import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { day, joined, listOf, prose } from "../../format";
+import { FILL_IN_ITEM_FORM } from "../../steps";
 import { useDecision } from "../item/reads";
 
 interface Heard {
@@ -56,7 +57,7 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
           ],
         ]}
       />
-      <Findings findings={decision.findings} />
+      <Findings findings={findingsOf(decision)} />
       <p className="inline">
         {decision.operations.includes("correctDecision") && (
           <Link to={`/bookings/${bookingId}/correction`}>Correct the {what}</Link>
@@ -67,6 +68,13 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
       </p>
     </section>
   );
+}
+
+/** The findings are those of the day of the decision. One about an item's form ends when that form is filled in. */
+function findingsOf({ findings, followUps }: Api["DecisionView"]): Api["Finding"][] {
+  const filledIn = followUps.filter(({ code, completedOn }) => code === FILL_IN_ITEM_FORM && completedOn);
+  const met = new Set(filledIn.flatMap(({ clauses }) => clauses));
+  return findings.filter(({ clauses }) => clauses.length === 0 || !clauses.every((clause) => met.has(clause)));
 }
 
 export function viewsOf(views: Api["MemberViewRecord"][]): string {

@@ -6,18 +6,7 @@ import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { day } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import type { Values } from "../../forms/schema";
-
-const isRecord = (value: unknown): value is Values => typeof value === "object" && !!value && !Array.isArray(value);
-
-/** The merge patch that turns the stored answers into these: a cleared answer is sent as null. */
-function patchOf(stored: Values, answers: Values): Values {
-  const changes = Object.entries(stored).map(([name, old]) => {
-    const now = answers[name];
-    return [name, isRecord(old) && isRecord(now) ? patchOf(old, now) : (now ?? null)];
-  });
-  return { ...answers, ...Object.fromEntries(changes) };
-}
+import { patchOf, type Values } from "../../forms/schema";
 
 export function ChangeForm(): ReactElement {
   const path = { submissionId: useId() };

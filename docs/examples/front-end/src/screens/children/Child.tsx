@@ -15,6 +15,7 @@ import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { count, day, joined, nameOf, prose } from "../../format";
+import { OnFile } from "../filing/OnFile";
 import { ChildMenu } from "./ChildMenu";
 import { Decisions } from "./Decisions";
 import { EnteredFacts } from "./EnteredFacts";
@@ -73,6 +74,7 @@ export function Child(): ReactElement {
         </section>
       )}
       <Decisions />
+      <OnFile />
       {!!exceptionReports?.length && (
         <section>
           <h2>Accepted delays and exception reports</h2>

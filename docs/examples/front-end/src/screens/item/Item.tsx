@@ -11,11 +11,12 @@ import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { UrgentDecision } from "../../components/UrgentDecision";
 import { day, joined, listOf, nameOf, prose } from "../../format";
+import { Answers } from "../../forms/Answers";
 import { LegalAdvice } from "../bookings/LegalAdvice";
 import { PapersInBrief } from "../bookings/Papers";
 import { Recorded } from "../bookings/Recorded";
 import { ItemForm } from "./ItemForm";
-import { attendanceForm, takesNotes } from "./questions";
+import { attendanceForm, formsToFillIn, takesNotes } from "./questions";
 import { type Item as Records, useItem } from "./reads";
 
 /** All that the panel needs for one child, and all that is recorded for them. */
@@ -25,6 +26,7 @@ export function Item(): ReactElement {
   const { booking } = view;
   const entry = agenda.find(({ bookingId }) => bookingId === view.id);
   const discussion = minutes?.entries.find(({ bookingId }) => bookingId === view.id)?.discussion;
+  const toRead = hearing.itemForms.filter((form) => !formsToFillIn(item).includes(form));
   return (
     <Page
       title="Agenda item"
@@ -59,6 +61,12 @@ export function Item(): ReactElement {
         </div>
       </div>
       {discussion && !takesNotes(item) && <Summary rows={[["What was said", discussion]]} />}
+      {toRead.map(({ form, title, schema, submission }) => (
+        <section className="answers" key={form}>
+          <h2>{title}</h2>
+          {submission ? <Answers schema={schema} value={submission.content} /> : <p>It is not filled in yet.</p>}
+        </section>
+      ))}
       <Recorded view={view} recommendationId={hearing.recommendationId} />
       <ItemForm item={item} />
     </Page>
@@ -98,6 +106,11 @@ function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactE
           ),
         ],
         ["Chair", hearing.chairName],
+        [
+          "Stood down",
+          hearing.stoodDownWithSibling.length > 0 &&
+            `${listOf(hearing.stoodDownWithSibling)}, for a sibling and so for this child too`,
+        ],
         ["Quorum", hearing.quorum && <Tag key="quorum" status={hearing.quorum.state} />],
       ]}
     />

@@ -168,7 +168,7 @@ function errorsIn(part: string, failure: unknown, schema: Schema, { siblings }: 
   const outside: Record<string, string> = { "/outcome": "/outcome", "/forSiblings": "/decidesForSiblings", "": "" };
   const errors = failure.problem.errors?.map((error) => ({
     ...error,
-    pointer: outside[error.pointer] ?? part + error.pointer.replace("/entries/0", ""),
+    pointer: outside[error.pointer] ?? part + error.pointer.replace(/^\/(entries\/0|content)\b/, ""),
     message: siblings.reduce((text, one) => text.replace(`Booking ${one.bookingId}`, nameOf(one)), error.message),
   }));
   return errorsOf(new Refusal(failure.status, { ...failure.problem, errors }), schema, "");

@@ -1,4 +1,4 @@
-// The form of an item: who is in the room, what was said, and the outcome.
+// The form of an item: who is in the room, the council's own forms, what was said, and the outcome.
 import type { UiSchema } from "@rjsf/utils";
 import { can } from "../../api/council";
 import type { Api } from "../../api/types";
@@ -16,6 +16,7 @@ import {
   type Values,
   without,
 } from "../../forms/schema";
+import { canFillIn, storedAnswers } from "./forms";
 import { FOLDED, type Outcome, outcomesOf } from "./outcomes";
 import type { Item } from "./reads";
 
@@ -31,6 +32,8 @@ export interface ItemValues extends Values {
   attendance?: Values;
   /** The user's answer after the server has said that a decision would lose its quorum. */
   losesQuorum?: boolean;
+  /** The answers of the council's own forms, by the code of each. */
+  forms?: Record<string, Values>;
   notes?: Notes;
   outcome?: string;
   decision?: Values;
@@ -57,6 +60,10 @@ export function decidesLater({ view, hearing }: Item): boolean {
 
 export function attendanceForm(item: Item): Schema | undefined {
   return decidesLater(item) ? undefined : formFor(item.hearing.forms, "recordAttendanceAtItem");
+}
+
+export function formsToFillIn(item: Item): Api["ItemForm"][] {
+  return decidesLater(item) ? [] : item.hearing.itemForms.filter(canFillIn);
 }
 
 export function takesNotes(item: Item): boolean {
@@ -92,6 +99,7 @@ export function recordedOf(item: Item): ItemValues {
   const carers = forms.find((form) => form.carers)?.carers?.default ?? item.view.booking.carers;
   return {
     attendance: defaultsOf(attendanceForm(item) ?? {}),
+    forms: Object.fromEntries(item.hearing.itemForms.map((one) => [one.form, storedAnswers(one)])),
     notes: notesOf(item.minutes, item),
     outcome: UNDECIDED,
     decision: { onBehalfOf: (isForChair && chairName) || undefined, carers },
@@ -110,6 +118,7 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
       can("minutes.privileged.read") &&
       longText("Legally privileged text", "It is printed only in the restricted part."),
   });
+  const forms = formsToFillIn(item).map(({ form, title, schema }) => [form, { ...schema, title }]);
   const offered = outcomesOf(item.view, item.hearing).map(({ key }) => key);
   const choices = outcomes.map(({ key, label }): [string, string] => [
     key,
@@ -131,6 +140,7 @@ export function questions(item: Item, outcomes: Outcome[], values: ItemValues): 
       attendance: attendance ? { ...attendance, title: "Who is present" } : false,
       losesQuorum:
         values.losesQuorum !== undefined && tick("The list was wrong: save it, although a decision loses its quorum"),
+      forms: forms.length > 0 && object<Values>(Object.fromEntries(forms)),
       notes: takesNotes(item) && { ...notes, title: "Notes for the minutes" },
       outcome: choices.length > 0 && oneOf("What was decided?", [...choices, [UNDECIDED, "No decision yet"]], hint),
       deciderName:

@@ -1,4 +1,4 @@
-// Saves the parts of an item one after the other: the attendance, the notes, and the outcome.
+// Saves the parts of an item one after the other: the attendance, the forms, the notes, and the outcome.
 import { api, body } from "../../api/client";
 import { can } from "../../api/council";
 import { mistake, nullOn, Refusal } from "../../api/refusal";
@@ -6,8 +6,18 @@ import type { Api } from "../../api/types";
 import { nameOf } from "../../format";
 import type { Draft } from "../../forms/drafts";
 import { answersOf, defaultsOf, formFor, isSame, type Values } from "../../forms/schema";
+import { changedIn, clashIn, merged, saveForm, storedAnswers } from "./forms";
 import { decisionOf, type Outcome, outcomesOf } from "./outcomes";
-import { attendanceForm, type ItemValues, type Notes, notesOf, takesNotes, UNDECIDED, undecided } from "./questions";
+import {
+  attendanceForm,
+  formsToFillIn,
+  type ItemValues,
+  type Notes,
+  notesOf,
+  takesNotes,
+  UNDECIDED,
+  undecided,
+} from "./questions";
 import { type Item, latestMinutes } from "./reads";
 
 export interface ItemDraft extends Draft {
@@ -40,6 +50,7 @@ export class Saving {
   /** Returns whether an outcome was saved. */
   async all(): Promise<boolean> {
     await this.attendance();
+    for (const form of formsToFillIn(this.item)) await this.form(form);
     await this.notes();
     const { outcome: key } = this.draft.values;
     const offered = outcomesOf(this.current.view, this.current.hearing);
@@ -113,6 +124,29 @@ export class Saving {
       this.warnings.push({ message: `${onBehalfOf} chairs this item, so its outcome is in their name.` });
     }
     this.change({ decision: { ...values.decision, onBehalfOf } }, { decision: { ...recorded.decision, onBehalfOf } });
+  }
+
+  private async form(shown: Api["ItemForm"]): Promise<void> {
+    const { form: code } = shown;
+    const { values, recorded } = this.draft;
+    const [before = {}, typed = {}] = [recorded.forms?.[code], values.forms?.[code]];
+    if (changedIn(shown, before, typed).length === 0) return;
+    this.part = `/forms/${code}`;
+    const { booking } = this.item.view;
+    // A colleague may have filled it in meanwhile, and a second submission would hide their answers.
+    const params = { path: { bookingId: booking.id } };
+    const { itemForms } = await body(api.GET("/bookings/{bookingId}/hearing", { params }));
+    const form = itemForms.find((one) => one.form === code) ?? shown;
+    const [content, clash] = [merged(form, before, typed), clashIn(form, before, typed)];
+    const keep = (stored: Values): void =>
+      this.change({ forms: { ...values.forms, [code]: content } }, { forms: { ...recorded.forms, [code]: stored } });
+    if (clash) {
+      keep(storedAnswers(form));
+      throw clash;
+    }
+    this.warnings.push(...(await saveForm(form, booking, content)));
+    if (!this.saved.includes("the form")) this.saved.push("the form");
+    keep(content);
   }
 
   private async notes(): Promise<void> {

@@ -1,11 +1,13 @@
-import type { ReactElement } from "react";
+import { type ReactElement, type ReactNode, useState } from "react";
 import { api } from "../../api/client";
 import { can } from "../../api/council";
 import type { Api } from "../../api/types";
+import { Summary } from "../../components/Summary";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { date, object, text } from "../../forms/schema";
+import { date, isSame, object, text } from "../../forms/schema";
 import { Gaps } from "./Gaps";
 import { MinutesPage } from "./MinutesPage";
+import { Entry, generalRows, lastShown } from "./MinutesText";
 
 const SCHEMA = object<Api["SittingMinutesApproval"]>(
   {
@@ -34,8 +36,33 @@ function form(view: Api["MinutesView"], to: string): ReactElement {
   return (
     <>
       <p>The chair approves the minutes as a true record. After that, a change needs a new approval.</p>
+      <Unread key={minutesId} view={view} />
       <Gaps view={view} />
       <Form schema={SCHEMA} etag={etag} button="Approve" cancel={to} save={save} />
+    </>
+  );
+}
+
+/** The text that the user has not seen on the Minutes screen. So the form's tag is never that of a text which was not shown. */
+function Unread({ view }: { view: Api["MinutesView"] }): ReactNode {
+  const wasRead = lastShown.view?.id === view.id;
+  const [seen] = useState((wasRead && lastShown.view) || view);
+  const frame = (one: Api["MinutesView"]): unknown => [generalRows(one), one.entries.map(({ bookingId }) => bookingId)];
+  const hasNewFrame = !isSame(frame(seen), frame(view));
+  const changed = view.entries.filter((entry, index) => !isSame(entry, seen.entries[index]));
+  const showsAll = !wasRead || hasNewFrame;
+  return (
+    <>
+      {(hasNewFrame || changed.length > 0) && (
+        <p className="govuk-inset-text" role="alert">
+          <span className="late">The minutes have changed since you read them.</span>{" "}
+          {showsAll ? "This is the new text." : "These items have new text, and the others are as you read them."}
+        </p>
+      )}
+      {showsAll && <Summary rows={generalRows(view)} />}
+      {(showsAll ? view.entries : changed).map((entry) => (
+        <Entry key={entry.bookingId} entry={entry} />
+      ))}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from "react";
+import { type ReactElement, type ReactNode, useEffect } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
@@ -7,15 +7,15 @@ import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Offered } from "../../components/Offered";
-import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
-import { day, joined, listOf, prose } from "../../format";
+import { day } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
-import { viewsOf } from "../bookings/Recorded";
+import { FilingLink } from "../filing/documents";
 import { Gaps } from "./Gaps";
+import { Entry, generalRows, lastShown } from "./MinutesText";
 import { SittingPage } from "./SittingPage";
 
 export function Minutes(): ReactElement {
@@ -45,8 +45,13 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
   const text = `/sittings/${sittingId}/minutes/text`;
   const hasRestrictedPart = view.entries.some(({ restricted, privileged }) => restricted || privileged);
   const roles = (codes: string[]): string => codes.map((code) => label("roles", code)).join(", ");
+  const unsent = [...new Set(view.missingRecipients.map(({ role }) => role))].filter((role) => !sentTo.includes(role));
+  const isSentBack = view.sentBack !== null && !view.sentToChairOn;
+  const mustCorrect = view.outOfDate && operations.includes("draftMinutes");
+  useEffect(() => void (lastShown.view = view), [view]);
   return (
     <>
+      <News view={view} />
       <div className="with-side">
         <Summary
           rows={[
@@ -54,42 +59,47 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
             ["Sent to the chair", day(view.sentToChairOn)],
             ["Approved", day(approvedOn)],
             ["Sent to", roles(sentTo)],
-            ["Still to be sent to", roles(view.missingRecipients.map(({ role }) => role))],
-            [
-              "Present",
-              view.presentForSitting.map(({ person, note }) => named(person) + (note ? ` (${note})` : "")).join("\n"),
-            ],
-            ["Apologies", view.apologies.map(named).join("\n")],
-            ["Opening", view.opening],
-            ["Closing", view.closing],
+            ["Still to be sent to", roles(unsent)],
+            ...generalRows(view),
           ]}
         />
         <ul className="govuk-list side">
-          {status === "draft" && !view.sentToChairOn && !can("panel.decide") && <SendToChair sittingId={sittingId} />}
+          {mustCorrect && (
+            <li>
+              <Button to="correct" isMain>
+                Correct the minutes
+              </Button>
+            </li>
+          )}
+          {status === "draft" && !view.sentToChairOn && !can("panel.decide") && (
+            <SendToChair sittingId={sittingId} isAgain={isSentBack} />
+          )}
           {operations.includes("approveSittingMinutes") && (
             <li>
-              <Button to="approve" isMain={can("panel.decide")}>
+              <Button to="approve" isMain={can("panel.decide") && !isSentBack}>
                 Approve the minutes
               </Button>
             </li>
           )}
+          {operations.includes("sendMinutesBack") && (
+            <li>
+              <Button to="return">Send the draft back</Button>
+            </li>
+          )}
           {operations.includes("distributeMinutes") && (
             <li>
-              <Button to="send" isMain>
+              <Button to="send" isMain={!view.outOfDate && (status === "approved" || unsent.length > 0)}>
                 Send out the minutes
               </Button>
             </li>
           )}
+          <FilingLink sittingId={sittingId} />
           <li>
-            <Download path={`/minutes/${id}/page`} name="minutes">
-              Download the minutes (PDF)
-            </Download>
+            <Download path={`/minutes/${id}/page`}>Download the minutes (PDF)</Download>
           </li>
           {hasRestrictedPart && (
             <li>
-              <Download path={`/minutes/${id}/page?part=restricted`} name="minutes-restricted">
-                Download the restricted part (PDF)
-              </Download>
+              <Download path={`/minutes/${id}/page?part=restricted`}>Download the restricted part (PDF)</Download>
             </li>
           )}
           {operations.includes("updateMinutes") && (
@@ -97,7 +107,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
               <Link to={text}>Write the opening and closing</Link>
             </li>
           )}
-          {operations.includes("draftMinutes") && (
+          {operations.includes("draftMinutes") && !mustCorrect && (
             <li>
               <Link to="correct">Correct the minutes</Link>
             </li>
@@ -108,11 +118,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
       {!view.complete && status !== "draft" && <p>You see only the children that you have access to.</p>}
       {hasRestrictedPart && <p>Restricted children and privileged text are printed only in the restricted part.</p>}
       {view.entries.map((entry) => (
-        <section key={entry.bookingId}>
-          <h2>
-            {entry.childName}: {label("request_types", entry.requestType)}
-          </h2>
-          <Entry entry={entry} />
+        <Entry key={entry.bookingId} entry={entry}>
           <p className="inline">
             {operations.includes("updateMinutes") && (
               <WayLink
@@ -120,88 +126,50 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
                 about={entry.childName}
               />
             )}
-            <Download path={`/minutes/${id}/page?caseId=${entry.caseId}`} name="minute-for-one-child">
+            <Download path={`/minutes/${id}/page?caseId=${entry.caseId}`}>
               Download this child's minute (PDF) <span className="govuk-visually-hidden">{entry.childName}</span>
             </Download>
           </p>
-        </section>
+        </Entry>
       ))}
     </>
   );
 }
 
+/** Why the minutes need more work. */
+function News({ view: { outOfDate, sentBack, sentToChairOn } }: { view: Api["MinutesView"] }): ReactNode {
+  if (outOfDate) {
+    return (
+      <p className="govuk-inset-text">
+        <span className="late">These minutes are out of date.</span> A decision, the attendance or a form has changed
+        since the chair approved them. They need a correction, which the chair must approve.
+      </p>
+    );
+  }
+  return (
+    sentBack && (
+      <div className="govuk-inset-text">
+        <p>
+          <strong>The chair sent this draft back on {day(sentBack.on)}:</strong>
+        </p>
+        <p className="typed">{sentBack.comment}</p>
+        {sentToChairOn && <p>It is now with the chair again.</p>}
+      </div>
+    )
+  );
+}
+
 /** Completing the sitting's task sends the draft. */
-function SendToChair({ sittingId }: { sittingId: string }): ReactNode {
+function SendToChair({ sittingId, isAgain }: { sittingId: string; isAgain: boolean }): ReactNode {
   const { items } = useRead("tasks", () => body(api.GET("/tasks", { params: { query: { sittingId, mine: true } } })));
   const task = items.find(({ followUp: { kind, code, caseId } }) => kind === "record" && code === "minutes" && !caseId);
   return (
     task && (
       <li>
         <Button to={`/follow-ups/${task.id}`} isMain>
-          Send the draft to the chair
+          {isAgain ? "Send the draft to the chair again" : "Send the draft to the chair"}
         </Button>
       </li>
     )
-  );
-}
-
-function named({ name, role }: Api["MinutesPersonView"]): string {
-  return joined([name, label("roles", role)]);
-}
-
-function Entry({ entry }: { entry: Api["MinutesItemView"] }): ReactElement {
-  const results = [entry.recommendation, entry.decision].filter((result) => result !== null);
-  const { urgentDecision: urgent, laterDecision } = entry;
-  const isAwaited = entry.decision?.kind === "recommendation";
-  return (
-    <Summary
-      rows={[
-        ["Also present", entry.alsoPresent.map(named).join("\n")],
-        ["Interests", entry.interests.join("\n")],
-        ["Urgent decision, to ratify", urgent?.summary],
-        ["Why it could not wait", urgent?.reason],
-        ["Discussion", entry.discussion ?? "Nothing is written."],
-        ["Legally privileged", entry.privileged],
-        ...results.flatMap(rowsOf),
-        ["Postponed", label("server", entry.postponed)],
-        ["Decision", !entry.postponed && !laterDecision && (isAwaited ? "Not made yet" : !entry.decision && "None")],
-        ["After these minutes were approved", laterDecision],
-      ]}
-    />
-  );
-}
-
-function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
-  return [
-    ["Outcome", <strong key="outcome">{result.summary}</strong>],
-    ["Withdrawn", result.withdrawnOn && <Changed on={result.withdrawnOn} />],
-    ["Corrected", result.correctedOn && <Changed on={result.correctedOn} />],
-    ["Carers", listOf(result.carers)],
-    ["Reasons", result.rationale],
-    sentFactsRow(result.facts),
-    ["Conditions", result.conditions.join("\n")],
-    ["Timescale", result.timescale && prose(result.timescale)],
-    ["Review on", day(result.reviewOn)],
-    ["Members' views", viewsOf(result.memberViews)],
-    [
-      "Actions",
-      result.actions.length > 0 && <ul className="govuk-list govuk-list--bullet">{result.actions.map(action)}</ul>,
-    ],
-  ];
-}
-
-function Changed({ on }: { on: string }): ReactElement {
-  return <span className="late">On {day(on)}. These minutes have the earlier version.</span>;
-}
-
-function action(
-  { action: code, description, responsibleRole, dueOn }: Api["MinutesActionView"],
-  index: number,
-): ReactElement {
-  return (
-    <li key={index}>
-      {description ? prose(description) : label("actions", code)}
-      <span className="quiet">{joined([label("roles", responsibleRole), dueOn && `by ${day(dueOn)}`])}</span>
-    </li>
   );
 }

@@ -16,10 +16,11 @@ import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { WayLink } from "../../components/WayLink";
-import { count, day, joined, nameOf } from "../../format";
+import { count, day, joined, listOf, nameOf } from "../../format";
 import { NotInPack, notInPack, paperName } from "../bookings/Papers";
 import { takesCarers } from "../bookings/carers";
 import { Summaries } from "../children/Decisions";
+import { FilingLink } from "../filing/documents";
 
 const QUORUM: Record<string, string> = {
   quorate: "The panel may decide.",
@@ -96,6 +97,7 @@ export function Sitting(): ReactElement {
               <Link to="minutes">Minutes</Link>
             )}
           </li>
+          <FilingLink sittingId={id} />
           {sitting.operations.includes("createBooking") && (
             <li>
               <Link to="book">Book several children</Link>
@@ -244,7 +246,8 @@ function Attendance({
     const when = numbers.length > 0 ? ` (${numbers.length > 1 ? "items" : "item"} ${numbers.join(", ")})` : "";
     return own[0] === present[index] ? [lineOf(one) + when] : [];
   });
-  const lost = bookingQuorum.filter((one) => one.lost).length;
+  const lost = bookingQuorum.filter((one) => one.lost);
+  const lacking = entries.filter(({ bookingId }) => lost.some((one) => one.bookingId === bookingId)).map(nameOf);
   return (
     <section>
       <h2>Attendance</h2>
@@ -253,13 +256,20 @@ function Attendance({
         rows={[
           ...quorum.map(({ session, state }): [string, ReactNode] => [
             joined(["Quorum", label("sessions", session)], ": "),
-            <span key={session}>
-              <Tag status={state} /> {QUORUM[state]}
-            </span>,
+            lost.some((one) => one.quorum.session === session) ? (
+              <span key={session} className="late">
+                Not for every item
+              </span>
+            ) : (
+              <span key={session}>
+                <Tag status={state} /> {QUORUM[state]}
+              </span>
+            ),
           ]),
           [
             "Without a quorum",
-            lost > 0 && `${count(lost, "child", "children")}, because a member is away or stands down`,
+            lost.length > 0 &&
+              `${lacking.length === lost.length ? listOf(lacking) : count(lost.length, "child", "children")}, because a member is away or stands down. The panel may decide only for the others.`,
           ],
           ["Present", people.join("\n")],
           ["Apologies", apologies.map(({ name, role }) => joined([name, label("roles", role)])).join("\n")],

@@ -16,6 +16,7 @@ import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
 import { ToApprove } from "../bookings/Papers";
+import { documentName, DownloadToFile, whoseFile } from "../filing/documents";
 import { ReportRows, useReports } from "../week/Reports";
 import { ADDRESSEES, lackedBy, NO_ADDRESSEE, SentLetter } from "./letters";
 
@@ -27,6 +28,7 @@ export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
   const { description, cancelledBy, cancelledBecause, letterId } = facts.details as Record<string, string | undefined>;
+  const { filing } = task;
   const isToDo = isOpen(task.followUp);
   const lacked = operations.includes("draftLetter") ? lackedBy(task) : [];
   const isUnwritten = lacked.length > 0;
@@ -45,11 +47,14 @@ export function Task(): ReactElement {
               </span>
             ),
           ],
+          ["Document", filing && documentName(filing)],
+          ["Whose file", filing && whoseFile(filing)],
           ["For", facts.assigneeName ?? label("roles", facts.responsibleRole)],
           ["Due", day(facts.dueOn)],
           ["Next sitting that can take it", day(task.offeredSitting?.heldOn)],
           ["Status", <Tag key="status" status={facts.status} />],
           ["Done on", day(facts.completedOn)],
+          ["Filed as", facts.completedOn && filing?.reference],
           ["Dropped by", cancelledBy && <StaffName key="by" userId={cancelledBy} />],
           ["Why it was dropped", cancelledBy && cancelledBecause],
           ["Note", facts.note],
@@ -58,6 +63,15 @@ export function Task(): ReactElement {
       <div className="govuk-button-group">
         <Button to={`/sittings/${sittingId}/minutes`} when={sittingId !== null && MINUTES_TASKS.includes(facts.code)}>
           Open the minutes
+        </Button>
+        <Button
+          to={`/sittings/${sittingId}/minutes/return`}
+          when={isToDo && facts.code === "approve_minutes" && can("panel.decide")}
+        >
+          Send the draft back
+        </Button>
+        <Button to={`/sittings/${sittingId}/filing`} when={sittingId !== null && filing !== null}>
+          See all that the sitting has to file
         </Button>
         <Button to="/access/restricted" when={RESTRICTION_TASKS.includes(facts.code) && can("access.manage")}>
           See the restricted cases
@@ -88,7 +102,12 @@ export function Task(): ReactElement {
           </Download>
         </p>
       )}
-      {facts.status === "cancelled" ? null : isUnwritten ? (
+      {filing && facts.status !== "cancelled" && (
+        <p>
+          <DownloadToFile task={{ ...task, filing }} />
+        </p>
+      )}
+      {facts.status === "cancelled" || (filing && !isToDo) ? null : isUnwritten ? (
         <p>
           {lacked.includes(ADDRESSEES) && <strong>{NO_ADDRESSEE} </strong>}Write the letter first. You can then download
           it, and mark it as sent.
@@ -140,7 +159,14 @@ function OtherStep({ task }: { task: Api["TaskView"] }): ReactElement {
   );
 }
 
-function wordsFor({ kind, code, caseId }: Api["FollowUpView"]): Record<"heading" | "button" | "message", string> {
+function wordsFor({ followUp, filing }: Api["TaskView"]): Record<"heading" | "button" | "message", string> {
+  const { kind, code, caseId } = followUp;
+  if (filing)
+    return {
+      heading: "When it is on the file",
+      button: "Mark as filed",
+      message: "The document is recorded as filed.",
+    };
   if (kind === "letter")
     return {
       heading: "When you have posted the letter",
@@ -170,7 +196,8 @@ function wordsFor({ kind, code, caseId }: Api["FollowUpView"]): Record<"heading"
 }
 
 function Completion({ task }: { task: Api["TaskView"] }): ReactElement {
-  const { heading, button, message } = wordsFor(task.followUp);
+  const { heading, button, message } = wordsFor(task);
+  const folded = ["text", "facts", "legalAdviceTaken", "chairConsent", ...(task.filing ? [] : ["reference"])];
 
   async function save(answers: Api["TaskCompletion"], header: Guards): Promise<Saved> {
     const params = { path: { followUpId: task.id }, header };
@@ -187,7 +214,7 @@ function Completion({ task }: { task: Api["TaskView"] }): ReactElement {
       <h2>{heading}</h2>
       <Form
         schema={task.schema}
-        uiSchema={{ "ui:options": { folded: ["text", "facts", "reference", "legalAdviceTaken", "chairConsent"] } }}
+        uiSchema={{ "ui:options": { folded } }}
         etag={task.etag}
         button={button}
         cancel="/tasks"
