@@ -44,8 +44,8 @@ on_both_databases!(
         assert_eq!(office.work(&wren.case).await, before);
 
         let ids = |made: &Value| {
-            let mut all: Vec<String> =
-                made["followUps"].as_array().expect("tasks").iter().map(id).collect();
+            let tasks = made["followUps"].as_array().expect("tasks").iter();
+            let mut all: Vec<String> = tasks.filter(|it| it["kind"] != "notice").map(id).collect();
             all.sort();
             all
         };
