@@ -10,8 +10,8 @@ steps:
     rationale: Contact holds the plan up.
     timescale: 2026-05-29
     actions: [{ action: visit_child, dueOn: 2026-04-30 }]
-- panel_administrator listTrackerSections: { tracker: panel_decision_tracker }
-  gives: { BRA-RECORD-02: { tracker: panel_decision_tracker, entries: 1 } }
+- panel_administrator listTrackerSections: { tracker: panel_decision_tracker, caseId: $wren }
+  gives: { BRA-RECORD-02: { entries: 1 } }
   has: { items: [{ schema: { properties: { completedOn: { format: date } } } }] }
 - panel_administrator listTrackerEntries: { tracker: panel_decision_tracker }
   name: sheet

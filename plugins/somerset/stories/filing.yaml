@@ -3,7 +3,7 @@ steps:
 - day: 2026-03-02
 - include: child_in_care
 - panel_administrator createSitting: { heldOn: 2026-03-19 }
-- social_worker createBooking: { requestType: special_guardianship_support, carers: [Robin Heath] }
+- social_worker createBooking: { requestType: special_guardianship_support, about: next_carers, carers: [Robin Heath] }
   name: item
 - social_worker createCase: { reference: CH-2, givenName: Ash, familyName: Sample, dateOfBirth: 2017-06-05 }
   name: ash
