@@ -36,7 +36,10 @@ async function tick(user, name, progress, reference) {
 test("tracked children's minutes are sent back, approved, filed, corrected and filed again", async (context) => {
   const stage = await startStage("somerset", "--children", "0");
   context.after(() => stage.stop());
-  const { path, heldOn, children } = await begin(stage, [["Ash"], ["Fern"]], "permanence_plan_tracking");
+  const { path, heldOn, children, members } = await begin(stage, [["Ash"], ["Fern"]], "permanence_plan_tracking");
+  // This panel chooses its chair at each sitting.
+  const attendance = { present: [], membersPresent: members.map(({ id }) => id), chair: members[0].role };
+  await stage.call(ADMINISTRATOR, "PUT", `${path}/attendance`, attendance);
   const [ash, fern] = children.map(({ bookingId }) => `/bookings/${bookingId}/decision`);
   const minutes = `${path}/minutes`;
   const user = await stage.signIn(ADMINISTRATOR, ash);
