@@ -101,7 +101,7 @@ test("tracked children's minutes are sent back, approved, filed, corrected and f
   assert.match(await chair.main.innerText(), /changed since you read them.*The aunt will visit\./s);
   await write("The uncle will visit.");
   await chair.press("Approve");
-  await chair.page.locator(".govuk-error-summary").waitFor();
+  await sees(chair, "The minutes are not approved");
   assert.doesNotMatch(await sees(chair, "The uncle will visit.", "changed"), /The aunt|Fern Example: /);
   assert.equal((await stage.call(ADMINISTRATOR, "GET", `/minutes/${id}`)).minutes.status, "draft");
   await chair.press("Approve");
@@ -120,10 +120,21 @@ test("tracked children's minutes are sent back, approved, filed, corrected and f
   await tick(user, "Fern Example", "2 of 2", "");
   assert.doesNotMatch(await user.main.getByRole("row", { name: "Fern Example" }).innerText(), /DOC-1/);
 
-  // One answer about Ash was wrong.
+  // One answer about Ash was wrong. A colleague corrects it differently meanwhile, and adds another.
   await user.open(ash);
   await user.choose(SIBLINGS, "No");
-  await user.save("Save and stay");
+  const forms = `/cases/${children[0].caseId}/form-submissions`;
+  const [form] = (await stage.call(ADMINISTRATOR, "GET", forms)).items;
+  const content = { siblingAssessmentNeeded: { answer: "not_applicable" }, nextStep: "Ask the court." };
+  await stage.call(ADMINISTRATOR, "PATCH", `/form-submissions/${form.id}`, { content });
+  await user.press("Save and stay");
+  await sees(user, "Someone else has answered this differently");
+  await user.press("Save and stay");
+  await sees(user, "Saved for Ash Example: the form.");
+  assert.deepEqual(
+    (await stage.call(ADMINISTRATOR, "GET", forms)).items.map((/** @type {any} */ it) => it.content),
+    [{ ...form.content, ...content, siblingAssessmentNeeded: { answer: "no" } }],
+  );
   await user.open(minutes);
   await sees(user, "These minutes are out of date.", "out-of-date");
   assert.deepEqual(await mainButtons(user), ["Correct the minutes"]);

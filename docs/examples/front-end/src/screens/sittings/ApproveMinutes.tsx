@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useState } from "react";
 import { api } from "../../api/client";
 import { can } from "../../api/council";
+import { Refusal } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Summary } from "../../components/Summary";
 import { Form, type Guards, type Saved } from "../../forms/Form";
@@ -9,6 +10,7 @@ import { Gaps } from "./Gaps";
 import { MinutesPage } from "./MinutesPage";
 import { Entry, generalRows, lastShown } from "./MinutesText";
 
+const CHANGED = "The minutes are not approved, because they have just changed. Read any new text above first.";
 const SCHEMA = object<Api["SittingMinutesApproval"]>(
   {
     onBehalfOf: !can("panel.decide") && text("Name of the chair who approved them"),
@@ -29,7 +31,12 @@ function form(view: Api["MinutesView"], to: string): ReactElement {
   const { id: minutesId, etag } = view;
 
   async function save(body: Api["SittingMinutesApproval"], header: Guards): Promise<Saved> {
-    await api.POST("/minutes/{minutesId}/approval", { params: { path: { minutesId }, header }, body });
+    try {
+      await api.POST("/minutes/{minutesId}/approval", { params: { path: { minutesId }, header }, body });
+    } catch (failure) {
+      if (failure instanceof Refusal && failure.status === 412) failure.message = CHANGED;
+      throw failure;
+    }
     return { to, message: "The minutes are approved." };
   }
 
