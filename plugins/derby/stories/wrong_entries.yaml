@@ -21,7 +21,7 @@ steps:
 - day: 2026-03-27
 - panel_administrator draftMinutes: {}
 - panel_chair getMinutesPage:
-  says: ["Recorded by Ada Marsh on behalf of: Rowan Ashdown, for the panel."]
+  says: ["Recorded by Ada Marsh on behalf of Rowan Ashdown."]
   omits: [No date set]
 - panel_chair approveSittingMinutes: {}
 - day: 2026-04-10

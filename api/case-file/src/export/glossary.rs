@@ -78,6 +78,9 @@ pub(super) const WITHDRAWN: &str =
 /// The same for a decision that another one replaces.
 pub(super) const CORRECTED: &str = "[This entry was made by mistake and was corrected on {withdrawnOn}. It does not count. It said: ]";
 
+/// The same if the other one has the same outcome.
+pub(super) const REWORDED: &str = "[This entry was corrected on {withdrawnOn}, and its outcome stayed the same. Before that it said: ]";
+
 /// The words for an object, by the name of its member.
 #[rustfmt::skip]
 pub(super) const PARTS: &[(&[&str], &str)] = &[
@@ -112,7 +115,7 @@ pub(super) const LABELS: &[(&str, &str)] = &[
     ("provision", "Ofsted’s number for the provider"), ("rationale", "reasons"), ("sentBy", "to be sent by"), ("sentTo", "recipients"), ("sittingId", "meeting"),
     ("closedOn", "date of closing"), ("closedReason", "reason for closing"), ("completedOn", "date of completion"),
     ("completedBy", "person who recorded it"), ("restricted", "limit on who can read your record"), ("startedOn", "date"),
-    ("endedOn", "end date"), ("statusReason", "reason for its status"), ("withdrawal", "why it was withdrawn"),
+    ("endedOn", "end date"), ("statusReason", "reason for its status"), ("withdrawal", "why it was withdrawn or corrected"),
     ("form", "name of the council’s form that staff use"), ("people", "people who work with you or care for you"),
     ("maintained", "kept on the agenda"), ("maintainedByChair", "permission to stay on the agenda"), ("movedFrom", "earlier meeting"),
     ("proForma", "template"), ("wording", "version of the letter"), ("ssdPersonId", "your number in the council’s reporting database"),
@@ -142,7 +145,7 @@ pub(super) const STAFF: [&str; 16] = [
 /// Members that say how the program and the council's rules work, and nothing about the child. The page says that it omits them.
 #[rustfmt::skip]
 pub(super) const TECHNICAL: &[&str] = &[
-    "hasRefusedRow",
+    "correctedFrom", "filesDecision", "hasRefusedRow", "keepsOutcome",
     "restrictions",
     "siblingCarers",
     "accepted", "because", "byClause", "certainty", "clauses", "complete", "completeKinds", "completedByRecord", "createdAt", "dueKey",

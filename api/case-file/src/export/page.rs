@@ -20,7 +20,8 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::glossary::{
-    ANY_RECORD, COPIED_LISTS, CORRECTED, LISTS, REPEATED, STAFF, STORY, WITHDRAWN, look_up,
+    ANY_RECORD, COPIED_LISTS, CORRECTED, LISTS, REPEATED, REWORDED, STAFF, STORY, WITHDRAWN,
+    look_up,
 };
 use super::leaving_out::LeftOut;
 use super::marks::{Marks, texts_of};
@@ -178,6 +179,8 @@ impl<'a> Page<'a> {
         if rest.get("sourceKey").is_some_and(Value::is_string) {
             rest.get_mut("source").map(Value::take);
         }
+        // Nor does the place in it at which a task files a document.
+        rest.pointer_mut("/details/place").map(Value::take);
         for pointer in CHECKS.iter().filter(|_| kind == "decision") {
             rest.pointer_mut(pointer).map(Value::take);
         }
@@ -192,10 +195,13 @@ impl<'a> Page<'a> {
         if sentences == STORY {
             sentence = sentence.replacen(&date_text(day), &bold(&date_text(day)), 1);
         }
-        let is_corrected =
-            rest.pointer("/details/withdrawal/correctedBy").is_some_and(Value::is_string);
-        let withdrawn =
-            wording.sentence(if is_corrected { CORRECTED } else { WITHDRAWN }, "", &mut rest);
+        let why = |name: &str| one.record.document.pointer("/details/withdrawal")?.get(name);
+        let pattern = match why("correctedBy").and_then(Value::as_str) {
+            Some(_) if why("keepsOutcome").is_some() => REWORDED,
+            Some(_) => CORRECTED,
+            None => WITHDRAWN,
+        };
+        let withdrawn = wording.sentence(pattern, "", &mut rest);
         let withdrawn = if withdrawn.is_empty() { withdrawn } else { bold(&withdrawn) };
         let sentence = withdrawn + &as_sentence(&sentence) + &wording.mark("");
         let mut details = wording.details("", &rest);

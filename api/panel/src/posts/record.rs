@@ -81,10 +81,10 @@ pub(crate) fn on_behalf_sentence(policy: &Policy, note: &OnBehalf, person: Optio
     let by = name.clone().unwrap_or_else(|| label(policy, role.as_deref().unwrap_or("staff")));
     let whom = match (person, note.post.as_str()) {
         (None, PANEL) => "the panel".to_owned(),
-        (Some(person), PANEL) => format!("{person}, for the panel"),
-        (None, post) => label(policy, post),
+        (Some(person), PANEL) => person.to_owned(),
+        (None, post) => format!("the {}", in_sentence(&label(policy, post))),
         (Some(person), post) => format!("{person}, {}", label(policy, post)),
     };
-    let sentence = format!("Recorded by {by} on behalf of: {whom}.");
+    let sentence = format!("Recorded by {by} on behalf of {whom}.");
     if note.names_worker { format!("{sentence} {NAMES_WORKER}") } else { sentence }
 }

@@ -169,7 +169,7 @@ on_both_databases!(
                 "From 1 March 2024 your record shows that you have a brother or sister.",
                 "On 20 May 2025 there was a review",
                 "made by mistake and was corrected on 3 May 2026. It does not count. It said: On 25 March 2026",
-                "Why it was withdrawn: Mistyped.",
+                "Why it was withdrawn or corrected: Mistyped.",
                 "Who has looked at this record",
                 "Data protection officer: 1 person or system, 1 time",
             ],
