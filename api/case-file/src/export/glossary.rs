@@ -33,7 +33,7 @@ pub(super) const STORY: &[(&str, &str)] = &[
         [{status=no_signature_rule}]"),
     ("form_submission", "On {createdAt} the form “{form}” was filled in[ by {submittedBy}]."),
     ("booking", "On {bookedOn} the {bookedBy} asked the panel to consider “{requestType}”[, at {sittingId}].\
-        [{status=decided} The result was: {statusReason}.|{status=decided}|{status=listed} It is on the agenda.|{status=withdrawn} The request was withdrawn.| Its status is: {status}.]"),
+        [{status=decided} The final decision was: {statusReason}.|{status=decided}|{status=listed} It is on the agenda.|{status=withdrawn} The request was withdrawn.| Its status is: {status}.]"),
     ("paperwork", "On {receivedAt} the panel received the paper “{document}”[ from {submittedBy}]."),
     ("legal_advice", "On {givenOn} the {givenBy} gave the council legal advice[: {advice}|.]"),
     ("attendance", "These people took part in your item at {sittingId}: [{attendance}|no one is recorded]."),

@@ -184,6 +184,12 @@ impl<'a> Page<'a> {
         for pointer in CHECKS.iter().filter(|_| kind == "decision") {
             rest.pointer_mut(pointer).map(Value::take);
         }
+        // No panel has ratified it by that, whatever the council calls its yes.
+        let is_urgent = rest.get("kind").is_some_and(|it| it == "urgent");
+        if let Some(outcome) = rest.get_mut("outcome").filter(|it| is_urgent && **it == "ratified")
+        {
+            *outcome = "agreed".into();
+        }
         let found = sentences.iter().enumerate().find(|(_, (name, _))| *name == kind);
         let unknown = format!("{ANY_RECORD} Its kind: {}.", wording.code(&kind));
         let (rank, pattern) =

@@ -202,6 +202,19 @@ impl CaseNoteView {
         if decision.kind != DecisionKind::Urgent {
             lines.extend(self.panel_label.as_ref().map(|panel| format!("Heard by {panel}.")));
         }
+        let details = &decision.details;
+        let why = details.reason.as_ref().filter(|_| decision.kind == DecisionKind::Urgent);
+        lines.extend(why.map(|it| format!("Why it could not wait: {it}")));
+        lines.extend(
+            details
+                .ratifies
+                .map(|_| "This is the panel's answer to a decision made outside panel.".to_owned()),
+        );
+        lines.extend(
+            details
+                .recommendation_id
+                .map(|_| "The panel had made a recommendation first.".to_owned()),
+        );
         lines.extend(ratification(decision));
         lines.extend(decision.details.corrects.map(|_| match decision.details.keeps_outcome {
             true => "It corrects an earlier version, and the outcome is the same.".to_owned(),

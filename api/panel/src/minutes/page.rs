@@ -210,12 +210,12 @@ fn heard(
             document.heading(3, format!("Decision outside panel{}", whose(item)));
             document.paragraph(to_ratify(policy, &urgent.brief, urgent.reason.as_deref()));
         }
-        for made in item.recommendation.iter().chain(&item.decision) {
-            decision(document, policy, made, &whose(item));
-        }
         if let Some(later) = &item.later_decision {
             let summary = Wording::new(later, policy.dictionary().vocabulary()).summary;
             document.paragraph(Text::bold(&format!("Note added later. {summary}")));
+        }
+        for made in item.recommendation.iter().chain(&item.decision) {
+            decision(document, policy, made, &whose(item));
         }
         if let Some(reason) = &item.postponed {
             document.heading(3, format!("Postponed{}", whose(item)));
