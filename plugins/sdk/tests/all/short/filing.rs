@@ -75,7 +75,7 @@ fn the_keys_are_written_only_where_they_are_used() {
 #[test]
 fn mistakes_in_them_are_reported() {
     for (old, new, words) in [
-        ("document: minutes", "document: minuts", "minutes"),
+        ("document: minutes", "document: minute", "minutes"),
         ("on: carers", "on: parents", "carers"),
         ("document: decision, on: carers", "document: minutes", "give each its own"),
         ("on: carers", "task: minutes", "filing needs another code"),
