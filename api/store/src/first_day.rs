@@ -5,15 +5,10 @@
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
-use permanence_core::calendar::london;
 
-use crate::coverage::is_not_undone;
 use crate::ids::ImportId;
-use crate::schema::{audit_events, first_days, imports};
-use crate::{Conn, Moment, StoreError, Tx, load, on};
-
-/// The kinds of record that an import of children writes, and a table of staff, facts or decisions does not.
-const CARE_RECORDS: [&str; 2] = ["care_event", "source_facts"];
+use crate::schema::first_days;
+use crate::{Conn, StoreError, Tx, on};
 
 pub async fn first_day_get(
     conn: &mut Conn,
@@ -39,35 +34,13 @@ pub async fn first_day_create_in_txn(
     Ok(())
 }
 
-/// If this import gave the day, replaces it with that of the earliest other import of children, or removes it.
+/// Removes the day if this import gave it.
 pub async fn first_day_undo_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     import: ImportId,
 ) -> Result<(), StoreError> {
     let row = first_days::table.find(council.as_str()).filter(first_days::import_id.eq(import));
-    if on!(tx, execute(diesel::delete(row)))? == 0 {
-        return Ok(());
-    }
-    let others = imports::table
-        .filter(imports::council.eq(council.as_str()))
-        .filter(imports::system.is_null())
-        .filter(imports::dry_run.eq(false))
-        .filter(is_not_undone())
-        .order(imports::id.asc());
-    let others: Vec<ImportId> = load!(tx, others.select(imports::id))?;
-    for other in others {
-        let written = audit_events::table
-            .filter(audit_events::council.eq(council.as_str()))
-            .filter(audit_events::import_id.eq(other))
-            .filter(audit_events::subject_kind.eq_any(CARE_RECORDS))
-            .order(audit_events::seq.asc())
-            .limit(1);
-        let mut first: Vec<Moment> = load!(tx, written.select(audit_events::occurred_at))?;
-        if let Some(at) = first.pop() {
-            let day = london::local(at.utc()).date();
-            return first_day_create_in_txn(tx, council, other, day).await;
-        }
-    }
+    on!(tx, execute(diesel::delete(row)))?;
     Ok(())
 }

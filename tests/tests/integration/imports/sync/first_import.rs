@@ -95,33 +95,6 @@ on_both_databases!(
         }
     }
 
-    async fn the_next_import_gives_the_day_after_an_undo(database: &TestDatabase) {
-        let trial = Server::on(database, "2025-12-01", &[]).await;
-        // A return with a child who has left care, whose case no list 8 changes.
-        let episodes = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n\
-            TRIAL,03/11/2025,S,C2,N1,U6,PR1,20/11/2025,E4A\n";
-        let files = [("header", "CHILD,SEX,DOB\nTRIAL,F,11/06/2018\n"), ("episodes", episodes)]
-            .map(|(name, it)| json!({ "name": format!("2025-12-01/{name}.csv"), "content": it }));
-        let first = trial.system().import_files(files).await;
-        let staff = json!({ "name": "staff.csv", "content": "User ID,Name\nsw-1,Jo Hazel\n" });
-        Server::on(database, "2026-01-05", &[]).await.system().import_files([staff]).await;
-        Server::on(database, "2026-02-02", &[]).await.import(false).await;
-
-        // An undo is accepted only if its check sees no later import, as when both arrive together.
-        database.run("UPDATE imports SET system = 'unseen'").await;
-        let rules = compiled("anytown", RULEBOOK);
-        let idle = TestApp::without_background_work(database.clone(), rules).await;
-        let undo = format!("/imports/{}/undo", text(&first["id"]));
-        let system = idle.client("anytown", Role::IntegrationClient);
-        let accepted = system.post(&undo, json!({ "reason": "A trial." })).await.expect(202);
-        database.run("UPDATE imports SET system = NULL").await;
-        Server::on(database, "2026-03-25", &[]).await.system().follow_undo(&accepted).await;
-
-        let later = Server::on(database, "2026-04-01", &[]).await;
-        later.import(false).await;
-        assert_eq!(later.late().await, ["FEBRUARY", "MARCH"]);
-    }
-
     async fn only_the_undo_of_the_first_import_removes_the_day(database: &TestDatabase) {
         let trial = Server::on(database, "2026-01-26", &[]).await;
         trial.system().undo_import(&trial.import(false).await, "It was a trial.").await;
