@@ -38,7 +38,7 @@ const FIELDS: &[(&str, &str)] = &[
         requestedBy responsibleRole role roles sentTo submittedBy substituteFor toLead Escalation.to NewFollowUp.to
         ExceptionReportView.signAs ReportDefinition.writtenBy SignOffView.missing",
     ),
-    (SERVER, "actorRole CallerProfile.roles ChecklistEntryView.keptAs"),
+    (SERVER, "actorRole CallerProfile.roles ChecklistEntryView.keptAs FilingView.document"),
     ("sessions", "session PanelSessionView.code"),
     ("ssda903_legal_status", "CareEpisodeView.legalStatus CareEventDetails.legalStatus"),
     ("ssda903_placement", "CareEpisodeView.placement CareEventDetails.placement CareMove.fromPlacement CareMove.toPlacement"),

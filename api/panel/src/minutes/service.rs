@@ -20,7 +20,9 @@ use sha2::{Digest as _, Sha256};
 use super::draft::{drafted, up_to_date};
 use super::extract::minutes_follow_ups;
 use super::held::keep_wordings;
-use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
+use super::record::{
+    Minutes, MinutesContent, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus,
+};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, sittings_with_draft,
 };
@@ -242,14 +244,8 @@ pub(super) async fn shown(
                 || to_correct.iter().all(|task| task.booking_id != it.booking_id)
         });
     }
-    let text = match minutes.status {
-        MinutesStatus::Draft => {
-            let mut content = serde_json::to_value(&minutes.content)?;
-            content.sort_all_objects();
-            Some(hex::encode(Sha256::digest(content.to_string()).split_at(8).0))
-        }
-        _ => None,
-    };
+    let text =
+        (minutes.status == MinutesStatus::Draft).then(|| digest(&minutes.content)).transpose()?;
     let progress = Progress::load(conn, council, minutes.sitting_id).await?;
     let has_draft = progress.revisions.iter().any(|it| it.status == MinutesStatus::Draft);
     let progress =
@@ -262,6 +258,15 @@ pub(super) async fn shown(
         is_out_of_date: !to_correct.is_empty(),
         text,
     })
+}
+
+/// Of what follows from the records. The version covers the typed text, so readers who differ only in that get one digest.
+fn digest(content: &MinutesContent) -> Result<String, StoreError> {
+    let mut content = MinutesContent { opening: None, closing: None, ..content.clone() };
+    content.items.iter_mut().for_each(MinutesItem::remove_privileged);
+    let mut content = serde_json::to_value(content)?;
+    content.sort_all_objects();
+    Ok(hex::encode(Sha256::digest(content.to_string()).split_at(8).0))
 }
 
 pub(crate) async fn get(

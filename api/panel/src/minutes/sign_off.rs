@@ -29,7 +29,6 @@ use crate::people::names::Names;
 use crate::posts::approver::Approving;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
-use crate::sittings::texts::SittingTexts;
 
 /// Records the chair's approval. `read` are the digests of the text that the caller has read, if they send any.
 ///
@@ -48,8 +47,7 @@ pub(crate) async fn approve(
     let mut minutes = load(context, id, &admits).await?;
     let status = after_approval(&minutes)?;
     if !read.is_empty() {
-        let (mut own, caller) = (minutes.clone(), &context.caller);
-        SittingTexts::of(context).await?.limit_minutes(&mut own);
+        let (own, caller) = (minutes.clone(), &context.caller);
         let found =
             context.read(async |conn, _| shown(conn, caller, privileged.as_ref(), own).await);
         if found.await?.text.is_none_or(|text| !read.contains(&text)) {

@@ -296,6 +296,7 @@ fn bodies(
             "createBooking",
             json!({ "caseId": new_case, "sittingId": later, "requestType": MATCH, "requestedBy": "social_worker" }),
         ),
+        ("sendMinutesBack", json!({ "comment": "Item 1 needs the time." })),
         ("setBookingCarers", json!({ "carers": ["Kit Invented"] })),
         ("moveBooking", json!({ "sittingId": later, "reason": "The carers are away." })),
         ("submitPaperwork", json!({ "document": "care_plan" })),

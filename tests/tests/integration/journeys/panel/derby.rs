@@ -191,7 +191,6 @@ async fn decision(database: &TestDatabase, case: &str, sitting: &str, path: &str
         [
             "visit_child",
             "send_decision_letter",
-            "update_child_file",
             "change_carer_approval_long_term",
             "my_life_my_journey_note"
         ]
@@ -201,6 +200,7 @@ async fn decision(database: &TestDatabase, case: &str, sitting: &str, path: &str
             .iter()
             .all(|one| one["clauses"] == json!(["DER-ACTION-PF-APPROVED-00"]))
     );
+    assert!(follow_ups(&made, "record").iter().any(|one| one["code"] == "update_child_file"));
     let minutes = follow_ups(&made, "record")
         .into_iter()
         .find(|one| one["code"] == "minutes")

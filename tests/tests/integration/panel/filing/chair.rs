@@ -141,10 +141,13 @@ async fn only_the_chair_sends_back_and_only_the_draft_that_they_have_read() {
             .contains("sendMinutesBack")
     };
     assert!(is_offered(&office.chair()).await);
-    for (user, status) in [(office.clerk(), 403), (office.worker(), 403), (office.head(), 422)] {
+    for user in [office.clerk(), office.worker()] {
         assert!(!is_offered(&user).await);
-        send_back(&user, &minutes, COMMENT).await.expect(status);
+        send_back(&user, &minutes, COMMENT).await.expect(403);
     }
+    // Whoever can approve for the chair can also send it back.
+    let offers = office.head().get(&minutes).ok().await["minutes"]["operations"].to_string();
+    assert_eq!(offers.contains("sendMinutesBack"), offers.contains("approveSittingMinutes"));
     send_back(&office.chair(), &minutes, "  ").await.expect(422);
 
     let read = office.chair().version(&minutes).await;
@@ -224,7 +227,7 @@ async fn mail_sends_a_returned_draft_only_when_the_administrator_has_finished() 
     let sent_until = async |day: &str| {
         office.on(day);
         office.app.send_mail("derby").await;
-        smtp.received().iter().filter(|it| it.subject.starts_with("Minutes to approve")).count()
+        smtp.received().iter().filter(|it| it.body.contains("read and approve")).count()
     };
     let minutes = office.begin_minutes().await;
     assert_eq!(sent_until("03-26").await, 1);
