@@ -349,10 +349,11 @@ fn of_minutes<'a>(
     let completes = progress
         .task(Step::Write)
         .filter(|it| it.status == FollowUpState::Open && it.details.reopened_on.is_none());
+    let sent_back = minutes.details.sent_back.as_ref();
     let sent_to: Vec<&str> = minutes.details.sent_to.iter().map(|role| role.as_str()).collect();
     let (name, topic, roles) = match minutes.status {
         _ if changed_on.checked_add_days(FRESH) < Some(state.today) => return Vec::new(),
-        MinutesStatus::Draft if is_written || changed_on < state.today => {
+        MinutesStatus::Draft if is_written || (changed_on < state.today && sent_back.is_none()) => {
             ("approve", Topic::MinutesToApprove, vec![PANEL_CHAIR])
         }
         MinutesStatus::Distributed => ("minutes", Topic::MinutesReady, sent_to),
@@ -387,7 +388,9 @@ fn of_minutes<'a>(
         let successors = state.approving(day).successors;
         people.extend(successors.iter().filter_map(|it| state.person(Some(it))));
     }
-    let about = format!("{name}:{}", minutes.id);
+    // A draft that comes back to its chair is news again.
+    let round = sent_back.map(|it| format!(":{}", it.on)).unwrap_or_default();
+    let about = format!("{name}:{}{round}", minutes.id);
     people
         .into_iter()
         .map(|to| News { completes, ..News::new(to, &about, topic.clone(), Some(day)) })
