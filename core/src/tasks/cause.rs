@@ -61,7 +61,7 @@ impl<I: Ids> Task<I> {
 
     /// A policy can give its own details any name, so only a task of the server has one.
     fn subject(&self) -> Option<&str> {
-        let details = Some(&self.details).filter(|_| self.clauses.is_empty())?;
+        let details = self.clauses.is_empty().then_some(&self.details)?;
         let named = || SUBJECTS.into_iter().find_map(|name| details.other.get(name)?.as_str());
         details.subject.as_deref().or_else(named)
     }

@@ -142,8 +142,7 @@ impl Progress {
 
     /// Those of them who have an earlier one. Others need not get the correction, because they may have had it by mistake.
     pub(crate) fn missing_again(&self) -> Vec<Code> {
-        let required: Vec<Code> =
-            self.of_children(Step::Distribute).flat_map(|it| recipients(it)).collect();
+        let required: Vec<Code> = self.of_children(Step::Distribute).flat_map(recipients).collect();
         let mut roles = self.earlier_recipients();
         roles.retain(|role| {
             required.contains(role)

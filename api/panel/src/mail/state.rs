@@ -153,7 +153,7 @@ async fn notices(
     let (all, mut to_send, mut chased) = (CaseScope::all(), Vec::<Task>::new(), Vec::new());
     for (kind, filter) in [(FollowUpKind::Notice, open), (FollowUpKind::Action, invitations)] {
         let found = follow_up_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?;
-        to_send.extend(found.into_iter());
+        to_send.extend(found);
     }
     for id in distinct(to_send.iter().filter_map(|notice| notice.details.follow_up_id)) {
         chased.extend(follow_up_get(conn, council, id).await?);

@@ -93,7 +93,7 @@ impl PanelFile {
             }
             Part::Tasks => {
                 let all = follow_up_list_of_cases(conn, council, cases).await?.into_iter();
-                self.tasks = all.filter_map(|it| Some((it.case_id?, it.into()))).into_group_map();
+                self.tasks = all.filter_map(|it| Some((it.case_id?, it))).into_group_map();
             }
             Part::Decisions => self.decided_on = decision_days(conn, council, cases).await?,
             Part::Recommendations => {

@@ -170,8 +170,8 @@ const LISTS: &[List] = &[
             derived_fact disclosure_not_allowed draft_too_large draft_too_slow duplicate_member edition_changes
             empty_file excluded forbidden given_twice has_left has_password host_not_allowed import_running
             in_the_future in_the_past in_use internal invalid invalid_draft invalid_template invalid_value
-            key_reused later_change later_import later_merge later_record length malformed_body method_not_allowed
-            missing missing_member missing_parameter no_change no_sitting_in_period no_such_finding not_acceptable
+            key_reused kind_differs later_change later_import later_merge later_record length malformed_body method_not_allowed
+            missing missing_member missing_parameter no_change no_sitting_in_period no_such_finding not_a_name not_acceptable
             not_allowed not_base64 not_both not_corrected not_found not_https not_in_office not_merged not_movable
             not_of_a_caseload not_of_this_kind not_panel_business not_postponed not_quorate not_unique
             not_whole_quarters not_with_draft not_withdrawn not_yourself on_hold one_of_two other_council
@@ -193,7 +193,7 @@ const LISTS: &[List] = &[
             archive_not_readable archive_too_large assessments_implausible before_care came_into_care care_breaks_off care_leaver
             care_start_moved case_ambiguous case_closed case_merged case_restricted case_similar case_unknown
             cases_cleared cases_restricted cases_waiting
-            cell_error cell_merged child_ambiguous child_disposed child_missing child_not_a_reference
+            carer_is_child cell_error cell_merged child_ambiguous child_disposed child_missing child_not_a_reference
             child_not_in_care child_not_in_extract child_not_in_return child_not_linked child_not_usable
             child_other_birth child_repeated child_shortened code_not_that_year code_unknown column_empty
             column_missing column_required column_twice column_unknown complete_not_used contradiction copy_older

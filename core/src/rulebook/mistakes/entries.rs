@@ -45,6 +45,10 @@ pub(super) fn check(found: &mut Checker<'_>) {
         found.at(format!("duty {}", duty.code));
         found.parties([&duty.responsible]);
     }
+    for filing in &rulebook.filing {
+        found.at(format!("filing {}", filing.code()));
+        found.parties(&filing.responsible);
+    }
 }
 
 /// No two entries may have the same code.

@@ -16,13 +16,13 @@ forms:
     title: Tracking
     clauses: [ANY-01]
     requests: [permanence_plan_tracking]
-    schema: { type: object, properties: { nextStep: { type: string } } }
+    schema: { type: object, additionalProperties: false, properties: { nextStep: { type: string } } }
 trackers:
   - code: sheet
     title: Tracking sheet
     clauses: [ANY-01]
     follows_decisions: true
-    schema: { type: object, properties: { doneOn: { type: string, format: date } } }
+    schema: { type: object, additionalProperties: false, properties: { doneOn: { type: string, format: date } } }
 ";
 
 fn rulebook() -> String {

@@ -22,7 +22,7 @@ const MEMBERS: [(&str, Option<&str>); 10] = [
 ];
 
 /// Members that cite clauses, repeat what a caller sent, or describe what they can send.
-const SKIPPED: [&str; 5] = ["because", "content", "evidence", "facts", "schema"];
+const SKIPPED: [&str; 6] = ["because", "content", "evidence", "facts", "filing", "schema"];
 
 /// The codes that have a label, by list.
 pub(super) struct Labels(BTreeMap<String, BTreeSet<String>>);
