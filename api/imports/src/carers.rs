@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use itertools::Itertools as _;
 use permanence_cases::record::Case;
 use permanence_cases::users::name_key;
+use permanence_panel::bookings::carers::is_like_an_id;
 use permanence_panel::people::record::Person;
 use permanence_service::case_people::{self, SEPARATOR};
 
@@ -31,8 +32,7 @@ impl Carers {
         let (mut all, mut has_unknown) = (Vec::new(), false);
         for sent in text.split(SEPARATOR) {
             let found = self.find(system, sent);
-            let is_id = !sent.contains(' ') && sent.contains(|it: char| it.is_ascii_digit());
-            has_unknown |= is_id && found.is_none();
+            has_unknown |= is_like_an_id(sent) && found.is_none();
             all.push(found.map_or(sent, |it| it.reference.as_deref().unwrap_or(&it.name)));
         }
         (all.join(SEPARATOR), has_unknown)

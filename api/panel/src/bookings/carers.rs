@@ -1,17 +1,20 @@
 //! The carers whom a booking or a decision names. They are stored with it, because the child's present carers may be others.
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::facts::child::Child;
 use permanence_cases::record::Case;
+use permanence_cases::users::PERSON_UNKNOWN;
 use permanence_core::care::About;
 use permanence_core::contract::fact;
 use permanence_core::panel::Carer;
 use permanence_core::rulebook::Policy;
 use permanence_core::scope::{Scope, Scoped};
-use permanence_core::{Code, Effect, Finding};
+use permanence_core::{Code, CouncilCode, Effect, Finding};
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
 use permanence_store::ids::BookingId;
+use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::{Value, json};
 
 use super::additions::unchanged_in_txn;
@@ -20,8 +23,8 @@ use super::record::{Booking, BookingStatus, is_about_carers, is_match};
 use super::service::{Judged, judged, load};
 use crate::follow_ups::household::is_name;
 use crate::people::names::Names;
-use crate::people::record::PersonKind;
-use crate::people::store::person_list_known;
+use crate::people::record::{Person, PersonFilter, PersonKind};
+use crate::people::store::{person_list, person_list_known};
 
 /// The most carers that a request can name.
 const MOST_CARERS: u32 = 6;
@@ -89,8 +92,7 @@ impl<'a> Request<'a> {
             return Err(ServiceError::invalid("/carers", "not_allowed", message));
         }
         let sent: Vec<String> = sent.iter().map(|it| it.trim().to_owned()).collect();
-        let people =
-            context.read(async |conn, council| person_list_known(conn, council, &[], &sent).await);
+        let people = context.read(async |conn, council| recorded(conn, council, &sent).await);
         let (people, mut all) = (people.await?, Vec::<Carer>::new());
         for (index, text) in sent.into_iter().enumerate() {
             if !is_name(&text) || text.chars().count() > 200 || text.contains(char::is_control) {
@@ -101,11 +103,13 @@ impl<'a> Request<'a> {
                     message,
                 ));
             }
-            let person = people
-                .iter()
-                .find(|it| it.kind == PersonKind::Carer && it.reference.as_ref() == Some(&text));
-            let mut carer = match person {
-                Some(person) => Carer { name: person.name.clone(), person_ref: Some(text) },
+            let mut carer = match with_id(&people, &text) {
+                Some(it) => Carer { name: it.name.clone(), person_ref: it.reference.clone() },
+                None if is_like_an_id(&text) && known.iter().all(|it| it.name != text) => {
+                    let message = "No recorded carer has this id, or several do. Give the carer's name, or record them first.";
+                    let pointer = format!("/carers/{index}");
+                    return Err(ServiceError::invalid(pointer, PERSON_UNKNOWN, message));
+                }
                 None => Carer { name: text, person_ref: None },
             };
             if let Some(same) = known.iter().find(|it| it.is_same_as(&carer)) {
@@ -132,6 +136,33 @@ impl<'a> Request<'a> {
             None => Ok(Vec::new()),
         }
     }
+}
+
+/// Whether a text that names no recorded carer was meant as an id.
+#[must_use]
+pub fn is_like_an_id(text: &str) -> bool {
+    !text.contains(' ') && text.contains(|it: char| it.is_ascii_digit())
+}
+
+/// The carers who may have one of these ids.
+async fn recorded(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sent: &[String],
+) -> Result<Vec<Person>, StoreError> {
+    let mut found = person_list_known(conn, council, &[], sent).await?;
+    found.retain(|it| it.kind == PersonKind::Carer);
+    if sent.iter().all(|it| !is_like_an_id(it) || with_id(&found, it).is_some()) {
+        return Ok(found);
+    }
+    let carers = PersonFilter { kind: vec![PersonKind::Carer], ..PersonFilter::default() };
+    person_list(conn, council, &carers, None, ALL_ROWS).await
+}
+
+/// The carer with this reference, or else the only one with this id in another system.
+fn with_id<'a>(carers: &'a [Person], id: &str) -> Option<&'a Person> {
+    let external = carers.iter().filter(|it| it.external_refs.iter().any(|key| key.id == id));
+    carers.iter().find(|it| it.reference.as_deref() == Some(id)).or(external.exactly_one().ok())
 }
 
 /// The carers with whom the case says that the child lives on a day.

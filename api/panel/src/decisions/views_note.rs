@@ -226,7 +226,8 @@ impl CaseNoteView {
                 (false, Some(_)) => "Withdrawn and replaced",
                 (false, None) => "Withdrawn",
             };
-            lines.push(format!("{what} on {}: {}", date_text(on), why.reason));
+            // The note goes on a file, and the reason often names the child for whom the decision was meant.
+            lines.push(format!("{what} on {}.", date_text(on)));
         }
         lines
     }

@@ -30,7 +30,10 @@ pub(crate) fn minutes(
     let policy = context.policy(sitting.held_on)?;
     let kind = if restricted { "Restricted minutes" } else { "Minutes" };
     let mut document = opened(context, policy, sitting, kind);
-    document.paragraph(standing(shown));
+    document.paragraph(standing(shown, is_extract));
+    if is_extract && shown.minutes.status == MinutesStatus::Superseded {
+        document.paragraph("The minutes of this sitting have a later revision.");
+    }
     if !is_complete && !is_extract {
         document.paragraph(INCOMPLETE);
     }
@@ -113,12 +116,14 @@ pub(crate) fn minutes(
     Ok(document)
 }
 
-/// Whether the text is final.
-fn standing(shown: &Shown) -> Text {
+/// Whether the text is final. A later revision need not change the part of one child, so an extract keeps its approval.
+fn standing(shown: &Shown, is_extract: bool) -> Text {
     let minutes = &shown.minutes;
     let is_for_chair = minutes.details.on_behalf.as_ref().is_some_and(|note| !note.permitted);
     let text = match (minutes.status, minutes.approved_on, &minutes.approved_by) {
-        (MinutesStatus::Superseded, ..) => "Replaced by a corrected revision".to_owned(),
+        (MinutesStatus::Superseded, ..) if !is_extract => {
+            "Replaced by a corrected revision".to_owned()
+        }
         (_, Some(on), Some(_)) if is_for_chair => {
             format!("Approved on behalf of the chair on {}", day_text(on))
         }

@@ -7,7 +7,7 @@ use permanence_store::Conn;
 use permanence_store::ids::PersonId;
 
 use super::cover::CoverChanges;
-use super::record::Person;
+use super::record::{Person, PersonKind};
 use super::service::{NewPerson, PersonChanges, create, update};
 use super::store::person_find_by_reference;
 
@@ -38,9 +38,16 @@ pub(crate) async fn put(
     };
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
-        create(context, NewPerson { external_refs, ..new.clone() }, once).await
+        let reference = new.reference.clone().or_else(|| reference_of_carer(&new, key));
+        create(context, NewPerson { external_refs, reference, ..new.clone() }, once).await
     };
     update_or_create(admits, existing, update, create).await
+}
+
+/// Cases and decisions link to a carer by their reference, so a carer who comes without one gets one from their id.
+fn reference_of_carer(new: &NewPerson, key: &ExternalRef) -> Option<String> {
+    let reference = format!("{}:{}", key.system, key.id);
+    (new.kind == PersonKind::Carer && reference.chars().count() <= 200).then_some(reference)
 }
 
 /// The person with this id, or else the one with this reference if they may get the id.

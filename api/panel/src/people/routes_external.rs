@@ -32,6 +32,8 @@ async fn get_external_person(
 /// Updates the person who has this id in `externalRefs`. Otherwise the person with this `reference` gets the id, and if there
 /// is none, they are created. Fields that are absent or null keep their value, and so does `kind` of a known person. The ids of
 /// systems that `externalRefs` does not name stay. `leftOn` records that a person has left; to reverse this, name it in `clear`.
+///
+/// A new carer without a `reference` gets one from the system and the id, such as `lcs:C77`.
 #[op(put "/v1/councils/{council}/external/{system}/people/{externalId}", tag = "People", also(409))]
 async fn put_external_person(
     who: Authz<scope::ImportsWrite>,

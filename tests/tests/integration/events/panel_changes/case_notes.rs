@@ -76,7 +76,8 @@ on_both_databases!(
         };
         let second = correct(&first, "The reasons were incomplete.", &decision).await;
         let old = note(&council, &first).await;
-        assert_says(&old, "corrected", "Corrected on 31 March 2026: The reasons were incomplete.");
+        assert_says(&old, "corrected", "Corrected on 31 March 2026.");
+        assert!(!old["text"].to_string().contains("incomplete"), "{old}");
         assert!(!old["actions"].to_string().contains("At home."), "{old}");
         let words = "It corrects an earlier version, and the outcome is the same.";
         assert_says(&note(&council, &second).await, "decided", words);
@@ -84,7 +85,7 @@ on_both_databases!(
         let mut refusal = decision.clone();
         refusal["outcome"] = json!("rejected");
         let third = correct(&second, "The wrong outcome.", &refusal).await;
-        let words = "Withdrawn and replaced on 31 March 2026: The wrong outcome.";
+        let words = "Withdrawn and replaced on 31 March 2026.";
         assert_says(&note(&council, &second).await, "corrected", words);
         let words = "It replaces a decision that was withdrawn.";
         assert_says(&note(&council, &third).await, "decided", words);

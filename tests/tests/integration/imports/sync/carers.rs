@@ -29,7 +29,7 @@ on_both_servers!(
         add_carer(app, "C78", None, "Sam Heath").await;
         let sent = with_carers("C77; C78; Jo Marsh");
         assert_eq!(issues(&sync(app, &sent).await), [""; 0]);
-        let expected = json!([["carer-77", null], [null, "Sam Heath"], [null, "Jo Marsh"]]);
+        let expected = json!([["carer-77", null], ["lcs:C78", null], [null, "Jo Marsh"]]);
         assert_eq!(carers(app).await, expected);
         let again = sync(app, &sent).await;
         assert_eq!(again["status"], "unchanged");

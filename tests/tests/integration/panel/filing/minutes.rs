@@ -90,6 +90,10 @@ async fn an_open_task_for_an_earlier_text_gives_way_and_another_childs_stays() {
     let kept = office.to_file(&ash, "minutes").await;
     assert_eq!(kept["filing"]["documentId"], other["filing"]["documentId"]);
     omits(&text(&kept["title"]), "corrected");
+    // A job that listed the tasks before the correction still fetches the earlier revision.
+    let fetched = page(&office.system(), &path_of(&other)).await;
+    says(&fetched, "Approved by");
+    says(&fetched, "have a later revision");
 }
 
 #[tokio::test]

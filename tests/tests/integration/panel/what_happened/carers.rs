@@ -34,7 +34,10 @@ async fn any_other_booking_has_only_the_carers_that_it_names() {
     let office = Office::open("bradford").await;
     let carer = json!({ "reference": "C77", "name": NEXT[0], "kind": "carer" });
     office.clerk().post("/people", carer).created().await;
+    let carer = json!({ "name": NEXT[1], "kind": "carer", "externalRefs": [{ "system": "lcs", "id": "C78" }] });
+    office.clerk().post("/people", carer).created().await;
     let bookings = [
+        (MATCH, json!({ "carers": ["C77", "C78"] }), json!(NEXT), false),
         (MATCH, json!({ "about": "next_carers" }), json!([]), true),
         (MATCH, json!({ "carers": [] }), json!([]), true),
         (MATCH, json!({ "about": "next_carers", "carers": NEXT }), json!(NEXT), false),
@@ -56,6 +59,8 @@ async fn any_other_booking_has_only_the_carers_that_it_names() {
         let refused = office.booking(&case, request, json!({ "carers": carers })).await;
         assert_eq!(refused.expect(422).faults()[0].0, "/carers");
     }
+    let unknown = office.booking(&case, MATCH, json!({ "carers": ["C90"] })).await;
+    assert_eq!(unknown.expect(422).faults()[0].0, "/carers/0");
 }
 
 #[tokio::test]
