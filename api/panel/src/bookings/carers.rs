@@ -8,7 +8,7 @@ use permanence_cases::users::PERSON_UNKNOWN;
 use permanence_core::care::About;
 use permanence_core::contract::fact;
 use permanence_core::panel::Carer;
-use permanence_core::rulebook::Policy;
+use permanence_core::rulebook::{FiledOn, Policy};
 use permanence_core::scope::{Scope, Scoped};
 use permanence_core::{Code, CouncilCode, Effect, Finding};
 use permanence_service::case_people::{self, CasePerson};
@@ -271,13 +271,18 @@ pub(super) async fn set(
     judged(context, Item { booking: write.await?, ..item }, None).await
 }
 
-/// The question on a match that does not say with whom.
+/// The question on a match that does not say with whom, or on another request about carers if the policy files it for them.
 pub(super) fn question(policy: &Policy, booking: &Booking) -> Option<Finding> {
-    let is_open = booking.details.carers.is_empty()
-        && booking.is_active()
-        && takes_carers(booking).is_ok()
-        && is_match(policy, &booking.request_type);
-    let message = "With whom is the match? Name the carers on the booking or in the decision, so that the minutes and the letter have them.";
+    let files_for_carers = policy.rulebook.filing.iter().any(|it| it.on == FiledOn::Carers);
+    let message = if is_match(policy, &booking.request_type) {
+        "With whom is the match? Name the carers on the booking or in the decision, so that the minutes and the letter have them."
+    } else if files_for_carers && is_about_carers(policy, &booking.request_type) {
+        "Which carers is this about? Name them on the booking or in the decision, so that the panel's record reaches their file."
+    } else {
+        return None;
+    };
+    let is_open =
+        booking.details.carers.is_empty() && booking.is_active() && takes_carers(booking).is_ok();
     let code = Code::new("carers_not_named").ok().filter(|_| is_open)?;
     Some(Finding::new(code, Effect::Flag, message))
 }

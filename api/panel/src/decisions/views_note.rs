@@ -10,6 +10,7 @@ use permanence_service::codes::label;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{CouncilContext, ServiceError};
 
+use super::store::decision_get;
 use super::history::is_history;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
@@ -123,7 +124,8 @@ impl CaseNoteView {
             .filter(|_| !is_history(&decided.decision))
             .map_or_else(|| context.policy(context.services.today()), Ok)?;
         let (booking, panel) = heard_at(context, &decided.decision).await?;
-        Ok(Self::new(context, policy, decided, booking.as_ref(), panel))
+        let successor = successor(context, &decided.decision).await?;
+        Ok(Self::new(context, policy, decided, booking.as_ref(), panel, successor.as_ref()))
     }
 
     /// `panel` is that of the decision's sitting.
@@ -133,6 +135,7 @@ impl CaseNoteView {
         decided: &Decided,
         booking: Option<&Booking>,
         panel: Option<Code>,
+        successor: Option<&Decision>,
     ) -> Self {
         let (decision, details) = (&decided.decision, &decided.decision.details);
         let named = |code: &Code| label(policy, code.as_str());
@@ -170,7 +173,10 @@ impl CaseNoteView {
             actions: made.actions.iter().map(action).collect(),
         };
         note.title = note.title(decision);
-        let parts = [note.head(decided, wording.made), note.body(policy, &made)];
+        let mut head = note.head(decided, wording.made);
+        // A policy may not file the new outcome, and the file must still say what it is.
+        head.extend(successor.map(|it| format!("The corrected outcome is: {}.", named(&it.outcome))));
+        let parts = [head, note.body(policy, &made)];
         note.text = parts.map(|lines| lines.join("\n")).join("\n\n");
         note
     }
@@ -261,6 +267,17 @@ impl CaseNoteAction {
         let description = self.description.as_ref().map(|text| format!(": {text}"));
         format!("{}{notes}{}", self.label, description.unwrap_or_default())
     }
+}
+
+/// The decision that replaced this one with another outcome.
+async fn successor(
+    context: &CouncilContext,
+    decision: &Decision,
+) -> Result<Option<Decision>, ServiceError> {
+    let withdrawal = decision.details.withdrawal.as_ref().filter(|it| !it.keeps_outcome);
+    let Some(id) = withdrawal.and_then(|it| it.corrected_by) else { return Ok(None) };
+    let found = context.read(async |conn, council| decision_get(conn, council, id).await).await?;
+    Ok(found.filter(|it| it.outcome != decision.outcome))
 }
 
 fn effect(decided: &Decided) -> DecisionEffect {

@@ -82,5 +82,7 @@ async fn a_filed_approval_is_taken_back_although_the_new_outcome_is_not_filed() 
 
     assert_eq!(listed(&office.unfiled().await), ["Wren update_child_file"]);
     let path = path_of(&office.to_file(&wren, "decision").await);
-    says(&page(&office.system(), &path).await, "Withdrawn and replaced on 27 March 2026");
+    let note = page(&office.system(), &path).await;
+    says(&note, "Withdrawn and replaced on 27 March 2026");
+    says(&note, "The corrected outcome is: Rejected.");
 }

@@ -64,6 +64,18 @@ async fn any_other_booking_has_only_the_carers_that_it_names() {
 }
 
 #[tokio::test]
+async fn a_request_that_is_filed_for_its_carers_asks_who_they_are() {
+    let office = Office::open("somerset").await;
+    for (name, more, is_flagged) in
+        [("Wren", json!({}), true), ("Ash", json!({ "about": "present_carers" }), false)]
+    {
+        let case = office.child(name).await;
+        let view = office.booking(&case, "connected_person_temporary_approval", more).created().await;
+        assert_eq!(lacks_carers(&view), is_flagged, "{name}");
+    }
+}
+
+#[tokio::test]
 async fn the_forms_show_the_carers_for_confirmation() {
     let office = Office::open("bradford").await;
     let case = office.child("Wren").await;
