@@ -21,10 +21,7 @@ pub struct CaseFilter {
     pub service: Vec<String>,
     /// Exactly this reference.
     pub reference: Option<String>,
-    /// Prefix of the family name, in any letter case.
-    pub family_name: Option<String>,
-    /// Prefix of the given names, in any letter case.
-    pub given_name: Option<String>,
+    pub ids: Option<Vec<CaseId>>,
     pub date_of_birth: Option<NaiveDate>,
     /// Changed at or after this time, also by a change of one of their records.
     pub updated_from: Option<DateTime<Utc>>,
@@ -80,7 +77,7 @@ pub fn merged_into(case: &Case) -> Option<CaseId> {
     CaseId::deserialize(case.details.get(MERGED_INTO)?).ok()
 }
 
-/// A name in the form used for searching and sorting.
+/// A name in the form used for sorting.
 pub fn folded(name: Option<&str>) -> String {
     name.map(|name| name.trim().to_lowercase()).unwrap_or_default()
 }

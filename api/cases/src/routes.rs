@@ -249,7 +249,8 @@ async fn list_cases(
         );
     }
     let (cases, next) =
-        service::list(who.services(), &caller, (question, Vec::new()), Details::Shown).await?;
+        service::list(who.services(), &caller, (question, Vec::new()), None, Details::Shown)
+            .await?;
     listing.complete(who.sees_all()).page(
         cases.iter().map(|it| CaseView::new(it, None, &caller.access.seal).checked(it, &offers)),
         next,

@@ -7,6 +7,7 @@ use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{Json, Listing, Page, Query, Reply, Routes};
 use sha2::{Digest as _, Sha256};
 
+use crate::name_search::NameSearch;
 use crate::record::CaseStatus;
 use crate::references::aliases;
 use crate::service;
@@ -23,14 +24,19 @@ pub fn configure(routes: &mut Routes) {
 #[dto(query, paged)]
 pub struct SearchPage {}
 
-/// Search criteria; a case must match all of them. Names match by prefix, in any letter case.
+/// Search criteria; a case must match all of them. Each word that you send must begin a word of the name. Letter case, accents,
+/// hyphens and apostrophes make no difference.
 #[dto(input)]
 pub struct CaseSearch {
-    /// Prefix of the family name.
+    /// Words of the given names, the family name or both, in any order.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub name: Option<String>,
+    /// Words of the family name.
     #[rule(len(1, 200))]
     #[schema(example = "Finch")]
     pub family_name: Option<String>,
-    /// Prefix of the given names.
+    /// Words of the given names.
     #[rule(len(1, 200))]
     #[schema(example = "Wren")]
     pub given_name: Option<String>,
@@ -72,8 +78,6 @@ async fn search_cases(
         filter: CaseFilter {
             status: body.status.into_iter().collect(),
             reference: body.reference.clone(),
-            family_name: body.family_name.clone(),
-            given_name: body.given_name.clone(),
             date_of_birth: body.date_of_birth,
             ..CaseFilter::default()
         },
@@ -83,8 +87,13 @@ async fn search_cases(
     };
     let caller = who.caller();
     let aliases = aliases(who.services(), &caller, body.reference.clone()).await?;
+    let names = NameSearch::new(
+        body.name.as_deref(),
+        body.given_name.as_deref(),
+        body.family_name.as_deref(),
+    );
     let (cases, next) =
-        service::list(who.services(), &caller, (question, aliases), Details::Shown).await?;
+        service::list(who.services(), &caller, (question, aliases), names, Details::Shown).await?;
     let offers = CaseOffers::of_list(who.services(), &caller);
     listing.complete(who.sees_all()).page(
         cases.iter().map(|it| CaseView::new(it, None, &caller.access.seal).checked(it, &offers)),
@@ -97,7 +106,8 @@ fn fingerprint(search: &CaseSearch) -> String {
     let mut hash = Sha256::new();
     let born = search.date_of_birth.map(|day| day.to_string());
     let status = search.status.map(|status| status.as_str().to_owned());
-    for part in [&search.family_name, &search.given_name, &born, &search.reference, &status] {
+    let names = [&search.name, &search.family_name, &search.given_name];
+    for part in names.into_iter().chain([&born, &search.reference, &status]) {
         hash.update(part.as_deref().unwrap_or("\u{0}"));
         hash.update([0xFF]);
     }

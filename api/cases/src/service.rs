@@ -22,6 +22,7 @@ use crate::facts::of_case::note_transfer;
 use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
+use crate::name_search::NameSearch;
 use crate::protections::returned::named_in_txn;
 use crate::protections::service::logged;
 use crate::record::{Case, CaseKind, CaseStatus, with_others};
@@ -30,6 +31,7 @@ use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
     case_list_by_ids, case_list_with,
 };
+use crate::store_names::case_ids_by_name;
 use crate::store_users::team_of;
 
 pub use crate::store::case_of;
@@ -79,6 +81,9 @@ pub struct CaseQuestion {
     pub after: Option<CaseCursor>,
     pub limit: u16,
 }
+
+/// How many of the cases that have a name are tried against the other filters in one statement.
+const NAMED_AT_ONCE: usize = 1_000;
 
 /// The people that a request names; `None` if it has no list.
 pub(crate) type People = Option<Vec<CasePerson>>;
@@ -219,6 +224,7 @@ pub(crate) async fn list(
     services: &Services,
     caller: &Caller,
     (question, aliases): (CaseQuestion, Vec<CaseId>),
+    names: Option<NameSearch>,
     details: Details,
 ) -> Result<(Vec<Case>, Option<CaseCursor>), ServiceError> {
     let CaseQuestion { mut filter, sort, descending, after, limit } = question;
@@ -229,8 +235,20 @@ pub(crate) async fn list(
             *reference = case.reference;
         }
         let page = CasePage { sort, descending, after: after.as_ref(), limit: one_more(limit) };
-        case_list_with(conn, &caller.council, &caller.scope, (&filter, &aliases), page, details)
-            .await
+        let (council, scope) = (&caller.council, &caller.scope);
+        let Some(names) = &names else {
+            return case_list_with(conn, council, scope, (&filter, &aliases), page, details).await;
+        };
+        let mut found = Vec::new();
+        for ids in case_ids_by_name(conn, council, scope, names).await?.chunks(NAMED_AT_ONCE) {
+            filter.ids = Some(ids.to_vec());
+            let more = case_list_with(conn, council, scope, (&filter, &aliases), page, details);
+            found.extend(more.await?);
+            if found.len() > usize::from(limit) {
+                break;
+            }
+        }
+        Ok(found)
     });
     Ok(whole_page(cases.await?, limit, |last| CaseCursor::at(last, sort)))
 }

@@ -1,7 +1,7 @@
 //! Stores cases: one for each child that a council brings to its panels.
 //!
-//! Table `cases`; the council's reference is unique within the council. Names are stored twice: as written, and folded
-//! for searching and sorting.
+//! Table `cases`; the council's reference is unique within the council. The family name is stored twice: as written, and
+//! folded for sorting.
 
 use diesel::prelude::*;
 use diesel::sql_types::Text;
@@ -29,7 +29,6 @@ row! {
             kind,
         }
         write |case| {
-            given_name_key: folded(case.given_name.as_deref()),
             family_name_key: folded(case.family_name.as_deref()),
             details: Document(case.details.clone()),
             people_key: case_people::search_key(case),
@@ -68,7 +67,6 @@ macro_rules! shown_columns {
             updated_at,
             restricted,
             kind,
-            given_name_key,
             family_name_key,
             WithoutMember::new(details, "imported".into_sql::<Text>()),
             people_key,
@@ -220,12 +218,7 @@ pub(crate) async fn case_list_with(
             .filter_if(!workers.is_empty(), dsl::social_worker.eq_any(workers))
             .filter_if(!filter.team.is_empty(), dsl::team.eq_any(&filter.team))
             .filter_if(!filter.service.is_empty(), dsl::service.eq_any(&filter.service))
-            .filter_some(filter.family_name.as_deref().map(prefix), |(from, below)| {
-                dsl::family_name_key.ge(from).and(dsl::family_name_key.lt(below))
-            })
-            .filter_some(filter.given_name.as_deref().map(prefix), |(from, below)| {
-                dsl::given_name_key.ge(from).and(dsl::given_name_key.lt(below))
-            })
+            .filter_some(filter.ids.as_ref(), |ids| dsl::id.eq_any(ids))
             .filter_some(filter.date_of_birth, |day| dsl::date_of_birth.eq(day));
         query = match filter.kind {
             Some(CaseKind::Carer) => query.filter(dsl::kind.eq(carer)),
@@ -290,11 +283,4 @@ pub async fn case_list_by_ids(
     let of_council = cases::table.filter(cases::council.eq(council.as_str()));
     let named = of_council.filter(among!(cases::id, ids));
     load!(conn, named.select(CaseRow::as_select())).map(CaseRow::records)
-}
-
-/// The range of folded names that begin with `name`; both databases use the index for it.
-fn prefix(name: &str) -> (String, String) {
-    let from = folded(Some(name));
-    let below = format!("{from}\u{10FFFF}");
-    (from, below)
 }

@@ -215,5 +215,7 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
         daily_summary: false,
         covered_by: None,
         covered_until: None,
+        covered_from: None,
+        earlier_covers: None,
     }
 }

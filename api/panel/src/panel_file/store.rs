@@ -69,7 +69,7 @@ impl PanelFile {
         for part in parts {
             Box::pin(self.add(conn, council, part)).await?;
         }
-        self.covers = self.people.iter().filter_map(Person::cover).collect();
+        self.covers = self.people.iter().flat_map(Person::covers).collect();
         Ok(self)
     }
 

@@ -1,146 +1,212 @@
-//! Cover for leave: a colleague has a person's unrestricted cases, posts and tasks until a day.
+//! Arranging cover for leave: a colleague has a person's unrestricted cases, posts and tasks for some days.
 
 use chrono::{Months, NaiveDate};
-use itertools::Itertools as _;
+use permanence_api_macros::dto;
 use permanence_cases::users::{PERSON_UNKNOWN, user_id};
-use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
-use permanence_core::{Code, Effect, Finding};
-use permanence_service::access::chairs::ChairPosts;
-use permanence_service::access::store_cover::opens_a_case;
-use permanence_service::case_people::{COLUMNS, is_same_post};
-use permanence_service::codes::label;
+use permanence_service::access::cover::CoverPeriod;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::rights::Role;
-use permanence_service::{CouncilContext, ServiceError, Unit};
-use permanence_store::StoreError;
+use permanence_service::rights::{Right, Role, reach};
+use permanence_service::{ServiceError, Unit};
 
 use super::record::Person;
+use super::store::person_find_by_reference;
 use super::store_users::roles_used;
-use crate::members::store::panel_member_list_of_person;
 
-const WITHOUT_EFFECT: &str = "cover_without_effect";
-
-const FOR_CHAIR: &str = "Cover does not pass on the work of a chair. Appoint the colleague as a deputy chair for the time of the leave, or list them as chair in a sitting's attendance.";
-const FOR_MEMBER: &str = "Cover does not pass on a seat on a panel. Appoint the colleague as a substitute, or add them to a sitting's attendance.";
-const FOR_MANAGER: &str = "Cover opens only the cases that name this person. If they manage a team, give their record the role `team_manager` and that `team`.";
 const LONGEST: Months = Months::new(12);
+
+/// A period in which a colleague covers for a person's leave.
+#[dto(both)]
+#[derive(PartialEq, Eq)]
+pub struct LeaveCover {
+    /// The user id of the colleague. A request can also give their email address or name.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-105")]
+    pub covered_by: String,
+    /// First day. Without it, the cover begins when it is arranged.
+    #[schema(example = "2026-08-03")]
+    pub covered_from: Option<NaiveDate>,
+    /// Last day.
+    #[schema(example = "2026-08-14")]
+    pub covered_until: NaiveDate,
+}
+
+impl LeaveCover {
+    /// The covers of a person that run today or later.
+    pub(super) fn all(person: &Person, today: NaiveDate) -> Vec<Self> {
+        let periods = person.cover_periods().into_iter().filter(|it| today <= it.until);
+        let shown = |it: CoverPeriod| Self {
+            covered_by: it.by,
+            covered_from: it.from,
+            covered_until: it.until,
+        };
+        periods.map(shown).collect()
+    }
+}
 
 /// `None` keeps a field, and `Some(None)` clears it.
 #[derive(Debug, Clone, Default)]
 pub(super) struct CoverChanges {
+    /// The colleague who covers now.
     pub(super) by: Option<Option<String>>,
+    /// The last day of that cover.
     pub(super) until: Option<Option<NaiveDate>>,
+    /// All covers that have not ended.
+    pub(super) all: Option<Vec<LeaveCover>>,
 }
 
 impl CoverChanges {
-    /// Whether it differs from the record. A client may send back what it has read.
-    pub(super) fn changes(&self, person: &Person) -> bool {
-        self.by.as_ref().is_some_and(|it| *it != person.covered_by)
-            || self.until.is_some_and(|it| it != person.covered_until)
+    pub(super) fn is_sent(&self) -> bool {
+        self.by.is_some() || self.until.is_some() || self.all.is_some()
     }
 
-    /// Clearing either field ends the cover.
+    /// Whether it differs from the record. A client may send back what it has read.
+    pub(super) fn changes(&self, person: &Person, today: NaiveDate) -> bool {
+        self.changes_present(person, today) || self.changed_list(person, today).is_some()
+    }
+
+    fn changes_present(&self, person: &Person, today: NaiveDate) -> bool {
+        let (by, until) = person.begun_cover(today).map(|it| (it.by, it.until)).unzip();
+        self.by.as_ref().is_some_and(|it| *it != by) || self.until.is_some_and(|it| it != until)
+    }
+
+    fn changed_list(&self, person: &Person, today: NaiveDate) -> Option<&[LeaveCover]> {
+        self.all.as_deref().filter(|all| *all != LeaveCover::all(person, today))
+    }
+
     pub(super) async fn apply_in_txn(
         self,
         unit: &mut Unit<'_>,
         person: &mut Person,
     ) -> Result<(), ServiceError> {
-        if !self.changes(person) {
-            return Ok(());
-        }
-        let (before, today) =
-            ((person.covered_by.take(), person.covered_until.take()), local_day(unit.now));
+        let today = local_day(unit.now);
+        let periods = match (self.changes_present(person, today), self.changed_list(person, today))
+        {
+            (false, None) => return Ok(()),
+            (true, None) => self.with_present(unit, person).await?,
+            (false, Some(sent)) => whole_list(unit, person, sent).await?,
+            (true, Some(_)) => {
+                let message = "Change either `covers`, or `coveredBy` and `coveredUntil`.";
+                return Err(ServiceError::invalid("/covers", "not_both", message));
+            }
+        };
+        person.set_cover_periods(periods);
+        Ok(())
+    }
+
+    /// The later covers, with the one that runs now. Clearing either field ends that one.
+    async fn with_present(
+        &self,
+        unit: &mut Unit<'_>,
+        person: &Person,
+    ) -> Result<Vec<CoverPeriod>, ServiceError> {
+        let today = local_day(unit.now);
+        let mut all = person.cover_periods();
+        all.retain(|it| it.from > Some(today));
         if self.by == Some(None) || (self.by.is_none() && self.until == Some(None)) {
-            return Ok(());
+            return Ok(all);
         }
-        let refused = |pointer, code, message| Err(ServiceError::invalid(pointer, code, message));
-        let Some(text) = self.by.flatten().or(before.0) else {
-            return refused("/coveredBy", "required", "Name the colleague who covers.");
+        let (by, until) = person.begun_cover(today).map(|it| (it.by, it.until)).unzip();
+        let Some(by) = self.by.clone().flatten().or(by) else {
+            let message = "Name the colleague who covers.";
+            return Err(ServiceError::invalid("/coveredBy", "required", message));
         };
-        let until = match self.until.unwrap_or(before.1) {
-            None => return refused("/coveredUntil", "required", "Cover needs a last day."),
-            Some(day) if day < today => {
-                return refused(
-                    "/coveredUntil",
-                    "in_the_past",
-                    "The last day must not be in the past. To end cover now, clear `coveredBy`.",
-                );
-            }
-            day if day > today.checked_add_months(LONGEST) => {
-                return refused(
-                    "/coveredUntil",
-                    "in_the_future",
-                    "Cover lasts for at most a year. For longer, reallocate the cases.",
-                );
-            }
-            day => day,
+        let Some(until) = self.until.unwrap_or(until) else {
+            let message = "Cover needs a last day.";
+            return Err(ServiceError::invalid("/coveredUntil", "required", message));
         };
-        match user_id(unit.tx, unit.council, &text, today).await? {
-            None => refused(
-                "/coveredBy",
-                PERSON_UNKNOWN,
-                "No user has this id, email address or name, or several do. Give the user id of a recorded person.",
-            ),
-            _ if person.reference.is_none() => refused(
-                "/reference",
-                "required",
-                "Without a user id this person has no cases to cover.",
-            ),
-            by if by == person.reference => {
-                refused("/coveredBy", "contradiction", "A person cannot cover for themselves.")
-            }
-            by => {
-                (person.covered_by, person.covered_until) = (by, until);
-                Ok(())
-            }
-        }
+        let new = checked(unit, person, CoverPeriod { by, from: None, until }, "").await?;
+        refuse_overlap(&new, &all, "/coveredUntil")?;
+        all.push(new);
+        Ok(all)
     }
 }
 
-/// A warning for each kind of a person's work that their cover does not pass on, with what to do instead.
-pub(super) async fn warnings(
-    context: &CouncilContext,
+/// A stored cover stays as it is, even if it would be refused today.
+async fn whole_list(
+    unit: &mut Unit<'_>,
     person: &Person,
-) -> Result<Vec<Finding>, ServiceError> {
-    let today = context.services.today();
-    let Some(cover) = person.cover().filter(|it| today <= it.until) else { return Ok(Vec::new()) };
-    let (absent, as_of) = (cover.absent.clone(), context.services.today());
-    let read = context.work().list(async move |conn, caller| {
-        let terms = panel_member_list_of_person(conn, &caller.council, &absent).await?;
-        let has_cases = opens_a_case(conn, &caller.council, &absent, as_of).await?;
-        Ok::<_, StoreError>((terms, roles_used(conn, &caller.council, &absent).await?, has_cases))
-    });
-    let (mut terms, used, has_cases) = read.await?;
-    terms.retain(|it| it.from_on <= cover.until && it.to_on.is_none_or(|to| today <= to));
-    let policy = context.policy(today)?;
-    let chairs = ChairPosts::of(policy);
-    let mut messages = Vec::new();
-    for term in &terms {
-        let is_chair = chairs.has(term.panel.as_str(), term.role.as_str());
-        messages.push(if is_chair { FOR_CHAIR } else { FOR_MEMBER }.to_owned());
-    }
-    let recorded = person.roles.iter().map(Code::as_str);
-    for post in recorded.chain(used.iter().map(|it| it.as_str())) {
-        let mut of_cases = COLUMNS.iter().map(|it| it.1).chain([SOCIAL_WORKER]);
-        if ChairPosts::is_general(post) {
-            messages.push(FOR_CHAIR.to_owned());
-        } else if post == Role::PanelMember.as_str() {
-            messages.push(FOR_MEMBER.to_owned());
-        } else if !of_cases.any(|it| is_same_post(it, post)) {
-            messages.push(format!(
-                "Cover passes on only the posts that a case or a team gives, and not this one: {}. Give the colleague that post or role for the time of the leave.",
-                label(policy, post)
-            ));
+    sent: &[LeaveCover],
+) -> Result<Vec<CoverPeriod>, ServiceError> {
+    let (stored, mut all) = (person.cover_periods(), Vec::new());
+    for (index, one) in sent.iter().enumerate() {
+        let (by, place) = (one.covered_by.clone(), format!("/covers/{index}"));
+        let mut period = CoverPeriod { by, from: one.covered_from, until: one.covered_until };
+        if !stored.contains(&period) {
+            period = checked(unit, person, period, &place).await?;
         }
+        refuse_overlap(&period, &all, &format!("{place}/coveredFrom"))?;
+        all.push(period);
     }
-    let is_manager =
-        person.roles.iter().any(|it| *it == *TEAM_MANAGER) || used.contains(&Role::TeamManager);
-    let has_no_post = person.roles.is_empty() && messages.is_empty() && !has_cases;
-    if cover.team.is_none() && (is_manager || has_no_post) {
-        messages.push(FOR_MANAGER.to_owned());
+    Ok(all)
+}
+
+fn refuse_overlap(
+    new: &CoverPeriod,
+    others: &[CoverPeriod],
+    pointer: &str,
+) -> Result<(), ServiceError> {
+    let message = "Another cover has some of these days, and one colleague covers at a time. Change the days of either.";
+    match others.iter().any(|it| it.overlaps(new)) {
+        true => Err(ServiceError::invalid(pointer, "day_taken", message)),
+        false => Ok(()),
     }
-    let finding = |message: String| {
-        Some(Finding::new(Code::new(WITHOUT_EFFECT).ok()?, Effect::Flag, message))
+}
+
+/// The period with the colleague's user id. `place` is its pointer in the request.
+async fn checked(
+    unit: &mut Unit<'_>,
+    absent: &Person,
+    period: CoverPeriod,
+    place: &str,
+) -> Result<CoverPeriod, ServiceError> {
+    let today = local_day(unit.now);
+    let first_day = period.from.unwrap_or(today).max(today);
+    let refused = |field: &str, code, message: &str| {
+        Err(ServiceError::invalid(format!("{place}/{field}"), code, message))
     };
-    Ok(messages.into_iter().unique().filter_map(finding).collect())
+    if period.until < today {
+        let message = "The last day must not be in the past. To stop the cover now, end it.";
+        return refused("coveredUntil", "in_the_past", message);
+    }
+    if period.until < first_day {
+        return refused("coveredUntil", "before_start", "The last day is before the first day.");
+    }
+    if Some(period.until) > first_day.checked_add_months(LONGEST) {
+        let message = "Cover lasts for at most a year. For longer, reallocate the cases.";
+        return refused("coveredUntil", "in_the_future", message);
+    }
+    if Some(first_day) > today.checked_add_months(LONGEST) {
+        let message = "Cover can be arranged at most a year ahead. Check the year.";
+        return refused("coveredFrom", "in_the_future", message);
+    }
+    let Some(by) = user_id(unit.tx, unit.council, &period.by, today).await? else {
+        let message = "No user has this id, email address or name, or several do. Give the user id of a recorded person.";
+        return refused("coveredBy", PERSON_UNKNOWN, message);
+    };
+    let Some(own) = &absent.reference else {
+        let message = "Without a user id this person has no cases to cover.";
+        return Err(ServiceError::invalid("/reference", "required", message));
+    };
+    if by == *own {
+        return refused("coveredBy", "contradiction", "A person cannot cover for themselves.");
+    }
+    let colleague = person_find_by_reference(unit.tx, unit.council, &by).await?;
+    if colleague.as_ref().is_some_and(|it| it.has_left(first_day)) {
+        let message = "This colleague leaves before the cover begins. Choose someone else.";
+        return refused("coveredBy", "has_left", message);
+    }
+    let recorded =
+        colleague.iter().flat_map(|it| &it.roles).filter_map(|it| Role::parse(it.as_str()));
+    let used = roles_used(unit.tx, unit.council, &by).await?;
+    if !used.is_empty() && !used.iter().copied().chain(recorded).any(can_cover) {
+        let message = "This colleague signs in with no role that can take on children, so they would get none. Choose a social worker or a manager.";
+        return refused("coveredBy", "post_not_held", message);
+    }
+    Ok(CoverPeriod { by, ..period })
+}
+
+/// Whether cover gives a user with this role any child, or they have all anyway.
+fn can_cover(role: Role) -> bool {
+    let cases = reach(role, Right::CasesRead);
+    cases.own || cases.teams || cases.council
 }

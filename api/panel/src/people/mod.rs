@@ -2,6 +2,7 @@
 
 mod authority;
 mod cover;
+mod cover_warnings;
 pub mod external;
 pub mod names;
 pub mod record;

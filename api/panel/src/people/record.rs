@@ -4,7 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::contract::code::TEAM_MANAGER;
-use permanence_service::access::cover::Cover;
+use permanence_service::access::cover::{Cover, CoverPeriod};
 use permanence_service::external::record::ExternalRef;
 use permanence_store::ids::PersonId;
 use serde::{Deserialize, Serialize};
@@ -45,24 +45,47 @@ pub struct Person {
     /// Whether they get one message a day instead of each by itself.
     #[serde(default)]
     pub daily_summary: bool,
-    /// The user id of the colleague who covers for them.
+    /// The user id of the colleague in their last cover, which can be in the future.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub covered_by: Option<String>,
     /// The last day of that cover.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub covered_until: Option<NaiveDate>,
+    /// Its first day, unless it began when it was arranged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub covered_from: Option<NaiveDate>,
+    /// The covers before it, in order. It is never an empty list, so that a query can find the few people who have any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub earlier_covers: Option<Vec<CoverPeriod>>,
 }
 
 impl Person {
-    /// The cover for their leave, also if it has ended.
-    pub(crate) fn cover(&self) -> Option<Cover> {
+    /// The periods of cover for their leave in order, also those that have ended.
+    pub(crate) fn cover_periods(&self) -> Vec<CoverPeriod> {
+        let last = self.covered_by.clone().zip(self.covered_until);
+        let last = last.map(|(by, until)| CoverPeriod { by, from: self.covered_from, until });
+        self.earlier_covers.iter().flatten().cloned().chain(last).collect()
+    }
+
+    pub(super) fn set_cover_periods(&mut self, mut all: Vec<CoverPeriod>) {
+        all.sort_by_key(|it| it.until);
+        let last = all.pop();
+        self.covered_from = last.as_ref().and_then(|it| it.from);
+        (self.covered_by, self.covered_until) = last.map(|it| (it.by, it.until)).unzip();
+        self.earlier_covers = (!all.is_empty()).then_some(all);
+    }
+
+    /// The last cover that has begun by a day, also if it has ended.
+    pub(super) fn begun_cover(&self, day: NaiveDate) -> Option<CoverPeriod> {
+        self.cover_periods().into_iter().rfind(|it| it.from <= Some(day))
+    }
+
+    pub(crate) fn covers(&self) -> Vec<Cover> {
+        let Some(absent) = &self.reference else { return Vec::new() };
         let is_manager = self.roles.iter().any(|it| *it == *TEAM_MANAGER);
-        Some(Cover {
-            by: self.covered_by.clone()?,
-            until: self.covered_until?,
-            absent: self.reference.clone()?,
-            team: self.team.clone().filter(|_| is_manager),
-        })
+        let team = self.team.clone().filter(|_| is_manager);
+        let cover = |period| Cover { absent: absent.clone(), period, team: team.clone() };
+        self.cover_periods().into_iter().map(cover).collect()
     }
 
     /// Whether the person's last day is over.

@@ -16,7 +16,8 @@ use permanence_service::access::chairs::check_authority;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
-use super::cover::{CoverChanges, warnings};
+use super::cover::{CoverChanges, LeaveCover};
+use super::cover_warnings::warnings;
 use super::record::{Person, PersonFilter, PersonKind};
 use super::routes_duplicate::naming_other;
 use super::service::{NewPerson, PersonChanges};
@@ -162,13 +163,17 @@ pub struct PersonUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
-    /// The colleague who covers for the person's leave, by user id, email address or name.
+    /// The colleague who covers for the person's leave from now on, by user id, email address or name.
     #[rule(len(1, 200))]
     #[schema(example = json!(null))]
     pub covered_by: Patch<String>,
-    /// Last day of the cover.
+    /// Last day of that cover.
     #[schema(example = json!(null))]
     pub covered_until: Patch<NaiveDate>,
+    /// All covers that run today or later, in place of `coveredBy` and `coveredUntil`; the list replaces the present one.
+    #[rule(items(0, 20), nested)]
+    #[schema(example = json!(null))]
+    pub covers: Option<Vec<LeaveCover>>,
 }
 
 impl Clearable for PersonUpdate {
@@ -274,8 +279,8 @@ async fn get_person(
 ///
 /// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts, tasks and mail, for example
 /// during leave. The person, the manager of their team, the panel administrator and the head of service can set them. Cover lasts
-/// for up to a year. To end it early, clear `coveredBy`. Work that cover does not pass on, such as a chair's, gets the
-/// warning `cover_without_effect`.
+/// for up to a year. To end it early, clear `coveredBy`. To arrange cover ahead, add it to `covers`. Work that cover does not pass
+/// on, such as a chair's, gets the warning `cover_without_effect`.
 ///
 /// With `dailySummary`, mail about a change to the person's calendar, or to one of their cases at a sitting, is still sent
 /// separately from the summary.
@@ -304,13 +309,14 @@ async fn update_person(
     let cover = CoverChanges {
         by: body.covered_by.into_change().map(|it| it.map(owned_id)),
         until: body.covered_until.into_change(),
+        all: body.covers,
     };
     let (rights, forbidden) =
         (context.caller.rights, |detail| Problem::new(ProblemCode::Forbidden, detail));
     if !(manages_people(&context) && rights.has(Right::CasesWrite) && who.reach().council) {
         let person = service::get(&context, id).await?;
         let (is_own, is_manager) = (is_own(&context, &person), is_manager_of(&context, &person));
-        let covers = cover.changes(&person);
+        let covers = cover.changes(&person, context.services.today());
         let is_at_work = is_own && !person.has_left(context.services.today());
         if covers && !(is_manager || (is_at_work && rights.has(Right::CasesWrite))) {
             return Err(forbidden(
@@ -333,7 +339,7 @@ async fn update_person(
         check_authority(&context, &changed)?;
     }
     let reference = changes.reference.clone().flatten();
-    let sends_cover = cover.by.is_some() || cover.until.is_some();
+    let sends_cover = cover.is_sent();
     let updated = service::update(&context, id, admits(version), changes, cover).await;
     let person = naming_other(&context, reference, updated).await?;
     let findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };

@@ -90,6 +90,8 @@ pub async fn create(
         daily_summary: false,
         covered_by: None,
         covered_until: None,
+        covered_from: None,
+        earlier_covers: None,
     };
     work.create(once, async move |unit| {
         checked?;

@@ -19,7 +19,8 @@ row! {
         key { id }
         fields {
             reference, name, kind, roles, team, email, phone, note, left_on, version, created_at,
-            updated_at, external_refs, daily_summary, covered_by, covered_until,
+            updated_at, external_refs, daily_summary, covered_by, covered_until, covered_from,
+            earlier_covers,
         }
         write |person| { name_key: folded(Some(&person.name)) }
     }
@@ -49,7 +50,7 @@ pub async fn person_list_known(
     )
 }
 
-/// The person with this reference, and those for whom they cover or have covered.
+/// The person with this reference, and those for whom they may cover.
 pub(crate) async fn person_list_with_covered(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -57,6 +58,7 @@ pub(crate) async fn person_list_with_covered(
 ) -> Result<Vec<Person>, StoreError> {
     let of_council = people::table.filter(people::council.eq(council.as_str()));
     let own = people::reference.eq(reference).or(people::covered_by.eq(reference));
+    let own = own.or(people::earlier_covers.is_not_null());
     load!(conn, of_council.filter(own).select(Person::as_select()))
 }
 

@@ -9,6 +9,7 @@ use permanence_service::CouncilContext;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
+use super::cover::LeaveCover;
 use super::record::{Person, PersonKind};
 
 /// A person whom records refer to.
@@ -67,12 +68,19 @@ pub struct PersonView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(person.version).into())]
     pub etag: String,
-    /// The user id of the colleague who covers for the person's leave.
+    /// The user id of the colleague who covers for the person's leave now, or did last.
     #[rule(len(1, 200))]
     #[schema(example = "sw-105")]
+    #[value(None)]
     pub covered_by: Option<String>,
-    /// Last day of the cover.
+    /// Last day of that cover.
+    #[value(None)]
     pub covered_until: Option<NaiveDate>,
+    /// The covers that run today or later, in order.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    #[value(Vec::new())]
+    pub covers: Vec<LeaveCover>,
     /// Warnings about a change; empty when the person is only read.
     #[rule(items(0, 50))]
     #[schema(example = json!([]))]
@@ -99,7 +107,15 @@ pub(super) fn manages_people(context: &CouncilContext) -> bool {
 pub(super) fn view(context: &CouncilContext, person: &Person) -> PersonView {
     let may_change =
         manages_people(context) || is_own(context, person) || is_manager_of(context, person);
-    PersonView { operations: operations(may_change), ..PersonView::from(person) }
+    let today = context.services.today();
+    let (covered_by, covered_until) = person.begun_cover(today).map(|it| (it.by, it.until)).unzip();
+    PersonView {
+        operations: operations(may_change),
+        covered_by,
+        covered_until,
+        covers: LeaveCover::all(person, today),
+        ..PersonView::from(person)
+    }
 }
 
 fn operations(may_change: bool) -> Operations {

@@ -135,13 +135,13 @@ impl<'a> Way<'a> {
         // The cover of a social worker who has left lasts until the case is reallocated.
         holding.retain(|it| role == SOCIAL_WORKER || way.named.contains(it));
         let gives = |cover: &&Cover| {
-            let is_lent = at.loans.is_some_and(|it| it.loan(&cover.by) == Some(Loan::Write));
+            let is_lent = at.loans.is_some_and(|it| it.loan(&cover.period.by) == Some(Loan::Write));
             let case = Allocation { is_restricted: case.restricted && !is_lent, ..case.into() };
             cover.gives(role, &holding, case, at.on)
         };
         for cover in at.covers.iter().filter(gives) {
-            way.covering.push(&cover.by);
-            way.named.extend(holding.contains(&cover.absent).then(|| cover.by.clone()));
+            way.covering.push(&cover.period.by);
+            way.named.extend(holding.contains(&cover.absent).then(|| cover.period.by.clone()));
         }
         way
     }
@@ -155,12 +155,12 @@ fn has_ended(person: &str, at: Setting<'_>) -> bool {
 
 /// The colleague who covers a post of this person on the case, and so also has the tasks that are assigned to them.
 pub(crate) fn cover_for<'a>(person: &str, at: Setting<'a>) -> Option<&'a str> {
-    let cover = at.covers.iter().find(|it| it.absent == person)?;
+    let cover = at.covers.iter().find(|it| it.absent == person && it.period.includes(at.on))?;
     let people = case_people::of(at.case?);
     let own = people.iter().filter(|it| it.person.as_deref() == Some(person));
     let mut roles = own.map(|it| it.role.as_str()).chain([TEAM_MANAGER]);
     let at = Setting { covers: std::slice::from_ref(cover), ..at };
-    roles.any(|role| !Way::of(role, at).covering.is_empty()).then_some(cover.by.as_str())
+    roles.any(|role| !Way::of(role, at).covering.is_empty()).then_some(cover.period.by.as_str())
 }
 
 fn fit(person: &Candidate, way: &Way<'_>, at: Setting<'_>) -> Option<Fit> {

@@ -5,16 +5,30 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_store::ids::CaseId;
+use serde::{Deserialize, Serialize};
 
 use super::claims::Claim;
 use crate::records::Case;
 
-/// One person covers for another until a day.
+/// The days on which a colleague covers. A person's record stores its JSON form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct CoverPeriod {
+    /// The user id of the colleague.
+    #[serde(rename = "coveredBy")]
+    pub by: String,
+    /// `None` if it began when it was arranged.
+    #[serde(rename = "coveredFrom")]
+    pub from: Option<NaiveDate>,
+    #[serde(rename = "coveredUntil")]
+    pub until: NaiveDate,
+}
+
+/// One person covers for another.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cover {
     pub absent: String,
-    pub by: String,
-    pub until: NaiveDate,
+    pub period: CoverPeriod,
     /// The team that the absent person manages.
     pub team: Option<String>,
 }
@@ -31,6 +45,18 @@ pub struct Allocation<'a> {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Covering(Arc<[(CaseId, &'static str)]>);
 
+impl CoverPeriod {
+    #[must_use]
+    pub fn includes(&self, day: NaiveDate) -> bool {
+        self.from <= Some(day) && day <= self.until
+    }
+
+    #[must_use]
+    pub fn overlaps(&self, other: &Self) -> bool {
+        self.from <= Some(other.until) && other.from <= Some(self.until)
+    }
+}
+
 impl Cover {
     /// Whether the colleague has a post on a case, which names these people in it. Cover gives no post on a restricted case, and
     /// no second post to the child's own worker.
@@ -39,9 +65,9 @@ impl Cover {
         let manages =
             post == TEAM_MANAGER && case.team.is_some() && case.team == self.team.as_ref();
         (manages || named.contains(&self.absent))
-            && on <= self.until
+            && self.period.includes(on)
             && !case.is_restricted
-            && case.worker != Some(&self.by)
+            && case.worker != Some(&self.period.by)
     }
 }
 

@@ -129,7 +129,7 @@ pub(super) async fn claims_of_person(
         wanted(),
         seats.into_sql::<Bool>(),
         seats,
-        people::reference.eq(person).or(people::covered_by.eq(person))
+        people::reference.eq(person).or(people::covered_by.eq(person)).or(people::earlier_covers.is_not_null())
     );
     let is_wanted = |id, on| Some(id) == sitting_id || since.is_some_and(|since| on >= since);
     Box::pin(rows.add_adjourned(conn, council, is_wanted)).await?;

@@ -10,12 +10,21 @@ use permanence_store::schema::{cases, people};
 use permanence_store::{Conn, Document, Filters as _, StoreError, load};
 
 use super::claims::Claim;
-use super::cover::{Allocation, Cover};
+use super::cover::{Allocation, Cover, CoverPeriod};
 use super::store_claims::{Naming, of_posts};
 use crate::case_people;
 
-/// The absent person with their roles and team, the one who covers, and the last day.
-type CoverRow = (String, Document, Option<String>, String, NaiveDate);
+/// An absent person with their last cover, and the earlier ones.
+#[derive(Queryable)]
+struct CoverRow {
+    absent: String,
+    roles: Document,
+    team: Option<String>,
+    by: String,
+    from: Option<NaiveDate>,
+    until: NaiveDate,
+    earlier: Option<Document>,
+}
 
 #[derive(Clone, Copy)]
 pub(super) enum Covered<'a> {
@@ -25,7 +34,7 @@ pub(super) enum Covered<'a> {
     Cases(&'a [CaseId]),
 }
 
-/// Whether the cover for an absent person opens any case today.
+/// Whether the cover for an absent person opens any case on a day.
 pub async fn opens_a_case(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -45,7 +54,7 @@ pub(super) async fn cover_claims(
     let mut covers = current(conn, council, today).await?;
     let only = match wanted {
         Covered::By(person) => {
-            covers.retain(|it| it.by == person);
+            covers.retain(|it| it.period.by == person);
             None
         }
         Covered::For(person) => {
@@ -89,14 +98,14 @@ pub(super) async fn cover_claims(
             let posts = named.chain([(TEAM_MANAGER, &[][..])]);
             let given = posts.filter(|(post, named)| cover.gives(post, named, case, today));
             all.extend(distinct(given.map(|it| it.0)).into_iter().map(|post| Claim {
-                person: cover.by.clone(),
+                person: cover.period.by.clone(),
                 case_id: *case_id,
                 post: post.to_owned(),
                 sitting_id: None,
                 is_for_other_child: false,
                 is_cover: true,
-                from: None,
-                to: Some(cover.until),
+                from: cover.period.from,
+                to: Some(cover.period.until),
             }));
         }
     }
@@ -118,13 +127,23 @@ async fn current(
             people::roles,
             people::team,
             people::covered_by.assume_not_null(),
+            people::covered_from,
             people::covered_until.assume_not_null(),
+            people::earlier_covers,
         ));
     let rows: Vec<CoverRow> = load!(conn, covered)?;
-    let read = |(absent, Document(roles), team, by, until): CoverRow| {
+    let mut all = Vec::new();
+    for CoverRow { absent, roles: Document(roles), team, by, from, until, earlier } in rows {
         let is_manager =
             roles.as_array().is_some_and(|all| all.iter().any(|it| it == TEAM_MANAGER));
-        Cover { absent, by, until, team: team.filter(|_| is_manager) }
-    };
-    Ok(rows.into_iter().map(read).collect())
+        let earlier: Option<Vec<CoverPeriod>> = earlier.map(|it| it.read()).transpose()?;
+        let mut periods = earlier.into_iter().flatten().chain([CoverPeriod { by, from, until }]);
+        let period = periods.find(|it| it.includes(today));
+        all.extend(period.map(|period| Cover {
+            absent,
+            period,
+            team: team.filter(|_| is_manager),
+        }));
+    }
+    Ok(all)
 }

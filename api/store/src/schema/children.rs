@@ -10,7 +10,6 @@ diesel::table! {
         reference -> Text,
         given_name -> Nullable<Text>,
         family_name -> Nullable<Text>,
-        given_name_key -> Text,
         family_name_key -> Text,
         date_of_birth -> Nullable<Date>,
         sex -> Nullable<Text>,

@@ -248,6 +248,8 @@ diesel::table! {
         daily_summary -> Bool,
         covered_by -> Nullable<Text>,
         covered_until -> Nullable<Date>,
+        covered_from -> Nullable<Date>,
+        earlier_covers -> Nullable<JsonDoc>,
     }
 }
 

@@ -18,7 +18,7 @@ on_both_databases!(
         let day = Derby::on(database, "2026-03-02").await;
         let absent = day.clerk.person("sw-1", "Sam Example").set("roles", ["social_worker"]);
         let absent = absent.id().await;
-        day.clerk.person("locum", "Kit Harrow").create().await;
+        day.clerk.person("locum", "Kit Harrow").set("roles", ["social_worker"]).create().await;
         let case = day.clerk.case("CH-1").set("socialWorker", "sw-1").id().await;
         let action = json!({ "caseId": case, "description": "Visit the school.", "responsibleRole": "team_manager", "assigneeRef": "sw-1" });
         let code = text(&day.clerk.post("/actions", action).created().await["code"]);
@@ -47,7 +47,7 @@ on_both_databases!(
         let day = Derby::on(database, "2026-03-02").await;
         let absent = day.clerk.person("north", "Sam Example").set("roles", ["team_manager"]);
         let absent = absent.set("team", "north").id().await;
-        day.clerk.person("locum", "Kit Harrow").create().await;
+        day.clerk.person("locum", "Kit Harrow").set("roles", ["social_worker"]).create().await;
         let case = day.child("Wren", json!({ "team": "north" })).await;
         let action = json!({ "caseId": case, "description": "Agree the plan.", "responsibleRole": "team_manager" });
         let code = text(&day.clerk.post("/actions", action).created().await["code"]);
@@ -72,7 +72,7 @@ on_both_databases!(
         let day = Derby::on(database, "2026-03-02").await;
         let absent = day.clerk.person("sw-1", "Sam Example").set("roles", ["social_worker"]);
         let absent = absent.id().await;
-        day.clerk.person("locum", "Kit Harrow").create().await;
+        day.clerk.person("locum", "Kit Harrow").set("roles", ["social_worker"]).create().await;
         let case = day.clerk.case("CH-1").set("socialWorker", "sw-1").id().await;
         let action = json!({ "caseId": case, "description": "Visit the school.", "responsibleRole": "social_worker" });
         let code = text(&day.clerk.post("/actions", action).created().await["code"]);
@@ -97,7 +97,7 @@ on_both_databases!(
 
     async fn cover_for_a_manager_without_a_post_on_record_gets_a_warning(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
-        day.clerk.person("locum", "Kit Harrow").create().await;
+        day.clerk.person("locum", "Kit Harrow").set("roles", ["social_worker"]).create().await;
         let case = day.child("Wren", json!({ "team": "north" })).await;
         let without_role = day.clerk.person("tm-1", "Sam Example").set("team", "north").id().await;
         let without_team = day.clerk.person("tm-2", "Jo Marsh").set("roles", ["team_manager"]);
@@ -115,10 +115,81 @@ on_both_databases!(
         }
     }
 
+    async fn a_later_cover_begins_on_its_day_and_keeps_the_running_one(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        for (reference, name) in [("locum", "Kit Harrow"), ("summer", "Jo Marsh")] {
+            day.clerk.person(reference, name).set("roles", ["social_worker"]).create().await;
+        }
+        let absent = day.clerk.person("sw-1", "Sam Example").set("roles", ["social_worker"]);
+        let absent = absent.id().await;
+        let (path, case) = (
+            format!("/people/{absent}"),
+            day.clerk.case("CH-1").set("socialWorker", "sw-1").id().await,
+        );
+        let action = json!({ "caseId": case, "description": "Visit the school.", "responsibleRole": "social_worker" });
+        let code = text(&day.clerk.post("/actions", action).created().await["code"]);
+        cover(&day, &absent).await;
+        let running = day.clerk.get(&path).ok().await["covers"][0].take();
+        let later = |from: &str| json!({ "coveredBy": "Jo Marsh", "coveredFrom": from, "coveredUntil": "2026-08-14" });
+        for (from, field, code) in [
+            ("2026-03-20", "coveredFrom", "day_taken"),
+            ("2026-08-15", "coveredUntil", "before_start"),
+        ] {
+            let refused = day.clerk.patch(&path, json!({ "covers": [running, later(from)] })).await;
+            assert_eq!(refused.faults(), [(format!("/covers/1/{field}"), code.into())]);
+        }
+        let both = json!({ "covers": [later("2026-08-03"), running] });
+        let saved = day.clerk.patch(&path, both).ok().await;
+        assert_eq!((&saved["coveredBy"], &saved["findings"]), (&json!("locum"), &json!([])));
+        assert_eq!(saved["covers"][1]["coveredBy"], "summer");
+        let too_long = day.clerk.patch(&path, json!({ "coveredUntil": "2026-08-03" })).await;
+        assert_eq!(too_long.faults(), [("/coveredUntil".into(), "day_taken".into())]);
+
+        for (date, covering) in [
+            ("2026-03-20", "locum"),
+            ("2026-03-21", ""),
+            ("2026-08-02", ""),
+            ("2026-08-03", "summer"),
+        ] {
+            let day = Derby::on(database, date).await;
+            for person in ["locum", "summer"] {
+                let (user, count) = (day.worker(person), usize::from(person == covering));
+                assert_eq!(user.all("/cases").await.len(), count, "{person} on {date}");
+                assert_eq!(tasks(&user, &code).await.len(), count, "{person} on {date}");
+            }
+        }
+        let day = Derby::on(database, "2026-08-04").await;
+        let ended = day.clerk.patch(&path, json!({ "coveredBy": null })).ok().await;
+        assert_eq!(ended["covers"], json!([]));
+        day.worker("summer").get(&format!("/cases/{case}")).await.expect(404);
+    }
+
+    async fn a_colleague_who_cannot_take_the_children_is_refused_or_named(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let absent = day.clerk.person("sw-1", "Sam Example").set("roles", ["social_worker"]);
+        let (absent, locum) =
+            (absent.id().await, day.clerk.person("locum", "Kit Harrow").id().await);
+        let warning = async || text(&cover(&day, &absent).await[0]["message"]);
+        assert!(warning().await.starts_with("Kit Harrow has no recorded role"));
+        let away = json!({ "roles": ["social_worker"], "coveredBy": "sw-1", "coveredUntil": "2026-03-04" });
+        day.clerk.patch(&format!("/people/{locum}"), away).ok().await;
+        assert!(warning().await.starts_with("Kit Harrow is on leave"));
+
+        day.clerk.person("analyst", "Jo Marsh").create().await;
+        day.user("analyst", Role::PerformanceAnalyst).get("/cases").await.expect(403);
+        day.clerk.person("leaver", "Bo Birch").set("leftOn", "2026-03-06").create().await;
+        for (colleague, code) in [("analyst", "post_not_held"), ("leaver", "has_left")] {
+            let one = json!({ "coveredBy": colleague, "coveredFrom": "2026-03-09", "coveredUntil": "2026-03-13" });
+            let refused =
+                day.clerk.patch(&format!("/people/{absent}"), json!({ "covers": [one] })).await;
+            assert_eq!(refused.faults(), [("/covers/0/coveredBy".into(), code.into())]);
+        }
+    }
+
     async fn cover_that_passes_on_no_work_says_what_to_do_instead(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         appoint(&day, "chair", "2026-01-01", None).await;
-        day.clerk.person("locum", "Kit Harrow").create().await;
+        day.clerk.person("locum", "Kit Harrow").set("roles", ["social_worker"]).create().await;
         let chair = day.clerk.person("chair", "Rowan Ashdown").id().await;
         let head =
             day.clerk.person("head", "Jo Marsh").set("roles", ["head_of_service"]).id().await;
