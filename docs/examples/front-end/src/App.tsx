@@ -41,6 +41,7 @@ import { RecordMove } from "./screens/children/RecordMove";
 import { Report } from "./screens/children/Report";
 import { SubmittedForm } from "./screens/children/SubmittedForm";
 import { Tracker } from "./screens/children/Tracker";
+import { WithdrawFact } from "./screens/children/WithdrawFact";
 import { WriteReport } from "./screens/children/WriteReport";
 import { FileSitting } from "./screens/filing/FileSitting";
 import { Item } from "./screens/item/Item";
@@ -104,6 +105,7 @@ export default function App(): ReactElement {
           <Route path="children/:id/details" element={<ChangeDetails />} />
           <Route path="children/:id/book" element={<Book />} />
           <Route path="children/:id/fact" element={<EnterFact />} />
+          <Route path="children/:id/fact/withdraw" element={<WithdrawFact />} />
           <Route path="children/:id/event" element={<RecordEvent />} />
           <Route path="children/:id/event/:part" element={<CorrectEvent />} />
           <Route path="children/:id/move" element={<RecordMove />} />

@@ -142,3 +142,20 @@ test("a booking is flagged after a breakdown, until its task is done", async (co
   assert.doesNotMatch(await user.main.innerText(), warning);
   await user.leave();
 });
+
+test("a worker finds a child by both names, and takes back a fact that was meant for another", async () => {
+  const id = await newChild("U6", "adoption", "2026-01-09");
+  await stage.call(WORKER, "PUT", `/cases/${id}/facts/placementDelayReviewedOn`, { value: "2026-02-02" });
+  const user = await stage.signIn(WORKER);
+  await user.follow("Find a child");
+  await user.main.getByLabel("Name", { exact: true }).fill("exam wrën");
+  await user.main.getByRole("button", { name: "Search" }).click();
+  await user.follow("Wren Example");
+  await user.unfold("Facts that staff have entered");
+  await user.follow(/^Take back: /);
+  await look(user, "take-back-fact");
+  await user.main.getByLabel("Why is it taken back?").fill("It is about another child.");
+  assert.equal(await user.save("Take back the fact"), "The fact is taken back.");
+  assert.doesNotMatch(await user.main.innerText(), /Facts that staff have entered/);
+  await user.leave();
+});

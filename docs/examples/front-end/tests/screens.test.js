@@ -119,7 +119,7 @@ async function visitChildren({ call, signIn }) {
     TODAY,
     "the saved fact cannot be changed",
   );
-  await visitAll(user, child, ["", "/history", "/move"]);
+  await visitAll(user, child, ["", "/history", "/move", "/fact/withdraw"]);
   await visit(user, `/children/${rows[1].caseId}/accept`);
   await user.main.getByRole("checkbox").first().check();
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");

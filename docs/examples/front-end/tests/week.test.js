@@ -214,9 +214,17 @@ test("the administrator arranges cover, and ends it", async () => {
   await user.main.getByLabel("Last day of the cover").fill("2026-03-20");
   assert.equal(await user.save("Save the cover"), "The cover is arranged.");
   assert((await children()) > before);
-  await user.main.getByLabel("End this cover now").check();
+  await user.choose("Which cover?", "Add another cover");
+  await user.choose("Who covers?", `${colleague.name} (Social worker, north)`);
+  await user.main.getByLabel("First day of the cover").fill("2026-08-03");
+  await user.main.getByLabel("Last day of the cover").fill("2026-08-14");
+  assert.equal(await user.save("Save the cover"), "The cover is arranged.");
+  assert((await children()) > before, "the later cover has ended the running one");
+  await user.choose("Which cover?", `Change or end the cover by ${colleague.name}, until 20 March 2026`);
+  await user.main.getByLabel("End or cancel this cover now").check();
   assert.equal(await user.save("Save the cover"), "The cover has ended.");
   assert.equal(await children(), before);
+  assert.match(await user.main.getByRole("table").innerText(), /3 August 2026\s+14 August 2026/);
   await user.leave();
 });
 

@@ -7,7 +7,7 @@ import { day, inWords } from "../../format";
 import { Answers } from "../../forms/Answers";
 import { isBlank, simplest } from "../../forms/schema";
 
-/** The facts that staff have entered. A wrong one can hide a delay, so each can be changed. */
+/** The facts that staff have entered. A wrong one can hide a delay, so each can be changed or taken back. */
 export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): ReactElement {
   const to = `/children/${useId()}/fact`;
   const described = new Map(useFacts().map((fact) => [fact.name, fact]));
@@ -25,10 +25,16 @@ export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): React
           </>
         ),
         Entered: ({ recordedAt }) => day(recordedAt),
-        Actions: ({ name, operations }) =>
-          operations.includes("putCaseFact") && (
-            <WayLink way={{ to, name: "Change", choice: name }} about={title(name)} />
-          ),
+        Actions: ({ name, operations }) => (
+          <>
+            {operations.includes("putCaseFact") && (
+              <WayLink way={{ to, name: "Change", choice: name }} about={title(name)} />
+            )}{" "}
+            {operations.includes("withdrawCaseFact") && (
+              <WayLink way={{ to: `${to}/withdraw`, name: "Take back", choice: name }} about={title(name)} />
+            )}
+          </>
+        ),
       }}
     />
   );
