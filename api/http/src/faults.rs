@@ -31,6 +31,21 @@ fn collect(place: Place, base: &str, errors: &ValidationErrors, found: &mut Vec<
     }
 }
 
+const LONG_ENTRY: &str = "long_entry";
+
+/// The most characters of one text in a list.
+const LONGEST_ENTRY: usize = 20_000;
+
+/// Checks the length of each text in a list. `#[dto]` adds it to each such list of a request.
+pub fn are_short_texts(texts: &[String]) -> Result<(), ValidationError> {
+    let Some(place) = texts.iter().position(|it| it.chars().count() > LONGEST_ENTRY) else {
+        return Ok(());
+    };
+    let mut error = ValidationError::new(LONG_ENTRY);
+    error.add_param("entry".into(), &(place + 1));
+    Err(error)
+}
+
 fn fault(place: Place, pointer: &str, violation: &ValidationError) -> FieldError {
     let limit =
         |name: &str| violation.params.get(name).map(ToString::to_string).unwrap_or_default();
@@ -42,6 +57,13 @@ fn fault(place: Place, pointer: &str, violation: &ValidationError) -> FieldError
         "length" => {
             ("length", format!("The length must be between {} and {}.", limit("min"), limit("max")))
         }
+        LONG_ENTRY => (
+            "length",
+            format!(
+                "Entry {} has more than {LONGEST_ENTRY} characters. Shorten it.",
+                limit("entry")
+            ),
+        ),
         "range" => {
             ("range", format!("The value must be between {} and {}.", limit("min"), limit("max")))
         }

@@ -57,7 +57,7 @@ pub use conditional::{ETag, IfMatch, MaybeMatch, PutCondition, RemovalCondition}
 pub use disclosure::{About, Discloses, Disclosure};
 pub use download::Download;
 pub use endpoint::{Configure, Endpoint, Routes, respond};
-pub use faults::field_errors;
+pub use faults::{are_short_texts, field_errors};
 pub use form::{Form, FormLimit, FormParts, JsonOrForm, Part};
 pub use idempotency::Idempotency;
 pub use merge_patch::{Changes, Clearable, MERGE_PATCH_JSON};

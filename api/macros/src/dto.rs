@@ -8,7 +8,7 @@ use syn::{Attribute, Field, Fields, Ident, Item, ItemEnum, ItemStruct, Meta, Tok
 
 use crate::conversion::{self, Arguments};
 use crate::rule::{Bound, Rule};
-use crate::types::{inner, outer};
+use crate::types::{inner, is_list_of_texts, outer};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -312,6 +312,9 @@ fn bounds(kind: Kind, owner: &Ident, field: &mut Field) -> syn::Result<TokenStre
             field.attrs.push(syn::parse_quote!(#[serde(default)]));
         }
         _ => {}
+    }
+    if kind.is_in_bodies() && is_list_of_texts(&field.ty) {
+        validate.extend(quote!(custom(function = "::permanence_http::are_short_texts"),));
     }
     if !schema.is_empty() {
         field.attrs.push(syn::parse_quote!(#[schema(#schema)]));

@@ -22,3 +22,12 @@ pub(crate) fn inner(ty: &Type) -> Option<Type> {
         _ => None,
     })
 }
+
+/// Whether it is `Vec<String>`, also as an option.
+pub(crate) fn is_list_of_texts(ty: &Type) -> bool {
+    match (outer(ty).as_deref(), inner(ty)) {
+        (Some("Option"), Some(list)) => is_list_of_texts(&list),
+        (Some("Vec"), Some(item)) => outer(&item).as_deref() == Some("String"),
+        _ => false,
+    }
+}

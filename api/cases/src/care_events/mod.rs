@@ -1,6 +1,7 @@
 //! Care events: dated events in a child's care history.
 
 mod check;
+mod days;
 pub mod routes;
 pub mod service;
 pub mod views;

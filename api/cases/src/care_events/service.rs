@@ -15,6 +15,7 @@ use permanence_store::{Conn, StoreError};
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
+use super::days::refuse_impossible_day;
 use super::kinds::{CareEventKind, faults};
 use super::record::CareEvent;
 use super::store::{
@@ -89,6 +90,7 @@ pub async fn add_event(
     let created = work.create(once, async move |unit| {
         let case = unmerged_in_txn(unit, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
+        refuse_impossible_day(&case, &event, local_day(unit.now))?;
         refuse_used_id(unit, &event).await?;
         check_post(unit, &case, &event)?;
         refuse_care_of_carer(&case, &event)?;
@@ -227,6 +229,9 @@ pub async fn update_event(
         let faults = faults(kind, event.started_on, event.ended_on, &details);
         if !faults.is_empty() {
             return Err(ServiceError::Invalid(faults));
+        }
+        if event.started_on != before.started_on {
+            refuse_impossible_day(&case, &event, local_day(unit.now))?;
         }
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
         check_post(unit, &case, &event)?;

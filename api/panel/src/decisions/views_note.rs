@@ -10,11 +10,11 @@ use permanence_service::codes::label;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{CouncilContext, ServiceError};
 
-use super::store::decision_get;
 use super::history::is_history;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
 use super::service::{Decided, heard_at};
+use super::store::decision_get;
 use crate::bookings::carers;
 use crate::bookings::record::Booking;
 use crate::minutes::record::{MinutesAction, MinutesDecision};
@@ -175,7 +175,9 @@ impl CaseNoteView {
         note.title = note.title(decision);
         let mut head = note.head(decided, wording.made);
         // A policy may not file the new outcome, and the file must still say what it is.
-        head.extend(successor.map(|it| format!("The corrected outcome is: {}.", named(&it.outcome))));
+        head.extend(
+            successor.map(|it| format!("The corrected outcome is: {}.", named(&it.outcome))),
+        );
         let parts = [head, note.body(policy, &made)];
         note.text = parts.map(|lines| lines.join("\n")).join("\n\n");
         note

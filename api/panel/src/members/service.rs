@@ -6,12 +6,12 @@ use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::Panel;
 use permanence_service::{
-    Admits, CouncilContext, Creation, Fault, Idempotent, ServiceError, audited, current,
+    Admits, CouncilContext, Creation, Fault, Idempotent, ServiceError, Unit, audited, current,
 };
 use permanence_store::ids::PanelMemberId;
 
 use super::record::{MemberFilter, PanelMember};
-use super::store::{panel_member_get, panel_member_list};
+use super::store::{panel_member_get, panel_member_list, panel_member_list_of_person};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Appointment {
@@ -61,6 +61,7 @@ pub async fn appoint(
     let planned = plan(context, new, work.now);
     work.create(once, async move |unit| {
         let member = planned?;
+        refuse_second_term(unit, &member, None).await?;
         unit.create(&member, None).await?;
         Ok(member)
     })
@@ -170,9 +171,34 @@ pub async fn update(
         if after == before {
             return Ok(before);
         }
+        refuse_second_term(unit, &after, Some(&before)).await?;
         unit.update(after, None).await
     })
     .await
+}
+
+/// Refuses a term on whose days the person has that post already. Terms that overlapped `before` can still be corrected.
+async fn refuse_second_term(
+    unit: &mut Unit<'_>,
+    term: &PanelMember,
+    before: Option<&PanelMember>,
+) -> Result<(), ServiceError> {
+    let Some(person) = &term.person_ref else { return Ok(()) };
+    let others = panel_member_list_of_person(unit.tx, unit.council, person).await?;
+    let is_new_repeat =
+        |other: &PanelMember| repeats(term, other) && !before.is_some_and(|it| repeats(it, other));
+    let message = "This person has this post on some of these days already. Change that appointment instead, or begin after its last day.";
+    match others.iter().any(is_new_repeat) {
+        true => Err(ServiceError::invalid("/fromOn", "already_exists", message)),
+        false => Ok(()),
+    }
+}
+
+fn repeats(term: &PanelMember, other: &PanelMember) -> bool {
+    term.id != other.id
+        && (&term.person_ref, &term.panel, &term.role, &term.substitute_for)
+            == (&other.person_ref, &other.panel, &other.role, &other.substitute_for)
+        && (term.includes(other.from_on) || other.includes(term.from_on))
 }
 
 fn changed(member: PanelMember, change: MemberChange) -> PanelMember {

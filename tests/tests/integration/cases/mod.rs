@@ -6,7 +6,9 @@ mod history;
 mod lifecycle;
 mod lists;
 mod records;
+mod refusals;
 mod retention;
+mod search;
 mod units;
 
 use serde_json::{Value, json};

@@ -176,10 +176,25 @@ pub async fn grant(
             return Err(ServiceError::invalid("/person", "excluded", message));
         }
         let access = CaseAccess { loan, ..granted(unit, case_id, new) };
+        if others.current().any(|one| adds_nothing(&access, one)) {
+            let message = match access.excluded {
+                true => "This person is excluded already.",
+                false => "This person has this access already. To shorten it, end it first.",
+            };
+            return Err(ServiceError::invalid("/person", "already_exists", message));
+        }
         unit.create(&access, None).await?;
         Ok(access)
     });
     logged(services, &caller.council, granted).await
+}
+
+/// Whether an earlier record gives the same for as long. With both, ending one would end nothing.
+fn adds_nothing(new: &CaseAccess, earlier: &CaseAccess) -> bool {
+    (&new.person, new.excluded, new.loan) == (&earlier.person, earlier.excluded, earlier.loan)
+        && !earlier.emergency
+        && !earlier.grant.ends_with_post
+        && earlier.until_at.is_none_or(|end| new.until_at.is_some_and(|it| it <= end))
 }
 
 /// Ends a person's access to a case, or their exclusion.

@@ -70,7 +70,8 @@ async fn a_request_that_is_filed_for_its_carers_asks_who_they_are() {
         [("Wren", json!({}), true), ("Ash", json!({ "about": "present_carers" }), false)]
     {
         let case = office.child(name).await;
-        let view = office.booking(&case, "connected_person_temporary_approval", more).created().await;
+        let view =
+            office.booking(&case, "connected_person_temporary_approval", more).created().await;
         assert_eq!(lacks_carers(&view), is_flagged, "{name}");
     }
 }
