@@ -79,7 +79,7 @@ pub fn check_posts(notes: &[OnBehalf], pointer: &str) -> Result<(), ServiceError
 pub(crate) fn on_behalf_sentence(policy: &Policy, note: &OnBehalf, person: Option<&str>) -> String {
     let Recorder { role, name, .. } = &note.recorded_by;
     let by = name.clone().unwrap_or_else(|| label(policy, role.as_deref().unwrap_or("staff")));
-    let whom = match (person, note.post.as_str()) {
+    let whom = match (person.filter(|it| *it != by), note.post.as_str()) {
         (None, PANEL) => "the panel".to_owned(),
         (Some(person), PANEL) => person.to_owned(),
         (None, post) => format!("the {}", in_sentence(&label(policy, post))),

@@ -142,6 +142,7 @@ test("tracked children's minutes are sent back, approved, filed, corrected and f
   await user.main.getByLabel("What needs correcting?").fill("One answer was wrong.");
   await user.save("Start a new draft");
   await chair.open(minutes);
+  assert.match(await chair.main.innerText(), /Revision\s+2, which corrects.*One answer was wrong\./s);
   await chair.follow("Approve the minutes");
   assert.doesNotMatch(await chair.main.innerText(), /changed since you read them/);
   await chair.save("Approve");
@@ -160,7 +161,7 @@ test("tracked children's minutes are sent back, approved, filed, corrected and f
   await user.open(`/children/${children[0].caseId}`);
   assert.match(
     await sees(user, "Filed in the case system", "child"),
-    /Minute.*DOC-1.*Corrected minute, revision 2.*DOC-2/s,
+    /Minute.*corrected since.*DOC-1.*Corrected minute, revision 2.*DOC-2/s,
   );
   await chair.leave();
   await user.leave();

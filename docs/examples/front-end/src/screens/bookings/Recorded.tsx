@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
-import { label } from "../../api/council";
+import { can, label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Findings } from "../../components/Findings";
 import { sentFactsRow } from "../../components/SentFacts";
@@ -66,6 +66,9 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
           <Link to={`/decisions/${decisionId}/withdraw`}>Withdraw the {what}</Link>
         )}
       </p>
+      {can("panel.record") && !can("panel.decide") && !decision.operations.includes("correctDecision") && (
+        <p className="quiet">If this is wrong, ask the chair or the head of service to correct it.</p>
+      )}
     </section>
   );
 }

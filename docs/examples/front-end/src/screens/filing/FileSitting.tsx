@@ -35,12 +35,19 @@ export function FileSitting(): ReactElement {
           approved the correction, each minute that has changed must be filed again.
         </p>
       )}
+      {view && !view.complete && (
+        <p className="govuk-inset-text">
+          This sitting heard a child whose case you cannot open, and their documents are not counted here. Ask the head
+          of service to give you access, or to have them filed by someone who has it.
+        </p>
+      )}
       {tasks.length > 0 && (
         <>
           <p className="narrow">Download each document, put it on the file in your case system, and then tick it.</p>
           <p>
             <output>
               <strong>{progressOf(tasks)}</strong>
+              {isCorrected && ", before the correction"}
             </output>
           </p>
         </>
@@ -52,7 +59,7 @@ export function FileSitting(): ReactElement {
           Child: (task) => <Link to={`/children/${task.followUp.caseId}`}>{nameOf(task)}</Link>,
           Document: (task) => (
             <>
-              <strong>{documentName(task.filing)}</strong>
+              <strong>{documentName(task)}</strong>
               <span className="quiet">
                 <Link to={`/follow-ups/${task.id}`}>{prose(task.title)}</Link>
               </span>
@@ -93,7 +100,7 @@ function Tick({ task }: { task: FilingTask }): ReactElement {
   const canChange = followUp.operations.includes(isFiled ? "reopenFollowUp" : "completeTask");
   const about = (
     <span className="govuk-visually-hidden">
-      {joined([nameOf(task), documentName(filing), filing.on === "carers" && "for the carers"])}
+      {joined([nameOf(task), documentName(task), filing.on === "carers" && "for the carers"])}
     </span>
   );
   const owner = followUp.assigneeName ?? label("roles", followUp.responsibleRole);

@@ -3,13 +3,14 @@ import { Link } from "react-router";
 import { useOverview, useRead } from "../../api/read";
 import { Table } from "../../components/Table";
 import { day, prose } from "../../format";
-import { documentName, readFiling, whoseFile } from "./documents";
+import { documentName, isReplaced, readFiling, whoseFile } from "./documents";
 
 /** The minutes and decisions of a child that are filed in the case system. */
 export function OnFile(): ReactNode {
   const { id: caseId, asOf, bookings, decisions, tasks } = useOverview();
   const isHeard = !!decisions?.length || bookings?.some(({ heldOn }) => heldOn && heldOn <= asOf);
-  const filed = useRead("filed", async () => (tasks && isHeard ? readFiling({ caseId, status: ["completed"] }) : []));
+  const all = useRead("filed", async () => (tasks && isHeard ? readFiling({ caseId, status: ["open", "completed"] }) : []));
+  const filed = all.filter(({ followUp }) => followUp.completedOn);
   if (filed.length === 0) return null;
   return (
     <section>
@@ -18,10 +19,11 @@ export function OnFile(): ReactNode {
         rows={filed.toSorted((one, other) => one.id.localeCompare(other.id))}
         empty=""
         columns={{
-          Document: ({ id, title, filing }) => (
+          Document: (task) => (
             <>
-              <Link to={`/follow-ups/${id}`}>{documentName(filing)}</Link>
-              <span className="quiet">{prose(title)}</span>
+              <Link to={`/follow-ups/${task.id}`}>{documentName(task)}</Link>
+              <span className="quiet">{prose(task.title)}</span>
+              {isReplaced(task, all) && <span className="late">It was corrected since.</span>}
             </>
           ),
           "Whose file": ({ filing }) => whoseFile(filing),

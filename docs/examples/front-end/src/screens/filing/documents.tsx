@@ -27,6 +27,7 @@ export function isReplaced({ filing, followUp }: FilingTask, tasks: FilingTask[]
   return tasks.some(
     (other) =>
       other.followUp.caseId === followUp.caseId &&
+      other.followUp.sittingId === followUp.sittingId &&
       other.followUp.code === followUp.code &&
       (other.filing.revision ?? 0) > (filing.revision ?? Infinity),
   );
@@ -38,9 +39,11 @@ export function progressOf(tasks: FilingTask[]): string {
   return `${current.filter(({ followUp }) => followUp.completedOn).length} of ${count(current.length, "document")} filed`;
 }
 
-export function documentName({ document, revision }: Api["FilingView"]): string {
-  if (document === "decision") return "Note of the decision";
-  return revision && revision > 1 ? `Corrected minute, revision ${revision}` : "Minute";
+/** A minute is named by the revision that last changed it, which may not be the latest. */
+export function documentName({ filing, followUp }: Pick<FilingTask, "filing" | "followUp">): string {
+  if (filing.document === "decision") return "Note of the decision";
+  const revision = Number(followUp.details.revision ?? filing.revision);
+  return revision > 1 ? `Corrected minute, revision ${revision}` : "Minute";
 }
 
 export function whoseFile({ on, owners }: Api["FilingView"]): string {

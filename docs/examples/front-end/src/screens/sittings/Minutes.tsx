@@ -41,7 +41,7 @@ function Start(): ReactElement {
 }
 
 function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
-  const { id, sittingId, status, operations, approvedOn, sentTo } = view.minutes;
+  const { id, sittingId, status, operations, approvedOn, sentTo, revision, reason } = view.minutes;
   const text = `/sittings/${sittingId}/minutes/text`;
   const hasRestrictedPart = view.entries.some(({ restricted, privileged }) => restricted || privileged);
   const roles = (codes: string[]): string => codes.map((code) => label("roles", code)).join(", ");
@@ -56,6 +56,8 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
         <Summary
           rows={[
             ["Status", <Tag key="status" status={status} />],
+            ["Revision", revision > 1 && `${revision}, which corrects minutes that were approved`],
+            ["Why it was corrected", reason],
             ["Sent to the chair", day(view.sentToChairOn)],
             ["Approved", day(approvedOn)],
             ["Sent to", roles(sentTo)],
@@ -77,7 +79,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
           {operations.includes("approveSittingMinutes") && (
             <li>
               <Button to="approve" isMain={can("panel.decide") && !isSentBack}>
-                Approve the minutes
+                {can("panel.decide") ? "Approve the minutes" : "Record the chair's approval"}
               </Button>
             </li>
           )}

@@ -28,6 +28,7 @@ export function Entry({ entry, children }: { entry: Api["MinutesItemView"]; chil
   return (
     <section>
       <h2>
+        {entry.number && `${entry.number}. `}
         {entry.childName}: {label("request_types", entry.requestType)}
       </h2>
       <Summary
@@ -87,7 +88,7 @@ function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
 }
 
 function Changed({ on }: { on: string }): ReactElement {
-  return <span className="late">On {day(on)}. These minutes have the earlier version.</span>;
+  return <span className="late">On {day(on)}. These minutes have the earlier version, and the child's page the present one.</span>;
 }
 
 function action(

@@ -7,7 +7,7 @@ import { MinutesPage } from "./MinutesPage";
 
 const COMMENT = text(
   "What should be changed?",
-  "The administrator gets this as a task. It is not part of the minutes.",
+  "The administrator gets this as a task. It is not part of the minutes. They may not be able to open every case, so say nothing here about a restricted child: change that item yourself.",
 );
 const SCHEMA = object<Api["MinutesReturn"]>({ comment: { ...COMMENT, maxLength: 2000 } }, ["comment"]);
 

@@ -47,7 +47,7 @@ export function Task(): ReactElement {
               </span>
             ),
           ],
-          ["Document", filing && documentName(filing)],
+          ["Document", filing && documentName({ ...task, filing })],
           ["Whose file", filing && whoseFile(filing)],
           ["For", facts.assigneeName ?? label("roles", facts.responsibleRole)],
           ["Due", day(facts.dueOn)],
