@@ -19,6 +19,7 @@ import { GiveAdvice } from "./screens/bookings/GiveAdvice";
 import { MoveBooking } from "./screens/bookings/MoveBooking";
 import { PutBack } from "./screens/bookings/PutBack";
 import { SendPaper } from "./screens/bookings/SendPaper";
+import { SendPapers } from "./screens/bookings/SendPapers";
 import { TakeOff } from "./screens/bookings/TakeOff";
 import { WithdrawDecision } from "./screens/bookings/WithdrawDecision";
 import { AcceptDelay } from "./screens/children/AcceptDelay";
@@ -121,6 +122,7 @@ export default function App(): ReactElement {
           <Route path="bookings/:id" element={<Booking />} />
           <Route path="bookings/:id/carers" element={<ChangeCarers />} />
           <Route path="bookings/:id/paper" element={<SendPaper />} />
+          <Route path="bookings/:id/papers" element={<SendPapers />} />
           <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />
           <Route path="bookings/:id/legal-advice" element={<GiveAdvice />} />
           <Route path="bookings/:id/decision" element={<Item />} />

@@ -1,11 +1,17 @@
 // Dates and names as staff read them.
 
 const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "long", timeZone: "Europe/London" });
+const TIME = new Intl.DateTimeFormat("en-GB", { timeStyle: "short", timeZone: "Europe/London" });
 const LIST = new Intl.ListFormat("en-GB");
 
 /** "2 March 2026", from a date or a time of the API. */
 export function day(value: string | null | undefined): string {
   return value ? DAY.format(new Date(value)) : "";
+}
+
+/** "2 March 2026 at 13:00", from a time of the API. */
+export function moment(value: string | null | undefined): string {
+  return value ? `${day(value)} at ${TIME.format(new Date(value))}` : "";
 }
 
 /** The date so many days before another, as the API writes it. */

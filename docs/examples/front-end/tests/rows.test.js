@@ -1,6 +1,7 @@
 // Staff do what the sandbox's own rows say, and book siblings together.
 import assert from "node:assert/strict";
 import { after, beforeEach, test } from "node:test";
+import { ADMINISTRATOR } from "./support/sitting.js";
 import { startStage } from "./support/stage.js";
 
 const MANAGER = "team_manager";
@@ -60,6 +61,24 @@ test("a long wait leaves the list once a manager accepts it", async () => {
       ({ caseId, reason }) => caseId === row.caseId && reason.code === row.reason.code,
     ),
   );
+  await user.leave();
+});
+
+test("the deadline for papers has its time of day, and a paper that arrived before it is not late", async () => {
+  const { id, sittingId } = (await stage.call(ADMINISTRATOR, "GET", "/bookings?status=listed")).items.at(-1);
+  const due = /Papers due\s+5 March 2026 at 13:00/;
+  await stage.moveClock("2026-03-05");
+  const user = await stage.signIn(ADMINISTRATOR, `/sittings/${sittingId}`);
+  assert.match(await user.main.innerText(), due);
+  assert.match(await user.main.innerText(), /Waiting for approval\s+Long term fostering matching report/);
+  await user.open(`/bookings/${id}`);
+  assert.match(await user.main.innerText(), due);
+  await user.follow(/^Send: /);
+  await user.main.getByLabel("Date and time of arrival").fill("2026-03-05T12:45");
+  await user.main.getByLabel("Where the paper is kept").fill("Case system");
+  await user.save("Send the paper");
+  const [{ receivedAt, late }] = (await stage.call(ADMINISTRATOR, "GET", `/bookings/${id}`)).checklist;
+  assert.deepEqual([new Date(receivedAt).toISOString(), late], ["2026-03-05T12:45:00.000Z", false]);
   await user.leave();
 });
 

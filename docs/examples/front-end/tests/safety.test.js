@@ -184,6 +184,38 @@ describe("the example front end", () => {
     await user.leave();
   });
 
+  test("sends several papers that came in time, and keeps the one whose file is refused", async () => {
+    const { id } = (await list("/bookings?status=listed")).at(-1);
+    const read = () => stage.call(ADMINISTRATOR, "GET", `/bookings/${id}`);
+    await stage.moveClock("2026-03-19");
+    assert.equal((await read()).booking.status, "removed_from_list");
+    const user = await stage.signIn(ADMINISTRATOR, `/bookings/${id}`);
+    await user.follow("Send several papers");
+    await user.main.getByLabel("Date and time of arrival").fill("2026-03-17T16:30");
+    const files = user.main.getByLabel("File", { exact: true });
+    await files.nth(0).setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A paper.") });
+    await files.nth(1).setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer: Buffer.from([0, 1, 2]) });
+    for (const place of [2, 3]) await user.main.getByLabel("Where the paper is kept").nth(place).fill("Case system");
+    for (const subject of await user.main
+      .getByRole("group", { name: "Updated single assessment" })
+      .getByRole("checkbox")
+      .all())
+      await subject.check();
+    await user.press("Send the papers");
+    assert.match(await problem(user), /Sent: 3 papers.\s+Child chronology: The paper is not sent/);
+    await files.first().setInputFiles({ name: "b.txt", mimeType: "text/plain", buffer: Buffer.from("Another.") });
+    await user.press("Send the papers");
+    await user.main.getByText("Sent: 4 papers.").waitFor();
+    assert.match(
+      await user.main.innerText(),
+      /Updated single assessment: This is not a PDF file.*17 March 2026 at 16:30/s,
+    );
+    const { booking, papers } = await read();
+    assert.equal(booking.status, "listed");
+    assert.deepEqual(papers.map((/** @type {any} */ it) => it.files.length).toSorted(), [0, 0, 1, 1]);
+    await user.leave();
+  });
+
   test("replaces a paper's file, and withdraws a wrong paper", async () => {
     const [booking] = await list("/bookings?status=listed");
     const papers = async () => (await stage.call(ADMINISTRATOR, "GET", `/bookings/${booking.id}`)).papers;

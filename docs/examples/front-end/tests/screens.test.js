@@ -157,6 +157,7 @@ async function visitPanel({ call, signIn, moveClock }) {
   await save(user, /appointed/);
   await saveAll(user, "", { "/sittings/new": /1 sitting/, [`/members/${(await first("/members")).id}`]: /changed/ });
   await saveAll(user, `/bookings/${listed.id}`, { "/legal-advice": /recorded/, "/carers": /carers are saved/ });
+  await visit(user, `/bookings/${listed.id}/papers`);
   await visit(user, `/bookings/${listed.id}/paper`);
   await user.main.getByLabel("Where the paper is kept").fill("Case system, document 12");
   await save(user, /recorded/);

@@ -36,3 +36,16 @@ export function nullOn(status: number): (failure: unknown) => null {
     throw failure;
   };
 }
+
+/** Why one of a form's several requests failed. */
+export function causeOf(failure: unknown): string {
+  if (!(failure instanceof Error)) throw failure;
+  return (failure instanceof Refusal && failure.problem.errors?.[0]?.message) || failure.message;
+}
+
+/** What a form with several requests has done and not done. Each message is a line of its summary of errors. */
+export function partlySaved(messages: string[]): Refusal {
+  return new Refusal(422, {
+    errors: messages.map((message) => ({ in: "body", pointer: "", code: "invalid", message })),
+  });
+}

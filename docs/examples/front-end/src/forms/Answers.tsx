@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Summary } from "../components/Summary";
-import { day, inWords } from "../format";
+import { day, inWords, moment } from "../format";
 import { choiceOf, fieldsOf, isBlank, partOf, type Schema, titleOf, type Values } from "./schema";
 
 /** The answers of a form, to read. */
@@ -28,11 +28,10 @@ export function Answers({ schema, value }: { schema: Schema | undefined; value: 
   }
   if (typeof value === "boolean") return value ? "Yes" : "No";
   const written = String(value ?? "None");
+  const asDate = schema?.format === "date" ? day : schema?.format === "date-time" && moment;
   return (
     <span className="typed">
-      {schema?.format === "date" && !Number.isNaN(Date.parse(written))
-        ? day(written)
-        : (choiceOf(schema, value) ?? written)}
+      {asDate && !Number.isNaN(Date.parse(written)) ? asDate(written) : (choiceOf(schema, value) ?? written)}
     </span>
   );
 }

@@ -13,6 +13,10 @@ export const longText = (title: string, description?: string): Schema => ({
   maxLength: 20_000,
 });
 export const date = (title: string, description?: string): Schema => ({ ...text(title, description), format: "date" });
+export const dateAndTime = (title: string, description?: string): Schema => ({
+  ...text(title, description),
+  format: "date-time",
+});
 export const time = (title: string): Schema => ({ ...text(title), format: "time" });
 export const number = (title: string): Schema => ({ type: "integer", title });
 export const tick = (title: string): Schema => ({ type: "boolean", title, default: false });

@@ -8,6 +8,8 @@ import { choiceOf, titleOf } from "./schema";
 
 const MAX_RADIOS = 5;
 const MAX_LINE_LENGTH = 500;
+/** In characters, by the type of the input. */
+const WIDTHS: Record<string, number> = { date: 10, time: 10, number: 10, "datetime-local": 20 };
 
 /** The attributes that tie a control to its hint and its error. */
 function useControl({ id, required }: WidgetProps, className: string): Record<string, string | boolean | undefined> {
@@ -25,9 +27,9 @@ export function Input(props: BaseInputTemplateProps): ReactElement {
   const { id, schema, value, options, readonly, onChange } = props;
   const attributes = getInputProps(schema, props.type, options);
   const isLong = attributes.type === "text" && (schema.maxLength ?? 0) > MAX_LINE_LENGTH;
-  const isShort = ["date", "time", "number"].includes(attributes.type);
+  const width = WIDTHS[attributes.type];
   const control = {
-    ...useControl(props, isLong ? "govuk-textarea" : `govuk-input${isShort ? " govuk-input--width-10" : ""}`),
+    ...useControl(props, isLong ? "govuk-textarea" : `govuk-input${width ? ` govuk-input--width-${width}` : ""}`),
     value: value ?? "",
     readOnly: readonly,
     onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => onChange(event.target.value || undefined),

@@ -15,7 +15,7 @@ import { CHECK_BOOKING } from "../../steps";
 import { useHearing } from "../item/reads";
 import { takesCarers } from "./carers";
 import { LegalAdvice } from "./LegalAdvice";
-import { Papers } from "./Papers";
+import { Papers, papersDue } from "./Papers";
 import { Recorded } from "./Recorded";
 
 export function Booking(): ReactElement {
@@ -49,7 +49,7 @@ export function Booking(): ReactElement {
             ["Carers", listOf(booking.carers) || (takesCarers(booking) && "Not named yet")],
             ["Status", <Standing key="status" standing={booking.standing} status={booking.status} />],
             ["Reason", !booking.decisionId && label("server", booking.statusReason)],
-            ["Papers due", day(dates.find(({ name }) => name === "paperworkDueOn")?.on)],
+            ["Papers due", papersDue(dates)],
           ]}
         />
         <ul className="govuk-list side">

@@ -1,11 +1,12 @@
 import type { ReactElement, ReactNode } from "react";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
-import { day, joined } from "../../format";
+import { day, joined, moment } from "../../format";
 
 type Entry = Api["ChecklistEntryView"];
 
@@ -15,6 +16,27 @@ export function paperName(document: string): string {
     .split("|")
     .map((code) => label("documents", code))
     .join(" or ");
+}
+
+/** The deadline for papers, with its time of day if the policy gives one. */
+export function papersDue(dates: Api["NamedDayView"][]): string {
+  const due =
+    dates.find(({ name }) => name === "paperworkDueAt") ?? dates.find(({ name }) => name === "paperworkDueOn");
+  return moment(due?.at) || day(due?.on);
+}
+
+/** The entries for which no paper has arrived. */
+export function toSend(checklist: Entry[]): Entry[] {
+  return checklist.filter((entry) => entry.status === "missing");
+}
+
+/** The required papers that do not count, under the cause. */
+export function outstanding(checklist: Entry[]): [cause: string, names: string][] {
+  const causes = Map.groupBy(
+    checklist.filter(({ required, counts }) => required && !counts),
+    (entry) => (entry.status === "missing" ? "Missing" : entry.awaits ? "Waiting for approval" : "Does not count yet"),
+  );
+  return [...causes].map(([cause, entries]) => [cause, entries.map(({ document }) => paperName(document)).join(", ")]);
 }
 
 /** The papers that the members will not find in the pack. An approval can be a further record of a paper, without a file. */
@@ -51,7 +73,7 @@ export function NotInPack({ bookingId, papers }: { bookingId: string; papers: Ap
 
 /** The papers to read, and those that are missing. */
 export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["BookingView"] }): ReactElement {
-  const missing = checklist.filter(({ required, counts }) => required && !counts);
+  const missing = outstanding(checklist);
   const files = papers.filter(({ operations }) => operations.includes("downloadPaperFile"));
   return (
     <ul className="govuk-list">
@@ -63,12 +85,12 @@ export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["
           </Download>
         </li>
       ))}
-      {missing.length > 0 && (
-        <li>
-          <span className="late">Missing</span>
-          <span className="quiet">{missing.map(({ document }) => paperName(document)).join(", ")}</span>
+      {missing.map(([cause, names]) => (
+        <li key={cause}>
+          <span className="late">{cause}</span>
+          <span className="quiet">{names}</span>
         </li>
-      )}
+      ))}
       {notInPack(papers).length > 0 && (
         <li>
           <NotInPack bookingId={id} papers={papers} />
@@ -114,6 +136,9 @@ export function Papers({
           <NotInPack bookingId={id} papers={papers} />
         </p>
       )}
+      <Button to="papers" when={canSend && toSend(checklist).length > 1}>
+        Send several papers
+      </Button>
       <Table
         rows={checklist}
         empty="The policy asks for no papers."
@@ -158,7 +183,7 @@ function status(entry: Entry): ReactElement | string {
   return (
     <>
       <Tag status={entry.status} />
-      <span className="quiet">{joined([day(entry.receivedAt), entry.late && "late", lack])}</span>
+      <span className="quiet">{joined([moment(entry.receivedAt), entry.late && "late", lack])}</span>
     </>
   );
 }

@@ -5,7 +5,7 @@ import type { Api } from "../../api/types";
 const NOT_IN_PACK =
   "This is not a PDF file, so the members will not find it in the pack. Save it as a PDF file, and send that.";
 
-interface Upload {
+export interface Upload {
   hasFile: boolean;
   /** The control for choosing the file, with the progress of its upload. */
   field: ReactElement;
@@ -14,36 +14,45 @@ interface Upload {
 }
 
 export function useUpload(): Upload {
-  const [file, setFile] = useState<File>();
-  const [progress, setProgress] = useState<number>();
-  const isOtherType = file !== undefined && file.type !== "application/pdf";
+  return useUploads()("file");
+}
 
-  async function send(paper: Api["PaperView"]): Promise<{ message: string }[]> {
-    if (file) await upload(paper, file, setProgress).finally(() => setProgress(undefined));
-    return isOtherType ? [{ message: NOT_IN_PACK }] : [];
-  }
+/** The files of a form, by the id of each one's control. */
+export function useUploads(): (id: string) => Upload {
+  const [files, setFiles] = useState<Record<string, File | undefined>>({});
+  const [progress, setProgress] = useState<{ id: string; share: number }>();
 
-  return {
-    hasFile: file !== undefined,
-    send,
-    field: (
-      <div className="govuk-form-group">
-        <label className="govuk-label" htmlFor="file">
-          File
-        </label>
-        <div className="govuk-hint" id="file-hint">
-          Only PDF files are printed in the panel's pack. You can also send a Word file or a picture.
+  return (id) => {
+    const file = files[id];
+    const isOtherType = file !== undefined && file.type !== "application/pdf";
+
+    async function send(paper: Api["PaperView"]): Promise<{ message: string }[]> {
+      if (file) await upload(paper, file, (share) => setProgress({ id, share })).finally(() => setProgress(undefined));
+      return isOtherType ? [{ message: NOT_IN_PACK }] : [];
+    }
+
+    return {
+      hasFile: file !== undefined,
+      send,
+      field: (
+        <div className="govuk-form-group">
+          <label className="govuk-label" htmlFor={id}>
+            File
+          </label>
+          <div className="govuk-hint" id={`${id}-hint`}>
+            Only PDF files are printed in the panel's pack. You can also send a Word file or a picture.
+          </div>
+          <input
+            className="govuk-file-upload"
+            type="file"
+            id={id}
+            aria-describedby={`${id}-hint`}
+            onChange={({ target }) => setFiles((others) => ({ ...others, [id]: target.files?.[0] }))}
+          />
+          <output className="late">{isOtherType && NOT_IN_PACK}</output>
+          {progress?.id === id && <progress aria-label="Upload" value={progress.share} />}
         </div>
-        <input
-          className="govuk-file-upload"
-          type="file"
-          id="file"
-          aria-describedby="file-hint"
-          onChange={(event) => setFile(event.target.files?.[0])}
-        />
-        <output className="late">{isOtherType && NOT_IN_PACK}</output>
-        {progress !== undefined && <progress aria-label="Upload" value={progress} />}
-      </div>
-    ),
+      ),
+    };
   };
 }

@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { all, api, body } from "../../api/client";
 import { can, choices, label, panelOf } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
-import { mistake, Refusal } from "../../api/refusal";
+import { causeOf, mistake, partlySaved } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { count, type Named, nameOf } from "../../format";
@@ -116,8 +116,7 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
         const { booking } = await body(api.POST("/bookings", { params: { header }, body: request }));
         hasCarers ||= takesCarers(booking);
       } catch (failure) {
-        if (!(failure instanceof Refusal)) throw failure;
-        refusals.push(`${names.get(caseId)} is not booked. ${failure.problem.errors?.[0]?.message ?? failure.message}`);
+        refusals.push(`${names.get(caseId)} is not booked. ${causeOf(failure)}`);
       }
     }
     const booked = `Booked: ${count(ticked.length - refusals.length, "child", "children")}.`;
@@ -125,9 +124,7 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
     await reads.invalidateQueries({ queryKey: ["agenda"] });
     const messages = [booked, ...refusals, "If a booking needs more answers, book it from the child's page."];
     if (hasCarers) messages.push('Then choose "Check the carers" on the sitting\'s page.');
-    throw new Refusal(422, {
-      errors: messages.map((message) => ({ in: "body", pointer: "", code: "invalid", message })),
-    });
+    throw partlySaved(messages);
   }
 
   if (names.size === 0) return <p>This list has no child who is not booked yet.</p>;

@@ -17,7 +17,7 @@ import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { WayLink } from "../../components/WayLink";
 import { count, day, joined, listOf, nameOf } from "../../format";
-import { NotInPack, notInPack, paperName } from "../bookings/Papers";
+import { NotInPack, notInPack, outstanding, papersDue } from "../bookings/Papers";
 import { takesCarers } from "../bookings/carers";
 import { Summaries } from "../children/Decisions";
 import { FilingLink } from "../filing/documents";
@@ -53,7 +53,7 @@ export function Sitting(): ReactElement {
             ["Status", <Tag key="status" status={sitting.status} />],
             ["Time", joined([sitting.startTime, sitting.endTime], " to ")],
             ["Place", sitting.location],
-            ["Papers due", day(sitting.dates.find(({ name }) => name === "paperworkDueOn")?.on)],
+            ["Papers due", papersDue(sitting.dates)],
             ["Note", sitting.reason],
             [
               "To read",
@@ -196,17 +196,15 @@ function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
   const { checklist, papers } = useRead(bookingId, () =>
     body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })),
   );
-  const missing = checklist
-    .filter(({ required, counts }) => required && !counts)
-    .map(({ document }) => paperName(document));
+  const missing = outstanding(checklist);
   if (missing.length + notInPack(papers).length === 0) return "Complete";
   return (
     <>
-      {missing.length > 0 && (
-        <>
-          <span className="late">Missing</span> <span className="quiet">{missing.join(", ")}</span>
-        </>
-      )}
+      {missing.map(([cause, names]) => (
+        <div key={cause}>
+          <span className="late">{cause}</span> <span className="quiet">{names}</span>
+        </div>
+      ))}
       <NotInPack bookingId={bookingId} papers={papers} />
     </>
   );
