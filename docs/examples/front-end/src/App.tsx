@@ -56,6 +56,8 @@ import { ChangeSitting } from "./screens/sittings/ChangeSitting";
 import { CheckCarers } from "./screens/sittings/CheckCarers";
 import { CorrectMinutes } from "./screens/sittings/CorrectMinutes";
 import { Minutes } from "./screens/sittings/Minutes";
+import { MoveBookings } from "./screens/sittings/MoveBookings";
+import { ReinstateSitting } from "./screens/sittings/ReinstateSitting";
 import { ScheduleSittings } from "./screens/sittings/ScheduleSittings";
 import { SendBack } from "./screens/sittings/SendBack";
 import { SendMinutes } from "./screens/sittings/SendMinutes";
@@ -136,6 +138,8 @@ export default function App(): ReactElement {
           <Route path="sittings/new" element={<ScheduleSittings />} />
           <Route path="sittings/:id" element={<Sitting />} />
           <Route path="sittings/:id/change" element={<ChangeSitting />} />
+          <Route path="sittings/:id/reinstate" element={<ReinstateSitting />} />
+          <Route path="sittings/:id/move" element={<MoveBookings />} />
           <Route path="sittings/:id/book" element={<BookSeveral />} />
           <Route path="sittings/:id/carers" element={<CheckCarers />} />
           <Route path="sittings/:id/times" element={<AgendaTimes />} />

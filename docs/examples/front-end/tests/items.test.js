@@ -167,6 +167,41 @@ describe("a panel that decides", async () => {
     assert.equal(await links.count(), lacking - 1);
     await user.leave();
   });
+
+  test("moves the children of a cancelled sitting, names the one who is refused, and reinstates it", async () => {
+    const { path, children } = await prepareSitting(stage, MATCH, [["Wren", "Lark"], ["Ash"], ["Birch"]]);
+    const [full, later] = (await stage.call(ADMINISTRATOR, "GET", "/sittings?heldFrom=2026-04-14")).items;
+    /** @type {(address: string) => Promise<string[]>} */
+    const agenda = async (address) =>
+      (await stage.call(ADMINISTRATOR, "GET", `${address}/agenda`)).entries.map(
+        (/** @type {any} */ it) => `${it.number} ${it.givenName}`,
+      );
+    await stage.call(ADMINISTRATOR, "PATCH", `/sittings/${full.id}`, { capacity: 1 });
+    await stage.call(ADMINISTRATOR, "PATCH", path, { status: "cancelled", reason: "Snow." });
+    await stage.call(ADMINISTRATOR, "POST", "/bookings", {
+      caseId: children[3].caseId,
+      sittingId: later.id,
+      requestType: MATCH,
+    });
+    const user = await stage.signIn(ADMINISTRATOR, path);
+    const waiting = user.main.locator("section", { hasText: "Children who wait" }).locator("td:first-child");
+    assert.deepEqual(await waiting.allInnerTexts(), ["Wren Example", "Lark Example", "Ash Example"]);
+    assert.doesNotMatch(await user.main.innerText(), /No child is booked/);
+
+    await user.follow("Move them to another sitting");
+    await user.choose("Sitting", "14 April 2026");
+    await user.main.getByLabel("Reason").fill("It snowed.");
+    assert.match(await refusal(user, "Move them", /Moved/), /Moved: 2 bookings.\s+Ash Example .* is not moved. \w/);
+    assert.equal(await user.main.getByRole("checkbox").count(), 1, "a child who was moved is still offered");
+    assert.deepEqual((await agenda(`/sittings/${full.id}`)).toSorted(), ["1 Lark", "1 Wren"]);
+
+    await user.follow("Cancel");
+    await user.follow("Reinstate the sitting");
+    await user.main.getByLabel("Why does it take place").fill("The snow has gone.");
+    assert.equal(await user.save("Reinstate the sitting"), "The sitting is reinstated.");
+    assert.deepEqual(await agenda(path), ["1 Ash"]);
+    await user.leave();
+  });
 });
 
 for (const [council, request] of [

@@ -172,6 +172,10 @@ async function visitPanel({ call, signIn, moveClock }) {
   await user.press("Fill in the times");
   await save(user, /new order/);
   await visit(user, `/sittings/${listed.sittingId}/book`);
+  await call(ADMINISTRATOR, "PATCH", `/sittings/${listed.sittingId}`, { status: "cancelled", reason: "Snow." });
+  await visit(user, `/sittings/${listed.sittingId}`, "-cancelled");
+  await visit(user, `/sittings/${listed.sittingId}/move`);
+  await saveAll(user, `/sittings/${listed.sittingId}`, { "/reinstate": /reinstated/ });
   await visit(user, `/bookings/${decided.id}`, "-decided");
   const letter = `/follow-ups/${(await first("/tasks?kind=letter")).id}`;
   await visit(user, letter, "-unwritten");

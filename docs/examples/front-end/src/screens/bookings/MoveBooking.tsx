@@ -1,34 +1,18 @@
 import type { ReactElement } from "react";
-import { all, api, body } from "../../api/client";
-import { useBooking, useRead, useSitting } from "../../api/read";
+import { api, body } from "../../api/client";
+import { useBooking } from "../../api/read";
 import type { Api } from "../../api/types";
-import { day } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { longText, object, oneOf, time } from "../../forms/schema";
+import { longText, object, time } from "../../forms/schema";
 import { BookingPage } from "./BookingPage";
+import { useSittingField } from "./otherSitting";
 
 export function MoveBooking(): ReactElement {
-  const { id: bookingId, etag, booking, asOf, target } = useBooking();
-  const { panel } = useSitting(booking.sittingId).sitting;
-  const scheduled = useRead("sittings", () =>
-    all((page) =>
-      api.GET("/sittings", { params: { query: { ...page, panel, heldFrom: asOf, status: ["scheduled"] } } }),
-    ),
-  );
-  const sittings = scheduled.filter(({ id }) => id !== booking.sittingId);
-  const hint =
-    sittings.length === 0
-      ? "No other sitting is scheduled. Schedule one first."
-      : target
-        ? `The policy suggests ${day(target.on)}.`
-        : undefined;
+  const view = useBooking();
+  const { id: bookingId, etag } = view;
   const schema = object<Api["Relocation"]>(
     {
-      sittingId: oneOf(
-        "Sitting",
-        sittings.map(({ id, heldOn }) => [id, day(heldOn)]),
-        hint,
-      ),
+      sittingId: useSittingField(view),
       slotStartTime: time("Time"),
       reason: longText("Reason"),
     },

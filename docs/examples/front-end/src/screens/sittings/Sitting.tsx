@@ -21,6 +21,7 @@ import { NotInPack, notInPack, outstanding, papersDue } from "../bookings/Papers
 import { takesCarers } from "../bookings/carers";
 import { Summaries } from "../children/Decisions";
 import { FilingLink } from "../filing/documents";
+import { Waiting } from "./Waiting";
 
 const QUORUM: Record<string, string> = {
   quorate: "The panel may decide.",
@@ -36,6 +37,7 @@ export function Sitting(): ReactElement {
   const id = useId();
   const detail = useSitting(id);
   const { sitting, attendance } = detail;
+  const isCancelled = sitting.status === "cancelled";
   const { entries } = useAgenda(id);
   const first = entries.find(
     ({ standing, operations }) => operations.includes("adjournBooking") && standing !== "awaiting_decision",
@@ -57,17 +59,19 @@ export function Sitting(): ReactElement {
             ["Note", sitting.reason],
             [
               "To read",
-              <span className="inline" key="files">
-                <Download path={`/sittings/${id}/agenda/page`} name="agenda">
-                  Agenda (PDF)
-                </Download>
-                <Download path={`/sittings/${id}/pack`} name="pack">
-                  Pack (PDF)
-                </Download>
-                <Download path={`/sittings/${id}/pack`} name="papers" mediaType="application/zip">
-                  Original papers (ZIP)
-                </Download>
-              </span>,
+              !isCancelled && (
+                <span className="inline" key="files">
+                  <Download path={`/sittings/${id}/agenda/page`} name="agenda">
+                    Agenda (PDF)
+                  </Download>
+                  <Download path={`/sittings/${id}/pack`} name="pack">
+                    Pack (PDF)
+                  </Download>
+                  <Download path={`/sittings/${id}/pack`} name="papers" mediaType="application/zip">
+                    Original papers (ZIP)
+                  </Download>
+                </span>
+              ),
             ],
           ]}
         />
@@ -119,10 +123,21 @@ export function Sitting(): ReactElement {
               <Link to="change">Move or cancel the sitting</Link>
             </li>
           )}
+          {sitting.operations.includes("reinstateSitting") && (
+            <li>
+              <Link to="reinstate">Reinstate the sitting</Link>
+            </li>
+          )}
         </ul>
       </div>
-      <Agenda sittingId={id} />
-      <Attendance detail={detail} />
+      {isCancelled ? (
+        <Waiting sittingId={id} />
+      ) : (
+        <>
+          <Agenda sittingId={id} />
+          <Attendance detail={detail} />
+        </>
+      )}
       <h2>Letters and other open tasks</h2>
       <TaskRows filter={{ sittingId: id }} empty="The sitting has no open tasks." />
     </Page>
