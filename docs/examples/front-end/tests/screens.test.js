@@ -191,6 +191,9 @@ async function visitPanel({ call, signIn, moveClock }) {
   assert.match(await user.main.innerText(), /Why it was dropped/);
   await visit(user, "/set-aside");
   assert.equal(await user.main.getByRole("row").count(), 2, "the table lacks the dropped task's clause");
+  await user.follow(/^Visit the child and explain the decision: 1/);
+  await inspect(user.page, "the dropped tasks", folder && join(folder, "all-tasks-dropped"));
+  assert.equal(await user.main.locator("[data-row]").count(), 1, "the count does not lead to its task");
   await saveAll(user, dropped, { "/reopen": /open again/ });
   await user.open(`${held}/minutes`);
   await user.follow("Send the draft to the chair");

@@ -120,6 +120,24 @@ test("an action reaches the person who is named, and the manager is back at the 
   await user.leave();
 });
 
+test("a dropped task is on a list, with who dropped it and why, and is reopened there", async () => {
+  const [{ caseId, givenName }] = await rowsOf("social_worker", "list=in_care");
+  const { id } = await stage.call(MANAGER, "POST", "/actions", { caseId, description: "Ask the uncle." });
+  await stage.call("social_worker", "POST", `/follow-ups/${id}/cancellation`, { reason: "No time." });
+  const [worker] = (await stage.call(HEAD, "GET", "/people?reference=social_worker")).items;
+  const user = await stage.signIn(MANAGER, "/set-aside");
+  await user.follow("See all dropped tasks");
+  assert.match(
+    await rowOf(user, id).innerText(),
+    new RegExp(`Ask the uncle.*${givenName}.*${worker.name}\\s+No time`, "s"),
+  );
+  await user.follow(/^Reopen: Ask the uncle/);
+  await user.main.getByLabel("Why does the task still need doing?").fill("He has written.");
+  assert.equal(await user.save("Reopen the task"), "The task is open again.");
+  assert.match(await user.main.innerText(), /Dropped tasks\s+There are none/);
+  await user.leave();
+});
+
 test("one form accepts a child's overdue step and their long wait", async () => {
   const waiting = await rowsOf(HEAD, "list=waiting_longest&team=south");
   const overdue = await rowsOf(HEAD, "team=south&sort=gravity");

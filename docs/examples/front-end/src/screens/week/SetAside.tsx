@@ -1,5 +1,8 @@
 import type { ReactElement } from "react";
+import { Link } from "react-router";
 import { api, body } from "../../api/client";
+import { can } from "../../api/council";
+import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
@@ -8,6 +11,7 @@ import { day, joined } from "../../format";
 /** For the owner of the policy: the rules that staff most often set aside. */
 export function SetAside(): ReactElement {
   const { asOf, setAside, rounded } = useRead("summary", () => body(api.GET("/exceptions/summary")));
+  const canOpen = can("exceptions.read") && can("panel.read");
   return (
     <Page title="Rules that are set aside" caption={day(asOf)}>
       <p className="narrow">
@@ -28,12 +32,18 @@ export function SetAside(): ReactElement {
             </>
           ),
           "Delays accepted": ({ accepted }) => accepted,
-          "Tasks dropped": ({ dropped, tasks }) => (
+          "Tasks dropped": ({ clause, dropped, tasks }) => (
             <>
               {dropped}
               {tasks.map((task) => (
                 <span className="quiet" key={task.code}>
-                  {task.label}: {task.dropped}
+                  {canOpen ? (
+                    <Link to={withQuery("/all-tasks", { show: "dropped", clause, code: task.code })}>
+                      {task.label}: {task.dropped}
+                    </Link>
+                  ) : (
+                    `${task.label}: ${task.dropped}`
+                  )}
                 </span>
               ))}
             </>
@@ -41,6 +51,11 @@ export function SetAside(): ReactElement {
           "Overdue and not accepted": ({ overdue }) => overdue,
         }}
       />
+      {canOpen && (
+        <p>
+          <Link to="/all-tasks?show=dropped">See all dropped tasks</Link>
+        </p>
+      )}
     </Page>
   );
 }

@@ -8,11 +8,13 @@ import { TaskRows } from "../../components/TaskRows";
 import { daysBefore } from "../../format";
 import { FilterBar } from "../week/FilterBar";
 import { type Filters, useFigures, useFilters } from "../week/filters";
+import { DroppedTasks } from "./DroppedTasks";
 
 const VIEWS = [
   ["open", "All open tasks"],
   ["agreed", "Agreed actions"],
   ["done", "Agreed actions done in the last five weeks"],
+  ["dropped", "Dropped tasks"],
 ] as const;
 
 export function AllTasks(): ReactElement {
@@ -32,8 +34,9 @@ export function AllTasks(): ReactElement {
 /** The tasks about the children of a team or a worker, for a meeting or a supervision. */
 function Filtered(): ReactElement {
   const [search] = useSearchParams();
-  const [show] = VIEWS.find(([code]) => code === search.get("show")) ?? VIEWS[0];
+  const [show] = VIEWS.find(([view]) => view === search.get("show")) ?? VIEWS[0];
   const { team, socialWorker } = useFilters();
+  const [clause, code] = [search.get("clause") ?? undefined, search.get("code")];
   const { asOf, teams } = useFigures();
   const addressOf = (filters: Filters, view = show): string => withQuery("/all-tasks", { show: view, ...filters });
   const named = teams.flatMap((one) =>
@@ -43,26 +46,36 @@ function Filtered(): ReactElement {
     <>
       <FilterBar filters={{ team, socialWorker }} teams={named} addressOf={addressOf} />
       <nav className="tabs inline" aria-label="Kinds of task">
-        {VIEWS.map(([code, name]) => (
+        {VIEWS.map(([view, name]) => (
           <Link
-            key={code}
-            to={addressOf({ team, socialWorker }, code)}
-            aria-current={code === show ? "page" : undefined}
+            key={view}
+            to={addressOf({ team, socialWorker }, view)}
+            aria-current={view === show ? "page" : undefined}
           >
             {name}
           </Link>
         ))}
       </nav>
+      {show === "dropped" && clause && (
+        <p>
+          These are the dropped tasks of one rule.{" "}
+          <Link to={addressOf({ team, socialWorker })}>See all dropped tasks</Link>
+        </p>
+      )}
       <List name="Actions and tasks">
-        <TaskRows
-          filter={{
-            team,
-            socialWorker,
-            ...(show !== "open" && { code: ["other_action"] }),
-            ...(show === "done" && { status: ["completed"], completedFrom: daysBefore(asOf, 35) }),
-          }}
-          empty="There are none that you can see."
-        />
+        {show === "dropped" ? (
+          <DroppedTasks filter={{ team, socialWorker, code: code ? [code] : undefined }} clause={clause} />
+        ) : (
+          <TaskRows
+            filter={{
+              team,
+              socialWorker,
+              ...(show !== "open" && { code: ["other_action"] }),
+              ...(show === "done" && { status: ["completed"], completedFrom: daysBefore(asOf, 35) }),
+            }}
+            empty="There are none that you can see."
+          />
+        )}
       </List>
     </>
   );

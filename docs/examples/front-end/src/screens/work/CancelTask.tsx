@@ -27,7 +27,8 @@ export function CancelTask(): ReactElement {
       <Offered by={task.followUp} operation="cancelFollowUp">
         <p className="narrow">
           Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue
-          until a manager accepts the delay. You can reopen the task later, from the child's page.
+          until a manager accepts the delay. You can reopen the task later, from the child's page or the list of dropped
+          tasks.
         </p>
         <Form schema={SCHEMA} etag={task.etag} button="Drop the task" cancel={back} save={save} />
       </Offered>

@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
-import { useRead, useStaff, useTask } from "../../api/read";
+import { useRead, useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
@@ -19,6 +19,7 @@ import { ToApprove } from "../bookings/Papers";
 import { documentName, DownloadToFile, whoseFile } from "../filing/documents";
 import { ReportRows, useReports } from "../week/Reports";
 import { ADDRESSEES, lackedBy, NO_ADDRESSEE, SentLetter } from "./letters";
+import { StaffName } from "./StaffName";
 
 const CHECK_LETTER = "check_sent_letter";
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
@@ -126,10 +127,6 @@ function PapersOf({ task, bookingId }: { task: Api["TaskView"]; bookingId: strin
   const { papers } = useRead("booking", () => body(api.GET("/bookings/{bookingId}", { params })));
   const { documents = [] } = task.followUp.details as { documents?: string[] };
   return <ToApprove papers={papers} documents={documents} />;
-}
-
-function StaffName({ userId }: { userId: string }): string {
-  return new Map(useStaff()).get(userId) ?? userId;
 }
 
 /** The reports that a duty's own clauses ask for. */
