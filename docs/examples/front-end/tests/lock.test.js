@@ -55,6 +55,34 @@ test("work in one tab keeps the others open, until all are idle", async () => {
   await user.leave();
 });
 
+test("unlocking one tab does not lock the other at its next renewal, but a renewal for another user does", async () => {
+  const user = await stage.signIn(WORKER);
+  const tab = await secondTab(user);
+  await user.wait(16);
+  // The two logins have different times.
+  for (const [place, one] of [user, tab].entries()) {
+    await locked(one);
+    stage.provider.backdatesSeconds = place === 0 ? 5 : 0;
+    await one.signInAgain(WORKER);
+    await one.page.getByRole("heading", { name: "My work" }).waitFor();
+  }
+  const before = stage.provider.grants.length;
+  await user.wait(27);
+  for (const one of [user, tab]) {
+    await one.page.getByRole("link", { name: "Sittings", exact: true }).press("Enter");
+    await one.page.getByRole("heading", { name: /^(Sittings|Sign in again to continue)$/ }).waitFor();
+    assert.equal(await heading(one), "Sittings");
+  }
+  assert.deepEqual(stage.provider.grants.slice(before), ["refresh_token", "refresh_token"]);
+
+  stage.provider.renewsAs = "team_manager";
+  await user.wait(38);
+  await user.page.getByRole("link", { name: "Panel members" }).press("Enter");
+  await locked(user);
+  assert.equal(stage.provider.grants.length, before + 3, "the lock has another cause");
+  await user.leave();
+});
+
 test("the lock names the account, and tells the provider whose password to ask for", async () => {
   const user = await away();
   assert.match(await user.main.innerText(), ACCOUNT);

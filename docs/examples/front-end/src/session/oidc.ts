@@ -34,13 +34,24 @@ export async function start(): Promise<Session> {
   });
   const user = location.pathname === "/signed-out" ? null : await signIn(manager).catch(explain);
   let renewal: Promise<string | undefined> | undefined;
+  /** The ID token before the last renewal, for signing out if the provider sent no new one. */
+  let earlierIdToken: string | undefined;
 
   async function renew(): Promise<string | undefined> {
+    const current = await manager.getUser();
     // Without a refresh token the library would try a hidden frame, which browsers block.
-    if (!(await manager.getUser())?.refresh_token) return undefined;
+    if (!current?.refresh_token) return undefined;
+    // Given the old ID token, the library refuses a new one with another `auth_time`. Some providers change that claim
+    // whenever the user unlocks another tab.
+    earlierIdToken = current.id_token ?? earlierIdToken;
+    current.id_token = undefined;
+    await manager.storeUser(current);
     try {
       // The library does not apply its own setting of the timeout to a renewal.
-      return (await manager.signinSilent({ silentRequestTimeoutInSeconds: TIMEOUT_SECONDS }))?.access_token;
+      const renewed = await manager.signinSilent({ silentRequestTimeoutInSeconds: TIMEOUT_SECONDS });
+      if (renewed?.profile.sub === current.profile.sub) return renewed.access_token;
+      await manager.removeUser();
+      return undefined;
     } catch (error) {
       if (isOutage(error)) throw error;
       return undefined;
@@ -49,6 +60,7 @@ export async function start(): Promise<Session> {
 
   async function forget(): Promise<void> {
     demandProof();
+    earlierIdToken = undefined;
     await manager.removeUser();
   }
 
@@ -72,7 +84,7 @@ export async function start(): Promise<Session> {
       return "unproven";
     },
     async signOut() {
-      const idToken = (await manager.getUser())?.id_token;
+      const idToken = (await manager.getUser())?.id_token ?? earlierIdToken;
       await forget();
       // The provider may be unreachable, or have no page for signing out.
       await manager.signoutRedirect({ id_token_hint: idToken }).catch(() => location.replace("/signed-out"));

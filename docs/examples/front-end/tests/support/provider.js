@@ -1,5 +1,5 @@
 // An OpenID provider on loopback for staff, made with the package `oidc-provider`. Each user's name is their role.
-import { generateKeyPairSync } from "node:crypto";
+import { generateKeyPairSync, sign } from "node:crypto";
 import { text } from "node:stream/consumers";
 // @ts-expect-error The package has no types.
 import OpenIdProvider from "oidc-provider";
@@ -18,13 +18,20 @@ const page = (content) => `<!doctype html><title>Provider</title><link rel="icon
  * @property {string[]} grants The type of each grant for which it has issued tokens.
  * @property {string} [hint] The `login_hint` of the last sign-in.
  * @property {boolean} refreshes Whether it accepts refresh tokens.
+ * @property {string} [renewsAs] The user whom the ID token of a renewal names, if that is the wrong one.
  * @property {number} backdatesSeconds How long ago a user who logs in seems to have done so.
  * @property {"with auth_time" | "without auth_time"} [ignoresPrompt] Whether it ignores `prompt`, as Entra ID may.
  * @property {{ status: number, type: string, body: string }} [outage] Its response to each request for tokens.
  */
 
 /** The settings of a provider that works well. */
-export const HEALTHY = { refreshes: true, backdatesSeconds: 0, ignoresPrompt: undefined, outage: undefined };
+export const HEALTHY = {
+  refreshes: true,
+  renewsAs: undefined,
+  backdatesSeconds: 0,
+  ignoresPrompt: undefined,
+  outage: undefined,
+};
 
 /**
  * The provider refuses a request without PKCE.
@@ -36,7 +43,10 @@ export async function startProvider(site, sandboxTokens) {
   const { server, origin: issuer } = await listen();
   /** @type {Provider} */
   const state = { issuer, grants: [], ...HEALTHY };
-  const key = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" });
+  const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+  const key = privateKey.export({ format: "jwk" });
+  /** The time of each user's latest login. @type {Map<string, number>} */
+  const logins = new Map();
   const provider = new OpenIdProvider(issuer, {
     jwks: { keys: [{ ...key, kid: "test-1", use: "sig", alg: "RS256" }] },
     cookies: { keys: ["only-for-tests"] },
@@ -93,7 +103,7 @@ export async function startProvider(site, sandboxTokens) {
     },
   });
   provider.use(async (/** @type {any} */ context, /** @type {() => Promise<void>} */ next) => {
-    if (context.path.startsWith("/interaction/")) return logIn(provider, context, state.backdatesSeconds);
+    if (context.path.startsWith("/interaction/")) return logIn(provider, context, state.backdatesSeconds, logins);
     if (context.path === "/token" && state.outage) {
       context.set("Access-Control-Allow-Origin", site);
       return Object.assign(context, state.outage);
@@ -111,20 +121,37 @@ export async function startProvider(site, sandboxTokens) {
     if (type === "refresh_token" && !state.refreshes)
       return Object.assign(context, { status: 400, body: { error: "invalid_grant" } });
     state.grants.push(type);
-    if (sandboxTokens) context.body.access_token = sandboxTokens[context.oidc.account.accountId];
+    const { accountId } = context.oidc.account;
+    if (sandboxTokens) context.body.access_token = sandboxTokens[accountId];
+    if (type !== "refresh_token") return;
+    // Like Keycloak, it sends an ID token at a renewal, with the time of the latest login in any tab.
+    const iat = Math.floor(Date.now() / 1000);
+    const claims = {
+      iss: issuer,
+      aud: CLIENT_ID,
+      sub: state.renewsAs ?? accountId,
+      iat,
+      exp: iat + HOUR,
+      auth_time: logins.get(accountId),
+    };
+    const content = [{ alg: "RS256", kid: "test-1" }, claims]
+      .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+      .join(".");
+    context.body.id_token = `${content}.${sign("sha256", Buffer.from(content), privateKey).toString("base64url")}`;
   });
   server.on("request", provider.callback());
   return state;
 }
 
-/** @type {(provider: any, context: any, secondsAgo: number) => Promise<void>} */
-async function logIn(provider, context, secondsAgo) {
+/** @type {(provider: any, context: any, secondsAgo: number, logins: Map<string, number>) => Promise<void>} */
+async function logIn(provider, context, secondsAgo, logins) {
   if (context.method === "GET") {
     context.body = page('<form method="post"><label>User <input name="user"></label><button>Log in</button></form>');
     return;
   }
-  const accountId = new URLSearchParams(await text(context.req)).get("user");
+  const accountId = new URLSearchParams(await text(context.req)).get("user") ?? "";
   const login = { accountId, ts: Math.floor(Date.now() / 1000) - secondsAgo };
+  logins.set(accountId, login.ts);
   context.status = 303;
   context.redirect(await provider.interactionResult(context.req, context.res, { login }));
 }
