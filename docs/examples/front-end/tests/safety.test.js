@@ -282,6 +282,12 @@ describe("the example front end", () => {
     await user.page.getByLabel("Family name").fill(child.familyName);
     await user.press("Search");
     await user.follow(name);
+    await user.page.goBack();
+    await user.main.locator("[data-row]:focus", { hasText: name }).waitFor();
+    await user.follow(name);
+    await user.follow("Search results");
+    assert.equal(await user.main.getByRole("textbox").first().inputValue(), child.familyName);
+    await user.follow(name);
     await user.unfold("More actions");
     await user.follow("Record a review, plan or meeting");
     await user.choose("What has happened?", "Permanence plan");

@@ -1,10 +1,11 @@
-import { type ReactElement, Suspense, useState } from "react";
+import { type ReactElement, Suspense, useEffect, useState } from "react";
 import { Link } from "react-router";
 import { api } from "../../api/client";
 import { usePages } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Failure } from "../../components/Failure";
 import { Page } from "../../components/Page";
+import { List, useIsReturn } from "../../components/place";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { day, nameOf } from "../../format";
@@ -18,9 +19,18 @@ const SCHEMA = object<Api["CaseSearch"]>({
   dateOfBirth: date("Date of birth"),
 });
 
+interface Search {
+  id: string;
+  words: Api["CaseSearch"];
+}
+
+/** For a user who comes back from a result. It can name a child, so it is only in memory. */
+let lastSearch: Search | undefined;
+
 export function FindChild(): ReactElement {
-  const [values, setValues] = useState<Values>({});
-  const [search, setSearch] = useState<{ id: string; words: Api["CaseSearch"] }>();
+  const [search, setSearch] = useState(useIsReturn() ? lastSearch : undefined);
+  const [values, setValues] = useState<Values>({ ...search?.words });
+  useEffect(() => void (lastSearch = search), [search]);
   return (
     <Page title="Find a child">
       <p>Fill in any box. Leave them all empty to list the open cases that you can see.</p>
@@ -49,7 +59,7 @@ export function FindChild(): ReactElement {
 }
 
 /** The search is in the request's body, so that no name is in a URL. */
-function Results({ id, words }: { id: string; words: Api["CaseSearch"] }): ReactElement {
+function Results({ id, words }: Search): ReactElement {
   const children = usePages(id, (cursor) => {
     const params = { query: { cursor, limit: 25 } };
     return isBlank(words)
@@ -57,16 +67,19 @@ function Results({ id, words }: { id: string; words: Api["CaseSearch"] }): React
       : api.POST("/cases/searches", { params, body: words });
   });
   return (
-    <Table
-      rows={children}
-      empty="No child that you can see matches. Check the spelling, or fill in fewer boxes."
-      columns={{
-        Child: (child) => <Link to={`/children/${child.id}`}>{nameOf(child)}</Link>,
-        Reference: ({ reference, kind }) => (kind === "carer" ? `${reference} (a carer)` : reference),
-        "Date of birth": ({ dateOfBirth }) => day(dateOfBirth),
-        Team: ({ team }) => team,
-        Case: ({ status }) => <Tag status={status} />,
-      }}
-    />
+    <List name="Search results">
+      <Table
+        rows={children}
+        idOf={(child) => child.id}
+        empty="No child that you can see matches. Check the spelling, or fill in fewer boxes."
+        columns={{
+          Child: (child) => <Link to={`/children/${child.id}`}>{nameOf(child)}</Link>,
+          Reference: ({ reference, kind }) => (kind === "carer" ? `${reference} (a carer)` : reference),
+          "Date of birth": ({ dateOfBirth }) => day(dateOfBirth),
+          Team: ({ team }) => team,
+          Case: ({ status }) => <Tag status={status} />,
+        }}
+      />
+    </List>
   );
 }
