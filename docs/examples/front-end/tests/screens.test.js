@@ -219,8 +219,12 @@ async function visitPanel({ call, signIn, moveClock }) {
   const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
   await visit(chair, `${removed}/put-back`);
   await chair.choose("Who asked for it?", "Team manager");
+  await chair.press("Put it back");
+  await chair.main.getByRole("link", { name: /Choose the post of the person who agreed/ }).waitFor();
   await chair.choose("In which post was it agreed?", "Head of service specialist services");
-  await save(chair, /back on the agenda/);
+  await chair.fillIn(TODAY);
+  await chair.press("Put it back");
+  await chair.main.getByText("The booking is back on the agenda.").waitFor();
   await visit(chair, `/bookings/${listed.id}/decision`);
   await saveAll(chair, removed, { "/take-off": /off the agenda/ });
   await visit(chair, `${removed}/move`);

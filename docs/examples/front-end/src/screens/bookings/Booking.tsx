@@ -1,7 +1,8 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
+import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
-import { useBooking } from "../../api/read";
+import { useBooking, useRead } from "../../api/read";
 import { Button } from "../../components/Button";
 import { CarersLeft } from "../../components/CarersLeft";
 import { Findings } from "../../components/Findings";
@@ -21,7 +22,12 @@ import { Recorded } from "./Recorded";
 export function Booking(): ReactElement {
   const view = useBooking();
   const { booking, dates, findings, notOffered } = view;
-  const { recommendationId } = useHearing();
+  const { recommendationId, siblingBookingIds } = useHearing();
+  const siblings = useRead("siblings", () =>
+    Promise.all(
+      siblingBookingIds.map((bookingId) => body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } }))),
+    ),
+  );
   const whyNoDecision = notOffered.find(({ operation }) => operation === "recordDecision")?.reason;
   return (
     <Page title="Booking" heading={label("request_types", booking.requestType)} caption={nameOf(booking.child)}>
@@ -45,6 +51,18 @@ export function Booking(): ReactElement {
               <Link key="sitting" to={`/sittings/${booking.sittingId}`}>
                 {joined([day(view.heldOn), booking.slotStartTime])}
               </Link>,
+            ],
+            [
+              "Heard together with",
+              siblings.length > 0 && (
+                <span className="inline" key="siblings">
+                  {siblings.map((sibling) => (
+                    <Link key={sibling.id} to={`/bookings/${sibling.id}`}>
+                      {nameOf(sibling.booking.child)}
+                    </Link>
+                  ))}
+                </span>
+              ),
             ],
             ["Carers", listOf(booking.carers) || (takesCarers(booking) && "Not named yet")],
             ["Status", <Standing key="status" standing={booking.standing} status={booking.status} />],
@@ -99,7 +117,7 @@ export function Booking(): ReactElement {
           <TaskRows filter={{ decisionId: booking.decisionId, caseId: booking.caseId }} empty="There are none." />
         </section>
       )}
-      <Papers view={view} />
+      <Papers view={view} siblings={siblings} />
       <LegalAdvice bookingId={view.id} />
     </Page>
   );

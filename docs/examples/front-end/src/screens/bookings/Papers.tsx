@@ -1,4 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
+import { Link } from "react-router";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
@@ -6,7 +7,7 @@ import { Download } from "../../components/Download";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
-import { day, joined, moment } from "../../format";
+import { day, joined, moment, nameOf } from "../../format";
 
 type Entry = Api["ChecklistEntryView"];
 
@@ -103,14 +104,32 @@ export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["
 /** A booking's checklist, and the files of its papers. */
 export function Papers({
   view: { id, booking, checklist, papers, papersComplete },
+  siblings,
 }: {
   view: Api["BookingView"];
+  /** The bookings of the children who are heard with this one. */
+  siblings: Api["BookingView"][];
 }): ReactElement {
   const canSend = booking.operations.includes("submitPaperwork");
   const to = `/bookings/${id}/paper`;
-  const papersOf = ({ document }: Entry): Api["PaperView"][] =>
-    papers.filter((paper) => document.split("|").includes(paper.document));
+  const papersOf = ({ document }: Entry, among = papers): Api["PaperView"][] =>
+    among.filter((paper) => document.split("|").includes(paper.document));
   const others = papers.filter((paper) => !checklist.some((entry) => papersOf(entry).includes(paper)));
+
+  function shared(entry: Entry): ReactNode {
+    const owners = siblings.filter((sibling) => papersOf(entry, sibling.papers).length > 0);
+    if (owners.length === 0) return <span className="quiet">Sent with a sibling's booking</span>;
+    return owners.map((owner) => (
+      <div key={owner.id}>
+        {papersOf(entry, owner.papers).map((paper) => (
+          <PaperFile key={paper.id} paper={paper} isShared />
+        ))}
+        <span className="quiet">
+          Sent with <Link to={`/bookings/${owner.id}`}>the booking of {nameOf(owner.booking.child)}</Link>
+        </span>
+      </div>
+    ));
+  }
 
   function actions(entry: Entry): ReactElement {
     const name = entry.awaits ? "Approve" : entry.status === "received" ? "Send again" : "Send";
@@ -120,6 +139,7 @@ export function Papers({
         {papersOf(entry).map((paper) => (
           <PaperFile key={paper.id} paper={paper} />
         ))}
+        {entry.keptAs === "paper_of_sibling" && shared(entry)}
         {canSend && !isDone && <WayLink way={{ to, name, choice: entry.document }} about={paperName(entry.document)} />}
       </>
     );
@@ -188,7 +208,8 @@ function status(entry: Entry): ReactElement | string {
   );
 }
 
-function PaperFile({ paper }: { paper: Api["PaperView"] }): ReactElement {
+/** A shared paper is changed on the booking with which it was sent. */
+function PaperFile({ paper, isShared }: { paper: Api["PaperView"]; isShared?: boolean }): ReactElement {
   const { id, document, operations, link, reference, files } = paper;
   const file = files.at(-1);
   return (
@@ -200,7 +221,7 @@ function PaperFile({ paper }: { paper: Api["PaperView"] }): ReactElement {
       ) : (
         <span className="quiet">{file ? "Confidential" : joined(["No file", link ?? reference], ": ")}</span>
       )}
-      {(operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
+      {!isShared && (operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
         <WayLink way={{ to: `paper/${id}`, name: "Replace or withdraw" }} about={paperName(document)} />
       )}
     </span>

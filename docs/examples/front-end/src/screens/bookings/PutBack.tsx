@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import { api } from "../../api/client";
 import { choices } from "../../api/council";
 import { useBooking } from "../../api/read";
+import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object, oneOf } from "../../forms/schema";
@@ -13,7 +14,7 @@ const SCHEMA = object<Api["RemovalOverride"]>(
     decidedBy: oneOf("In which post was it agreed?", choices("roles")),
     reason: longText("Reason"),
   },
-  ["requestedBy", "reason"],
+  ["requestedBy", "decidedBy", "reason"],
 );
 
 export function PutBack(): ReactElement {
@@ -21,6 +22,7 @@ export function PutBack(): ReactElement {
   const to = `/bookings/${bookingId}`;
 
   async function save(body: Api["RemovalOverride"], header: Guards): Promise<Saved> {
+    if (!body.decidedBy) throw mistake("/decidedBy", "Choose the post of the person who agreed.");
     await api.POST("/bookings/{bookingId}/removal-override", { params: { path: { bookingId }, header }, body });
     return { to, message: "The booking is back on the agenda." };
   }
