@@ -142,6 +142,13 @@ describe("a panel that decides", async () => {
     await user.follow("Set the order and the times");
     await user.press("Move down Wren Example and Lark Example");
     await user.main.getByLabel("Start").first().fill("13:30");
+    await user.main.getByLabel("End").first().fill("14:00");
+    await user.main.getByLabel("Start").nth(1).fill("13:40");
+    await user.main.getByLabel("Start").nth(2).fill("15:00");
+    assert.match(
+      await user.doubts("Save the order and times"),
+      /Ash Example \(13:30 to 14:00\) overlaps with Wren Example and Lark Example \(13:40/,
+    );
     await user.main.getByLabel("Minutes for each item").fill("20");
     await user.press("Fill in the times");
     await user.save("Save the order and times");
@@ -165,6 +172,43 @@ describe("a panel that decides", async () => {
     await user.save("Replace the file");
     await user.open(path);
     assert.equal(await links.count(), lacking - 1);
+    await user.leave();
+  });
+
+  test("asks before it saves a second booking, a sitting in the past or a new team", async () => {
+    const { children } = await prepareSitting(stage, MATCH, [["Wren"]]);
+    const child = `/children/${children[0].caseId}`;
+    const twice = /Wren Example is already booked for this request on 24 March 2026/;
+    const bookings = async () => (await stage.call(ADMINISTRATOR, "GET", "/bookings")).items.length;
+    const [later] = (await stage.call(ADMINISTRATOR, "GET", "/sittings?heldFrom=2026-04-14")).items;
+    const user = await stage.signIn(ADMINISTRATOR, `${child}/book`);
+    await user.choose("What is the panel asked to consider?", "Permanent fostering match");
+    await user.choose("Which carers", "The present carers");
+    assert.match(await user.doubts("Book"), twice);
+    await inspect(user.page, "a question before saving");
+    await user.open(`/sittings/${later.id}/book`);
+    await user.choose("What is the panel asked to consider?", "Permanent fostering match");
+    await user.main.getByRole("checkbox", { name: "Wren" }).check();
+    assert.match(await user.doubts("Book them"), twice);
+    assert.equal(await bookings(), 1);
+    await user.press("Save anyway");
+    await user.main.getByText("Booked: 1 child.").waitFor();
+    assert.equal(await bookings(), 2);
+
+    for (const [path, button] of [
+      ["/sittings/new", "Schedule"],
+      [`/sittings/${later.id}/change`, "Save the sitting"],
+    ]) {
+      await user.open(path);
+      await user.main.getByLabel("Date", { exact: true }).fill("2025-12-17");
+      assert.match(await user.doubts(button), /17 December 2025 is in the past/);
+    }
+
+    await user.open(`${child}/details`);
+    await user.main.getByLabel("Team").fill("Nroth");
+    assert.match(await user.doubts("Save the details"), /in the team “Nroth”. They are in .*north/);
+    await user.main.getByLabel("Team").fill("north");
+    assert.equal(await user.save("Save the details"), "The details are saved.");
     await user.leave();
   });
 

@@ -8,6 +8,7 @@ import { RETURN, useOrigin } from "../components/place";
 import { joined } from "../format";
 import { Answers } from "./Answers";
 import { preselected } from "./Choice";
+import { Doubts } from "./Doubts";
 import { type Draft, drafts } from "./drafts";
 import { errorsOf, type FormError, ID_PREFIX } from "./errors";
 import { ErrorSummary } from "./ErrorSummary";
@@ -39,6 +40,8 @@ interface Props<Body> {
   within?: string;
   button: string;
   cancel: string;
+  /** What is unusual about the answers. The user must confirm it before they are saved. */
+  doubts?(answers: Body): string[] | Promise<string[]>;
   /** `before` has the stored values that the user saw when they began. */
   save(answers: Body, header: Guards, before: Body): Promise<Saved>;
   children?: ReactNode;
@@ -62,6 +65,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       drafts.get(address) ?? { schema, values: stored, recorded: stored, etag, idempotencyKey: crypto.randomUUID() },
   );
   const [errors, setErrors] = useState<FormError[]>([]);
+  const [asked, setAsked] = useState<{ answers: Values; doubts: string[] }>();
   const [hasConflict, setConflict] = useState(false);
   const [isSaving, setSaving] = useState(false);
   // The second click of a double click can come before the next render.
@@ -72,9 +76,10 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
     const changed = { ...(drafts.get(address) ?? draft), schema, title, choice: preselected(pathname), ...change };
     drafts.set(address, changed);
     setDraft(changed);
+    setAsked(undefined);
   }
 
-  async function submit(answers: Values): Promise<void> {
+  async function submit(answers: Values, isConfirmed = false): Promise<void> {
     if (isSending.current) return;
     // A date that is half typed has no value, and would be dropped in silence.
     const unfinished = [...document.querySelectorAll<HTMLInputElement>(`input[id^=${ID_PREFIX}]`)].filter(
@@ -91,7 +96,13 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
     }
     isSending.current = true;
     setSaving(true);
+    setAsked(undefined);
     try {
+      const doubts = isConfirmed ? undefined : await props.doubts?.(answers as Body);
+      if (doubts?.length) {
+        setAsked({ answers, doubts });
+        return stop([]);
+      }
       const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
       // The server checks the answers against the type.
       const saved = await props.save(answers as Body, header, draft.recorded as Body);
@@ -102,10 +113,14 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       await navigate(origin ?? saved.to, { replace: true, state: RETURN });
     } catch (failure) {
       await recover(failure);
-      setErrors(errorsOf(failure, schema, within));
-      isSending.current = false;
-      setSaving(false);
+      stop(errorsOf(failure, schema, within));
     }
+  }
+
+  function stop(causes: FormError[]): void {
+    setErrors(causes);
+    isSending.current = false;
+    setSaving(false);
   }
 
   async function recover(failure: unknown): Promise<void> {
@@ -120,6 +135,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
   return (
     <div className="narrow">
       {errors.length > 0 && <ErrorSummary errors={errors} />}
+      {asked && <Doubts doubts={asked.doubts} onConfirm={() => submit(asked.answers, true)} />}
       {hasConflict && !isBlank(stored) && (
         <section className="govuk-inset-text">
           <h2 className="govuk-heading-s">The record now says</h2>

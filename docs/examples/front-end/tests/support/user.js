@@ -137,12 +137,22 @@ export class User {
     await this.page.waitForFunction(
       (old) =>
         !old?.isConnected ||
-        (document.querySelector(".govuk-error-summary") && !old.querySelector("[aria-disabled=true]")),
+        (document.querySelector(".govuk-error-summary, .doubts") && !old.querySelector("[aria-disabled=true]")),
       form,
     );
     await this.settled();
-    assert.deepEqual(await this.page.locator(".govuk-error-summary li").allInnerTexts(), [], `"${button}" was refused`);
+    assert.deepEqual(
+      await this.page.locator(".govuk-error-summary li, .doubts").allInnerTexts(),
+      [],
+      `"${button}" was refused`,
+    );
     return this.page.locator(".govuk-notification-banner__heading").innerText();
+  }
+
+  /** Submits the form, and returns what it asks the user to check first. @type {(button: string) => Promise<string>} */
+  async doubts(button) {
+    await this.press(button);
+    return this.main.locator(".doubts").innerText();
   }
 
   /** @type {(button: string) => Promise<{ name: string, content: Buffer }>} */

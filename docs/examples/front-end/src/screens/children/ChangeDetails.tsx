@@ -1,8 +1,9 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
 import { choices } from "../../api/council";
-import { useCase, useStaff } from "../../api/read";
+import { useCase, usePeople, useStaff } from "../../api/read";
 import type { Api } from "../../api/types";
+import { listOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, object, oneOf, text } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
@@ -18,6 +19,7 @@ export function ChangeDetails(): ReactElement {
     ? [[child.socialWorker, "A worker who is not among the current staff"]]
     : [];
   const staff = [...new Map([...named, ...former, ...useStaff()])];
+  const teams = [...new Set(usePeople().flatMap(({ team }) => team ?? []))].toSorted();
   const person = object<Api["CasePersonEntry"]>(
     {
       role: oneOf("Role", [
@@ -45,7 +47,7 @@ export function ChangeDetails(): ReactElement {
       "A carer's record, such as an applicant's, is not on the lists of children.",
     ),
     socialWorker: oneOf("Social worker", staff),
-    team: text("Team"),
+    team: { ...text("Team"), examples: teams },
     people: {
       type: "array",
       title: "Carers and other staff",
@@ -57,6 +59,11 @@ export function ChangeDetails(): ReactElement {
     ...child,
     people: child.people.filter((one) => one.role !== "social_worker" || one.person !== child.socialWorker),
   });
+
+  function doubts({ team }: Api["CaseUpdate"]): string[] {
+    if (!team || team === child.team || teams.length === 0 || teams.includes(team)) return [];
+    return [`No one in the list of staff is in the team “${team}”. They are in ${listOf(teams)}.`];
+  }
 
   async function save(answers: Api["CaseUpdate"], header: Guards): Promise<Saved> {
     // Later imports do not overwrite a field that was sent, so only the changed ones are.
@@ -74,7 +81,15 @@ export function ChangeDetails(): ReactElement {
         If your case system sends a detail, such as the social worker, change it there: it arrives here with the next
         update, and any task about it ends. What you change here is not overwritten by later updates.
       </p>
-      <Form schema={schema} stored={stored} etag={child.etag} button="Save the details" cancel={to} save={save} />
+      <Form
+        schema={schema}
+        stored={stored}
+        etag={child.etag}
+        button="Save the details"
+        cancel={to}
+        doubts={doubts}
+        save={save}
+      />
     </ChildPage>
   );
 }

@@ -4,7 +4,7 @@ import { api } from "../../api/client";
 import { useId } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
-import { nameOf } from "../../format";
+import { joined, nameOf } from "../../format";
 import { Field } from "../../forms/Field";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, choiceOf, fieldsOf, object, oneOf, partOf, time } from "../../forms/schema";
@@ -35,6 +35,28 @@ export function AgendaTimes(): ReactElement {
   }));
   const options = { start: sitting.startTime, minutes: sitting.slotMinutes };
 
+  function doubts(answers: Api["AgendaTimes"]): string[] {
+    const fixed = entries.filter((entry) => together(entry)[0] === entry && !open.includes(entry));
+    const nameOfItem = (bookingId: string): string =>
+      entries
+        .filter((entry) => together(entry).some((it) => it.bookingId === bookingId))
+        .map(nameOf)
+        .join(" and ");
+    const slots = [...answers.entries, ...fixed]
+      .flatMap(({ bookingId, slotStartTime: start, slotEndTime: end }) =>
+        start ? [{ name: nameOfItem(bookingId), start, end }] : [],
+      )
+      .toSorted((one, other) => one.start.localeCompare(other.start));
+    const written = ({ name, start, end }: (typeof slots)[number]): string =>
+      `${name} (${joined([start, end], " to ")})`;
+    return slots.flatMap((slot, place) =>
+      slots
+        .slice(place + 1)
+        .filter(({ start }) => start === slot.start || start < (slot.end ?? ""))
+        .map((later) => `${written(slot)} overlaps with ${written(later)}.`),
+    );
+  }
+
   async function save(body: Api["AgendaTimes"], header: Guards): Promise<Saved> {
     const blank = body.entries.findIndex(({ slotStartTime }) => !slotStartTime);
     if (blank >= 0)
@@ -59,6 +81,7 @@ export function AgendaTimes(): ReactElement {
             etag={etag}
             button="Save the order and times"
             cancel={to}
+            doubts={doubts}
             save={save}
           />
         </>

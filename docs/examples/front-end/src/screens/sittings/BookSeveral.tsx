@@ -10,6 +10,7 @@ import { count, type Named, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, type Choices, object, oneOf } from "../../forms/schema";
+import { bookedAlready } from "../bookings/bookedAlready";
 import { takesCarers } from "../bookings/carers";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
@@ -128,5 +129,20 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
   }
 
   if (names.size === 0) return <p>This list has no child who is not booked yet.</p>;
-  return <Form name={requestType} schema={schema} button="Book them" cancel={`/sittings/${sittingId}`} save={save} />;
+  return (
+    <Form
+      name={requestType}
+      schema={schema}
+      button="Book them"
+      cancel={`/sittings/${sittingId}`}
+      doubts={({ children }) =>
+        bookedAlready(
+          children.filter((caseId) => names.has(caseId)),
+          requestType,
+          sittingId,
+        )
+      }
+      save={save}
+    />
+  );
 }

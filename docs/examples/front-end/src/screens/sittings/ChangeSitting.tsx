@@ -7,6 +7,7 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, longText, object } from "../../forms/schema";
 import { ARRANGEMENTS } from "./arrangements";
+import { pastDay } from "./pastDay";
 import { SittingPage } from "./SittingPage";
 
 const WAYS: Choices = [
@@ -48,7 +49,15 @@ export function ChangeSitting(): ReactElement {
             way === "cancel" ? (
               <Form name={way} schema={CANCEL} etag={etag} button="Cancel the sitting" cancel={to} save={cancel} />
             ) : (
-              <Form schema={CHANGE} stored={stored} etag={etag} button="Save the sitting" cancel={to} save={change} />
+              <Form
+                schema={CHANGE}
+                stored={stored}
+                etag={etag}
+                button="Save the sitting"
+                cancel={to}
+                doubts={({ heldOn }) => (heldOn === sitting.heldOn ? [] : pastDay(heldOn))}
+                save={change}
+              />
             )
           }
         </Choice>

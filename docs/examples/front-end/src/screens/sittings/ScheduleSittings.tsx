@@ -8,6 +8,7 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, object, oneOf } from "../../forms/schema";
 import { ARRANGEMENTS } from "./arrangements";
+import { pastDay } from "./pastDay";
 
 const WAYS: Choices = [
   ["one", "One sitting"],
@@ -45,7 +46,15 @@ export function ScheduleSittings(): ReactElement {
   return (
     <Page title="Schedule sittings" back={["/sittings", "Sittings"]}>
       <Choice title="How many?" choices={WAYS} suggested="one" empty="">
-        {(way) => <Form schema={way === "one" ? ONE : PERIOD} button="Schedule" cancel="/sittings" save={save} />}
+        {(way) => (
+          <Form
+            schema={way === "one" ? ONE : PERIOD}
+            button="Schedule"
+            cancel="/sittings"
+            doubts={({ heldOn, from }) => pastDay(heldOn ?? from)}
+            save={save}
+          />
+        )}
       </Choice>
     </Page>
   );
