@@ -108,8 +108,8 @@ export function canBeAccepted({ step, list }: Reason): boolean {
   );
 }
 
-export function wayToAgree({ responsibleRole }: Reason, caseId: string): Way {
-  return { to: `/children/${caseId}/task`, name: "Agree an action", choice: responsibleRole };
+export function wayToAgree(caseId: string): Way {
+  return { to: `/children/${caseId}/task`, name: "Agree an action" };
 }
 
 export function wayToForm({ code, title }: Api["StepForm"], caseId: string): Way {

@@ -64,13 +64,34 @@ test("a long wait leaves the list once a manager accepts it", async () => {
   await user.leave();
 });
 
-test("the deadline for papers has its time of day, and a paper that arrived before it is not late", async () => {
+test("the administrator sees when a paper is due and from whom, chases it, and says that it arrived in time", async () => {
   const { id, sittingId } = (await stage.call(ADMINISTRATOR, "GET", "/bookings?status=listed")).items.at(-1);
   const due = /Papers due\s+5 March 2026 at 13:00/;
   await stage.moveClock("2026-03-05");
   const user = await stage.signIn(ADMINISTRATOR, `/sittings/${sittingId}`);
   assert.match(await user.main.innerText(), due);
   assert.match(await user.main.innerText(), /Waiting for approval\s+Long term fostering matching report/);
+  const { socialWorkerName } = (await stage.call(ADMINISTRATOR, "GET", `/sittings/${sittingId}/agenda`)).entries.find(
+    (/** @type {any} */ it) => it.bookingId === id,
+  );
+  assert.match(await user.main.innerText(), new RegExp(`Missing\\s+Long term.*\\s+Social worker: ${socialWorkerName}`));
+  await user.follow(
+    user.main.getByRole("row", { name: /^Submit the missing/ }).getByRole("link", { name: "About this task" }),
+  );
+  assert.match(
+    await user.main.innerText(),
+    new RegExp(`Social worker: ${socialWorkerName}\\s+Papers to send\\s+Long term`),
+  );
+  await user.follow("Set a reminder");
+  await user.main.getByLabel("Send a reminder on").fill("2026-03-06");
+  assert.equal(await user.save("Save"), "The task is changed. Its reminder is on 6 March 2026.");
+  assert.match(await user.main.innerText(), /Reminder\s+6 March 2026/);
+  await user.follow("Change the reminder");
+  assert.equal(await user.main.getByLabel("Send a reminder on").inputValue(), "2026-03-06");
+  await user.main.getByLabel("Send a reminder on").fill("");
+  await user.save("Save");
+  assert.match(await user.main.innerText(), /Reminder\s+Set a reminder/);
+
   await user.open(`/bookings/${id}`);
   assert.match(await user.main.innerText(), due);
   await user.follow(/^Send: /);

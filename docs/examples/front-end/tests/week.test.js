@@ -71,6 +71,11 @@ test("a breach of the law is first, and looks like one", async () => {
   assert(first.includes(`Breach of the law ${gravest.reason.title}, for ${gravest.reason.overdueFor}`), first);
   assert.match(first, /Agree an action\s+Accept the delay/);
   await inspect(user.page, "the list for a meeting");
+  const { caseId } = (await rowsOf(HEAD, "sort=gravity")).find(
+    ({ reason }) => reason.responsibleRole !== "social_worker",
+  );
+  await user.follow(rowOf(user, caseId).getByRole("link", { name: "Agree an action" }));
+  assert.match(await user.main.getByLabel("Who is to do it?").locator("option:checked").innerText(), /social worker/i);
   await user.leave();
 });
 
@@ -88,9 +93,10 @@ test("an action reaches the person who is named, and the manager is back at the 
     await menu.selectOption({ label });
     await user.main.getByLabel("What is to be done?").fill(what);
     await user.main.getByLabel("By when?").fill("2026-03-20");
-    await user.save("Save the action");
+    const name = label.replace(/ \(.*/, "");
+    assert.equal(await user.save("Save the action"), `The action is saved. It is for ${name}.`);
     assert.equal(await placeOf(user), caseId);
-    return label.replace(/ \(.*/, "");
+    return name;
   };
 
   const manager = await agree("Ask the aunt.", (menu) => menu.locator("optgroup").first().getByText("Team manager"));

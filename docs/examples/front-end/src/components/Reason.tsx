@@ -29,7 +29,7 @@ export function Reason({ caseId, reason, sharing = [], canAgree }: Props): React
   const { pathname } = useLocation();
   const ways = [
     ...(step ? waysOfStep(step, caseId) : []),
-    ...(canAgree ? [wayToAgree(reason, caseId)] : []),
+    ...(canAgree ? [wayToAgree(caseId)] : []),
     ...(reason.acceptedIn
       ? [{ to: `/exception-reports/${reason.acceptedIn}`, name: "See why, and who accepted it" }]
       : []),

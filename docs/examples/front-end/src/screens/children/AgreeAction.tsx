@@ -1,11 +1,9 @@
 import type { ReactElement } from "react";
-import { useLocation } from "react-router";
 import { api, body } from "../../api/client";
 import { useId, useOverview } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { prose } from "../../format";
-import { preselected } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { date, longText, object } from "../../forms/schema";
 import { useAssigneeField, useCaseStaff } from "../work/assignees";
@@ -20,14 +18,11 @@ export function AgreeAction(): ReactElement {
   const steps = (useOverview().steps ?? []).filter(({ needsAction }) => needsAction).slice(0, 3);
   const staff = useCaseStaff(caseId);
   const worker = staff.find(({ role, isCover }) => role === "social_worker" && !isCover);
-  // The row that was clicked names the post that takes its step.
-  const post = preselected(useLocation().pathname);
-  const owner = staff.find(({ role }) => role === post) ?? worker;
   const who = useAssigneeField("Who is to do it?", staff, worker ? [] : [[WORKER, "The child's social worker"]]);
   const schema = object<Api["ActionCreation"]>(
     {
       description: longText("What is to be done?"),
-      assigneeId: { ...who, default: owner?.personId ?? WORKER },
+      assigneeId: { ...who, default: worker?.personId ?? WORKER },
       dueOn: date("By when?"),
     },
     ["description", "assigneeId"],
@@ -36,10 +31,11 @@ export function AgreeAction(): ReactElement {
   async function save({ assigneeId, ...answers }: Api["ActionCreation"], header: Guards): Promise<Saved> {
     if (!assigneeId) throw mistake("/assigneeId", "Choose a person.");
     const action = { ...answers, caseId, assigneeId: assigneeId === WORKER ? undefined : assigneeId };
-    const { warnings, status } = await body(api.POST("/actions", { params: { header }, body: action }));
+    const { warnings, status, assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
     const late =
       status === "overdue" ? [{ message: "Its date is in the past. To correct that, open the action." }] : [];
-    return { to, message: "The action is saved.", warnings: [...(warnings ?? []), ...late] };
+    const message = `The action is saved. It is for ${assigneeName ?? "the child's social worker"}.`;
+    return { to, message, warnings: [...(warnings ?? []), ...late] };
   }
 
   return (

@@ -167,13 +167,13 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
             </Link>
           ),
           Request: (entry) => <Request entry={entry} />,
-          Papers: ({ bookingId, outcome, papers }) =>
+          Papers: ({ bookingId, outcome, papers, socialWorkerName }) =>
             outcome ? (
               count(new Set(papers).size, "paper")
             ) : (
               <Failure>
                 <Suspense fallback={<span aria-busy>…</span>}>
-                  <MissingPapers bookingId={bookingId} />
+                  <MissingPapers bookingId={bookingId} worker={socialWorkerName} />
                 </Suspense>
               </Failure>
             ),
@@ -207,7 +207,7 @@ function Request({ entry }: { entry: Api["AgendaEntry"] }): ReactElement {
   );
 }
 
-function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
+function MissingPapers({ bookingId, worker }: { bookingId: string; worker: string | null }): ReactNode {
   const { checklist, papers } = useRead(bookingId, () =>
     body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })),
   );
@@ -220,6 +220,7 @@ function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
           <span className="late">{cause}</span> <span className="quiet">{names}</span>
         </div>
       ))}
+      {missing.length > 0 && worker && <span className="quiet">Social worker: {worker}</span>}
       <NotInPack bookingId={bookingId} papers={papers} />
     </>
   );

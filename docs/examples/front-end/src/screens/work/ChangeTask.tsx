@@ -4,14 +4,14 @@ import { useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
-import { joined, nameOf, prose } from "../../format";
+import { day, joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object } from "../../forms/schema";
 import { useAssigneeField, useCaseStaff } from "./assignees";
 
 export function ChangeTask(): ReactElement {
   const task = useTask();
-  const { caseId, code, bookingId, decisionId, dueOn } = task.followUp;
+  const { caseId, code, bookingId, decisionId, dueOn, remindOn } = task.followUp;
   const to = `/follow-ups/${task.id}`;
   // Only what a person typed outside a panel can get other words or another date.
   const isOwn = code === "other_action" && !bookingId && !decisionId;
@@ -22,10 +22,16 @@ export function ChangeTask(): ReactElement {
     remindOn: date("Send a reminder on"),
   });
 
-  async function save(changes: Api["FollowUpUpdate"], header: Guards): Promise<Saved> {
+  async function save(answers: Api["FollowUpUpdate"], header: Guards, before: Api["FollowUpUpdate"]): Promise<Saved> {
+    const changes: Api["FollowUpUpdate"] = {
+      ...answers,
+      remindOn: answers.remindOn === before.remindOn ? undefined : answers.remindOn,
+      clear: before.remindOn && !answers.remindOn ? ["remindOn"] : undefined,
+    };
     const params = { path: { followUpId: task.id }, header };
     const { warnings } = await body(api.PATCH("/follow-ups/{followUpId}", { params, body: changes }));
-    return { to, message: "The task is changed.", warnings };
+    const reminder = changes.remindOn ? ` Its reminder is on ${day(changes.remindOn)}.` : "";
+    return { to, message: `The task is changed.${reminder}`, warnings };
   }
 
   return (
@@ -37,7 +43,7 @@ export function ChangeTask(): ReactElement {
       <Offered by={task.followUp} operation="updateFollowUp">
         <Form
           schema={schema}
-          stored={answersOf(schema, { description: task.title, dueOn })}
+          stored={answersOf(schema, { description: task.title, dueOn, remindOn })}
           etag={task.etag}
           button="Save"
           cancel={to}

@@ -8,16 +8,17 @@ import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
-import { useOrigin } from "../../components/place";
+import { type LinkState, useOrigin } from "../../components/place";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
-import { day, nameOf, prose } from "../../format";
+import { day, joined, listOf, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
-import { ToApprove } from "../bookings/Papers";
+import { paperName, ToApprove } from "../bookings/Papers";
 import { documentName, DownloadToFile, whoseFile } from "../filing/documents";
 import { ReportRows, useReports } from "../week/Reports";
+import { useCaseStaff } from "./assignees";
 import { ADDRESSEES, lackedBy, NO_ADDRESSEE, SentLetter } from "./letters";
 import { StaffName } from "./StaffName";
 
@@ -29,6 +30,8 @@ export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
   const { description, cancelledBy, cancelledBecause, letterId } = facts.details as Record<string, string | undefined>;
+  const { missingDocuments = [] } = facts.details as { missingDocuments?: string[] };
+  const canChange = operations.includes("updateFollowUp");
   const { filing } = task;
   const isToDo = isOpen(task.followUp);
   const lacked = operations.includes("draftLetter") ? lackedBy(task) : [];
@@ -50,8 +53,30 @@ export function Task(): ReactElement {
           ],
           ["Document", filing && documentName(filing)],
           ["Whose file", filing && whoseFile(filing)],
-          ["For", facts.assigneeName ?? label("roles", facts.responsibleRole)],
+          [
+            "For",
+            facts.assigneeName ??
+              (isToDo && caseId ? (
+                <Holders key="for" caseId={caseId} post={facts.responsibleRole} />
+              ) : (
+                label("roles", facts.responsibleRole)
+              )),
+          ],
+          ["Papers to send", isToDo && missingDocuments.map(paperName).join("\n")],
           ["Due", day(facts.dueOn)],
+          [
+            "Reminder",
+            isToDo && (facts.remindOn || canChange) && (
+              <span className="inline">
+                {day(facts.remindOn)}
+                {canChange && (
+                  <Link to="change" state={{ from: origin } satisfies LinkState}>
+                    {facts.remindOn ? "Change the reminder" : "Set a reminder"}
+                  </Link>
+                )}
+              </span>
+            ),
+          ],
           ["Next sitting that can take it", day(task.offeredSitting?.heldOn)],
           ["Status", <Tag key="status" status={facts.status} />],
           ["Done on", day(facts.completedOn)],
@@ -83,7 +108,7 @@ export function Task(): ReactElement {
         <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
         </Button>
-        <Button to="change" from={origin} when={operations.includes("updateFollowUp")}>
+        <Button to="change" from={origin} when={canChange}>
           Hand over or change the task
         </Button>
         <Button to="cancel" from={origin} when={operations.includes("cancelFollowUp")}>
@@ -120,6 +145,13 @@ export function Task(): ReactElement {
       )}
     </Page>
   );
+}
+
+/** A post, with the people who hold it for the child. */
+function Holders({ caseId, post }: { caseId: string; post: string | null }): string {
+  const holders = useCaseStaff(caseId).filter(({ role }) => role === post);
+  const names = holders.map(({ name, isCover }) => (isCover ? `${name} (as cover)` : name));
+  return joined([label("roles", post), listOf(names)], ": ");
 }
 
 function PapersOf({ task, bookingId }: { task: Api["TaskView"]; bookingId: string }): ReactElement {

@@ -2,14 +2,19 @@
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
 import { usePeople, useRead } from "../../api/read";
+import { nullOn } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { joined } from "../../format";
 import { type Choices, grouped, type Schema } from "../../forms/schema";
 
-/** The staff of a case, the social worker first. */
+/** The staff of a case, the social worker first. A task about access can be about a case that the user cannot open. */
 export function useCaseStaff(caseId: string | null): Api["CaseStaffView"][] {
-  return useRead("case staff", async () =>
-    caseId ? all((query) => api.GET("/cases/{caseId}/staff", { params: { path: { caseId }, query } })) : [],
+  return (
+    useRead("case staff", async () =>
+      caseId
+        ? all((query) => api.GET("/cases/{caseId}/staff", { params: { path: { caseId }, query } })).catch(nullOn(404))
+        : [],
+    ) ?? []
   );
 }
 
