@@ -19,6 +19,7 @@ import { GiveAdvice } from "./screens/bookings/GiveAdvice";
 import { MoveBooking } from "./screens/bookings/MoveBooking";
 import { PutBack } from "./screens/bookings/PutBack";
 import { SendPaper } from "./screens/bookings/SendPaper";
+import { SendPapers } from "./screens/bookings/SendPapers";
 import { TakeOff } from "./screens/bookings/TakeOff";
 import { WithdrawDecision } from "./screens/bookings/WithdrawDecision";
 import { AcceptDelay } from "./screens/children/AcceptDelay";
@@ -56,6 +57,8 @@ import { ChangeSitting } from "./screens/sittings/ChangeSitting";
 import { CheckCarers } from "./screens/sittings/CheckCarers";
 import { CorrectMinutes } from "./screens/sittings/CorrectMinutes";
 import { Minutes } from "./screens/sittings/Minutes";
+import { MoveBookings } from "./screens/sittings/MoveBookings";
+import { ReinstateSitting } from "./screens/sittings/ReinstateSitting";
 import { ScheduleSittings } from "./screens/sittings/ScheduleSittings";
 import { SendBack } from "./screens/sittings/SendBack";
 import { SendMinutes } from "./screens/sittings/SendMinutes";
@@ -123,6 +126,7 @@ export default function App(): ReactElement {
           <Route path="bookings/:id" element={<Booking />} />
           <Route path="bookings/:id/carers" element={<ChangeCarers />} />
           <Route path="bookings/:id/paper" element={<SendPaper />} />
+          <Route path="bookings/:id/papers" element={<SendPapers />} />
           <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />
           <Route path="bookings/:id/legal-advice" element={<GiveAdvice />} />
           <Route path="bookings/:id/decision" element={<Item />} />
@@ -136,6 +140,8 @@ export default function App(): ReactElement {
           <Route path="sittings/new" element={<ScheduleSittings />} />
           <Route path="sittings/:id" element={<Sitting />} />
           <Route path="sittings/:id/change" element={<ChangeSitting />} />
+          <Route path="sittings/:id/reinstate" element={<ReinstateSitting />} />
+          <Route path="sittings/:id/move" element={<MoveBookings />} />
           <Route path="sittings/:id/book" element={<BookSeveral />} />
           <Route path="sittings/:id/carers" element={<CheckCarers />} />
           <Route path="sittings/:id/times" element={<AgendaTimes />} />

@@ -142,6 +142,13 @@ describe("a panel that decides", async () => {
     await user.follow("Set the order and the times");
     await user.press("Move down Wren Example and Lark Example");
     await user.main.getByLabel("Start").first().fill("13:30");
+    await user.main.getByLabel("End").first().fill("14:00");
+    await user.main.getByLabel("Start").nth(1).fill("13:40");
+    await user.main.getByLabel("Start").nth(2).fill("15:00");
+    assert.match(
+      await user.doubts("Save the order and times"),
+      /Ash Example \(13:30 to 14:00\) overlaps with Wren Example and Lark Example \(13:40/,
+    );
     await user.main.getByLabel("Minutes for each item").fill("20");
     await user.press("Fill in the times");
     await user.save("Save the order and times");
@@ -165,6 +172,78 @@ describe("a panel that decides", async () => {
     await user.save("Replace the file");
     await user.open(path);
     assert.equal(await links.count(), lacking - 1);
+    await user.leave();
+  });
+
+  test("asks before it saves a second booking, a sitting in the past or a new team", async () => {
+    const { children } = await prepareSitting(stage, MATCH, [["Wren"]]);
+    const child = `/children/${children[0].caseId}`;
+    const twice = /Wren Example is already booked for this request on 24 March 2026/;
+    const bookings = async () => (await stage.call(ADMINISTRATOR, "GET", "/bookings")).items.length;
+    const [later] = (await stage.call(ADMINISTRATOR, "GET", "/sittings?heldFrom=2026-04-14")).items;
+    const user = await stage.signIn(ADMINISTRATOR, `${child}/book`);
+    await user.choose("What is the panel asked to consider?", "Permanent fostering match");
+    await user.choose("Which carers", "The present carers");
+    assert.match(await user.doubts("Book"), twice);
+    await inspect(user.page, "a question before saving");
+    await user.open(`/sittings/${later.id}/book`);
+    await user.choose("What is the panel asked to consider?", "Permanent fostering match");
+    await user.main.getByRole("checkbox", { name: "Wren" }).check();
+    assert.match(await user.doubts("Book them"), twice);
+    assert.equal(await bookings(), 1);
+    await user.press("Save anyway");
+    await user.main.getByText("Booked: 1 child.").waitFor();
+    assert.equal(await bookings(), 2);
+
+    for (const [path, button] of [
+      ["/sittings/new", "Schedule"],
+      [`/sittings/${later.id}/change`, "Save the sitting"],
+    ]) {
+      await user.open(path);
+      await user.main.getByLabel("Date", { exact: true }).fill("2025-12-17");
+      assert.match(await user.doubts(button), /17 December 2025 is in the past/);
+    }
+
+    await user.open(`${child}/details`);
+    await user.main.getByLabel("Team").fill("Nroth");
+    assert.match(await user.doubts("Save the details"), /in the team “Nroth”. They are in .*north/);
+    await user.main.getByLabel("Team").fill("north");
+    assert.equal(await user.save("Save the details"), "The details are saved.");
+    await user.leave();
+  });
+
+  test("moves the children of a cancelled sitting, names the one who is refused, and reinstates it", async () => {
+    const { path, children } = await prepareSitting(stage, MATCH, [["Wren", "Lark"], ["Ash"], ["Birch"]]);
+    const [full, later] = (await stage.call(ADMINISTRATOR, "GET", "/sittings?heldFrom=2026-04-14")).items;
+    /** @type {(address: string) => Promise<string[]>} */
+    const agenda = async (address) =>
+      (await stage.call(ADMINISTRATOR, "GET", `${address}/agenda`)).entries.map(
+        (/** @type {any} */ it) => `${it.number} ${it.givenName}`,
+      );
+    await stage.call(ADMINISTRATOR, "PATCH", `/sittings/${full.id}`, { capacity: 1 });
+    await stage.call(ADMINISTRATOR, "PATCH", path, { status: "cancelled", reason: "Snow." });
+    await stage.call(ADMINISTRATOR, "POST", "/bookings", {
+      caseId: children[3].caseId,
+      sittingId: later.id,
+      requestType: MATCH,
+    });
+    const user = await stage.signIn(ADMINISTRATOR, path);
+    const waiting = user.main.locator("section", { hasText: "Children who wait" }).locator("td:first-child");
+    assert.deepEqual(await waiting.allInnerTexts(), ["Wren Example", "Lark Example", "Ash Example"]);
+    assert.doesNotMatch(await user.main.innerText(), /No child is booked/);
+
+    await user.follow("Move them to another sitting");
+    await user.choose("Sitting", "14 April 2026");
+    await user.main.getByLabel("Reason").fill("It snowed.");
+    assert.match(await refusal(user, "Move them", /Moved/), /Moved: 2 bookings.\s+Ash Example .* is not moved. \w/);
+    assert.equal(await user.main.getByRole("checkbox").count(), 1, "a child who was moved is still offered");
+    assert.deepEqual((await agenda(`/sittings/${full.id}`)).toSorted(), ["1 Lark", "1 Wren"]);
+
+    await user.follow("Cancel");
+    await user.follow("Reinstate the sitting");
+    await user.main.getByLabel("Why does it take place").fill("The snow has gone.");
+    assert.equal(await user.save("Reinstate the sitting"), "The sitting is reinstated.");
+    assert.deepEqual(await agenda(path), ["1 Ash"]);
     await user.leave();
   });
 });

@@ -1,6 +1,7 @@
 // Staff do what the sandbox's own rows say, and book siblings together.
 import assert from "node:assert/strict";
 import { after, beforeEach, test } from "node:test";
+import { ADMINISTRATOR } from "./support/sitting.js";
 import { startStage } from "./support/stage.js";
 
 const MANAGER = "team_manager";
@@ -63,6 +64,45 @@ test("a long wait leaves the list once a manager accepts it", async () => {
   await user.leave();
 });
 
+test("the administrator sees when a paper is due and from whom, chases it, and says that it arrived in time", async () => {
+  const { id, sittingId } = (await stage.call(ADMINISTRATOR, "GET", "/bookings?status=listed")).items.at(-1);
+  const due = /Papers due\s+5 March 2026 at 13:00/;
+  await stage.moveClock("2026-03-05");
+  const user = await stage.signIn(ADMINISTRATOR, `/sittings/${sittingId}`);
+  assert.match(await user.main.innerText(), due);
+  assert.match(await user.main.innerText(), /Waiting for approval\s+Long term fostering matching report/);
+  const { socialWorkerName } = (await stage.call(ADMINISTRATOR, "GET", `/sittings/${sittingId}/agenda`)).entries.find(
+    (/** @type {any} */ it) => it.bookingId === id,
+  );
+  assert.match(await user.main.innerText(), new RegExp(`Missing\\s+Long term.*\\s+Social worker: ${socialWorkerName}`));
+  await user.follow(
+    user.main.getByRole("row", { name: /^Submit the missing/ }).getByRole("link", { name: "About this task" }),
+  );
+  assert.match(
+    await user.main.innerText(),
+    new RegExp(`Social worker: ${socialWorkerName}\\s+Papers to send\\s+Long term`),
+  );
+  await user.follow("Set a reminder");
+  await user.main.getByLabel("Send a reminder on").fill("2026-03-06");
+  assert.equal(await user.save("Save"), "The task is changed. Its reminder is on 6 March 2026.");
+  assert.match(await user.main.innerText(), /Reminder\s+6 March 2026/);
+  await user.follow("Change the reminder");
+  assert.equal(await user.main.getByLabel("Send a reminder on").inputValue(), "2026-03-06");
+  await user.main.getByLabel("Send a reminder on").fill("");
+  await user.save("Save");
+  assert.match(await user.main.innerText(), /Reminder\s+Set a reminder/);
+
+  await user.open(`/bookings/${id}`);
+  assert.match(await user.main.innerText(), due);
+  await user.follow(/^Send: /);
+  await user.main.getByLabel("Date and time of arrival").fill("2026-03-05T12:45");
+  await user.main.getByLabel("Where the paper is kept").fill("Case system");
+  await user.save("Send the paper");
+  const [{ receivedAt, late }] = (await stage.call(ADMINISTRATOR, "GET", `/bookings/${id}`)).checklist;
+  assert.deepEqual([new Date(receivedAt).toISOString(), late], ["2026-03-05T12:45:00.000Z", false]);
+  await user.leave();
+});
+
 test("a social worker books a child together with a sibling", async () => {
   const user = await stage.signIn(WORKER);
   const bookings = [];
@@ -93,5 +133,18 @@ test("a social worker books a child together with a sibling", async () => {
   assert.deepEqual(second.booking.carers, ["Robin Heath"]);
   assert.equal(second.booking.itemId, first.booking.itemId);
   assert(!JSON.stringify(second.findings).includes("same_carers_unknown"));
+  assert.match(await user.main.innerText(), /Heard together with\s+Wren Example/);
+
+  await user.follow("Wren Example");
+  await user.follow(/^Send: /);
+  await user.main
+    .getByLabel("File", { exact: true })
+    .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A shared report.") });
+  assert.equal(await user.main.getByLabel("Date and time of arrival").count(), 0, "a worker is asked when it arrived");
+  await user.save("Send the paper");
+  await user.follow("Lark Example");
+  assert.match(await user.main.innerText(), /Sent with the booking of Wren Example/);
+  const { content } = await user.download("Download Long term fostering matching report (2 March 2026)");
+  assert.equal(content.toString(), "A shared report.");
   await user.leave();
 });

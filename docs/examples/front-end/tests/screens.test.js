@@ -157,6 +157,7 @@ async function visitPanel({ call, signIn, moveClock }) {
   await save(user, /appointed/);
   await saveAll(user, "", { "/sittings/new": /1 sitting/, [`/members/${(await first("/members")).id}`]: /changed/ });
   await saveAll(user, `/bookings/${listed.id}`, { "/legal-advice": /recorded/, "/carers": /carers are saved/ });
+  await visit(user, `/bookings/${listed.id}/papers`);
   await visit(user, `/bookings/${listed.id}/paper`);
   await user.main.getByLabel("Where the paper is kept").fill("Case system, document 12");
   await save(user, /recorded/);
@@ -171,6 +172,10 @@ async function visitPanel({ call, signIn, moveClock }) {
   await user.press("Fill in the times");
   await save(user, /new order/);
   await visit(user, `/sittings/${listed.sittingId}/book`);
+  await call(ADMINISTRATOR, "PATCH", `/sittings/${listed.sittingId}`, { status: "cancelled", reason: "Snow." });
+  await visit(user, `/sittings/${listed.sittingId}`, "-cancelled");
+  await visit(user, `/sittings/${listed.sittingId}/move`);
+  await saveAll(user, `/sittings/${listed.sittingId}`, { "/reinstate": /reinstated/ });
   await visit(user, `/bookings/${decided.id}`, "-decided");
   const letter = `/follow-ups/${(await first("/tasks?kind=letter")).id}`;
   await visit(user, letter, "-unwritten");
@@ -186,6 +191,9 @@ async function visitPanel({ call, signIn, moveClock }) {
   assert.match(await user.main.innerText(), /Why it was dropped/);
   await visit(user, "/set-aside");
   assert.equal(await user.main.getByRole("row").count(), 2, "the table lacks the dropped task's clause");
+  await user.follow(/^Visit the child and explain the decision: 1/);
+  await inspect(user.page, "the dropped tasks", folder && join(folder, "all-tasks-dropped"));
+  assert.equal(await user.main.locator("[data-row]").count(), 1, "the count does not lead to its task");
   await saveAll(user, dropped, { "/reopen": /open again/ });
   await user.open(`${held}/minutes`);
   await user.follow("Send the draft to the chair");
@@ -211,8 +219,12 @@ async function visitPanel({ call, signIn, moveClock }) {
   const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
   await visit(chair, `${removed}/put-back`);
   await chair.choose("Who asked for it?", "Team manager");
+  await chair.press("Put it back");
+  await chair.main.getByRole("link", { name: /Choose the post of the person who agreed/ }).waitFor();
   await chair.choose("In which post was it agreed?", "Head of service specialist services");
-  await save(chair, /back on the agenda/);
+  await chair.fillIn(TODAY);
+  await chair.press("Put it back");
+  await chair.main.getByText("The booking is back on the agenda.").waitFor();
   await visit(chair, `/bookings/${listed.id}/decision`);
   await saveAll(chair, removed, { "/take-off": /off the agenda/ });
   await visit(chair, `${removed}/move`);

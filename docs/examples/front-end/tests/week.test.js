@@ -71,6 +71,11 @@ test("a breach of the law is first, and looks like one", async () => {
   assert(first.includes(`Breach of the law ${gravest.reason.title}, for ${gravest.reason.overdueFor}`), first);
   assert.match(first, /Agree an action\s+Accept the delay/);
   await inspect(user.page, "the list for a meeting");
+  const { caseId } = (await rowsOf(HEAD, "sort=gravity")).find(
+    ({ reason }) => reason.responsibleRole !== "social_worker",
+  );
+  await user.follow(rowOf(user, caseId).getByRole("link", { name: "Agree an action" }));
+  assert.match(await user.main.getByLabel("Who is to do it?").locator("option:checked").innerText(), /social worker/i);
   await user.leave();
 });
 
@@ -88,9 +93,10 @@ test("an action reaches the person who is named, and the manager is back at the 
     await menu.selectOption({ label });
     await user.main.getByLabel("What is to be done?").fill(what);
     await user.main.getByLabel("By when?").fill("2026-03-20");
-    await user.save("Save the action");
+    const name = label.replace(/ \(.*/, "");
+    assert.equal(await user.save("Save the action"), `The action is saved. It is for ${name}.`);
     assert.equal(await placeOf(user), caseId);
-    return label.replace(/ \(.*/, "");
+    return name;
   };
 
   const manager = await agree("Ask the aunt.", (menu) => menu.locator("optgroup").first().getByText("Team manager"));
@@ -117,6 +123,24 @@ test("an action reaches the person who is named, and the manager is back at the 
   await user.follow(/^Agreed actions done/);
   assert.match(await user.main.innerText(), /Ask the aunt.\s+She will apply/);
   await inspect(user.page, "the actions that are done");
+  await user.leave();
+});
+
+test("a dropped task is on a list, with who dropped it and why, and is reopened there", async () => {
+  const [{ caseId, givenName }] = await rowsOf("social_worker", "list=in_care");
+  const { id } = await stage.call(MANAGER, "POST", "/actions", { caseId, description: "Ask the uncle." });
+  await stage.call("social_worker", "POST", `/follow-ups/${id}/cancellation`, { reason: "No time." });
+  const [worker] = (await stage.call(HEAD, "GET", "/people?reference=social_worker")).items;
+  const user = await stage.signIn(MANAGER, "/set-aside");
+  await user.follow("See all dropped tasks");
+  assert.match(
+    await rowOf(user, id).innerText(),
+    new RegExp(`Ask the uncle.*${givenName}.*${worker.name}\\s+No time`, "s"),
+  );
+  await user.follow(/^Reopen: Ask the uncle/);
+  await user.main.getByLabel("Why does the task still need doing?").fill("He has written.");
+  assert.equal(await user.save("Reopen the task"), "The task is open again.");
+  assert.match(await user.main.innerText(), /Dropped tasks\s+There are none/);
   await user.leave();
 });
 

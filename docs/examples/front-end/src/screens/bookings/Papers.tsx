@@ -1,11 +1,13 @@
 import type { ReactElement, ReactNode } from "react";
+import { Link } from "react-router";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
-import { day, joined } from "../../format";
+import { day, joined, moment, nameOf } from "../../format";
 
 type Entry = Api["ChecklistEntryView"];
 
@@ -15,6 +17,27 @@ export function paperName(document: string): string {
     .split("|")
     .map((code) => label("documents", code))
     .join(" or ");
+}
+
+/** The deadline for papers, with its time of day if the policy gives one. */
+export function papersDue(dates: Api["NamedDayView"][]): string {
+  const due =
+    dates.find(({ name }) => name === "paperworkDueAt") ?? dates.find(({ name }) => name === "paperworkDueOn");
+  return moment(due?.at) || day(due?.on);
+}
+
+/** The entries for which no paper has arrived. */
+export function toSend(checklist: Entry[]): Entry[] {
+  return checklist.filter((entry) => entry.status === "missing");
+}
+
+/** The required papers that do not count, under the cause. */
+export function outstanding(checklist: Entry[]): [cause: string, names: string][] {
+  const causes = Map.groupBy(
+    checklist.filter(({ required, counts }) => required && !counts),
+    (entry) => (entry.status === "missing" ? "Missing" : entry.awaits ? "Waiting for approval" : "Does not count yet"),
+  );
+  return [...causes].map(([cause, entries]) => [cause, entries.map(({ document }) => paperName(document)).join(", ")]);
 }
 
 /** The papers that the members will not find in the pack. An approval can be a further record of a paper, without a file. */
@@ -51,7 +74,7 @@ export function NotInPack({ bookingId, papers }: { bookingId: string; papers: Ap
 
 /** The papers to read, and those that are missing. */
 export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["BookingView"] }): ReactElement {
-  const missing = checklist.filter(({ required, counts }) => required && !counts);
+  const missing = outstanding(checklist);
   const files = papers.filter(({ operations }) => operations.includes("downloadPaperFile"));
   return (
     <ul className="govuk-list">
@@ -63,12 +86,12 @@ export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["
           </Download>
         </li>
       ))}
-      {missing.length > 0 && (
-        <li>
-          <span className="late">Missing</span>
-          <span className="quiet">{missing.map(({ document }) => paperName(document)).join(", ")}</span>
+      {missing.map(([cause, names]) => (
+        <li key={cause}>
+          <span className="late">{cause}</span>
+          <span className="quiet">{names}</span>
         </li>
-      )}
+      ))}
       {notInPack(papers).length > 0 && (
         <li>
           <NotInPack bookingId={id} papers={papers} />
@@ -81,14 +104,32 @@ export function PapersInBrief({ view: { id, checklist, papers } }: { view: Api["
 /** A booking's checklist, and the files of its papers. */
 export function Papers({
   view: { id, booking, checklist, papers, papersComplete },
+  siblings,
 }: {
   view: Api["BookingView"];
+  /** The bookings of the children who are heard with this one. */
+  siblings: Api["BookingView"][];
 }): ReactElement {
   const canSend = booking.operations.includes("submitPaperwork");
   const to = `/bookings/${id}/paper`;
-  const papersOf = ({ document }: Entry): Api["PaperView"][] =>
-    papers.filter((paper) => document.split("|").includes(paper.document));
+  const papersOf = ({ document }: Entry, among = papers): Api["PaperView"][] =>
+    among.filter((paper) => document.split("|").includes(paper.document));
   const others = papers.filter((paper) => !checklist.some((entry) => papersOf(entry).includes(paper)));
+
+  function shared(entry: Entry): ReactNode {
+    const owners = siblings.filter((sibling) => papersOf(entry, sibling.papers).length > 0);
+    if (owners.length === 0) return <span className="quiet">Sent with a sibling's booking</span>;
+    return owners.map((owner) => (
+      <div key={owner.id}>
+        {papersOf(entry, owner.papers).map((paper) => (
+          <PaperFile key={paper.id} paper={paper} isShared />
+        ))}
+        <span className="quiet">
+          Sent with <Link to={`/bookings/${owner.id}`}>the booking of {nameOf(owner.booking.child)}</Link>
+        </span>
+      </div>
+    ));
+  }
 
   function actions(entry: Entry): ReactElement {
     const name = entry.awaits ? "Approve" : entry.status === "received" ? "Send again" : "Send";
@@ -98,6 +139,7 @@ export function Papers({
         {papersOf(entry).map((paper) => (
           <PaperFile key={paper.id} paper={paper} />
         ))}
+        {entry.keptAs === "paper_of_sibling" && shared(entry)}
         {canSend && !isDone && <WayLink way={{ to, name, choice: entry.document }} about={paperName(entry.document)} />}
       </>
     );
@@ -114,6 +156,9 @@ export function Papers({
           <NotInPack bookingId={id} papers={papers} />
         </p>
       )}
+      <Button to="papers" when={canSend && toSend(checklist).length > 1}>
+        Send several papers
+      </Button>
       <Table
         rows={checklist}
         empty="The policy asks for no papers."
@@ -158,12 +203,13 @@ function status(entry: Entry): ReactElement | string {
   return (
     <>
       <Tag status={entry.status} />
-      <span className="quiet">{joined([day(entry.receivedAt), entry.late && "late", lack])}</span>
+      <span className="quiet">{joined([moment(entry.receivedAt), entry.late && "late", lack])}</span>
     </>
   );
 }
 
-function PaperFile({ paper }: { paper: Api["PaperView"] }): ReactElement {
+/** A shared paper is changed on the booking with which it was sent. */
+function PaperFile({ paper, isShared }: { paper: Api["PaperView"]; isShared?: boolean }): ReactElement {
   const { id, document, operations, link, reference, files } = paper;
   const file = files.at(-1);
   return (
@@ -175,7 +221,7 @@ function PaperFile({ paper }: { paper: Api["PaperView"] }): ReactElement {
       ) : (
         <span className="quiet">{file ? "Confidential" : joined(["No file", link ?? reference], ": ")}</span>
       )}
-      {(operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
+      {!isShared && (operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
         <WayLink way={{ to: `paper/${id}`, name: "Replace or withdraw" }} about={paperName(document)} />
       )}
     </span>

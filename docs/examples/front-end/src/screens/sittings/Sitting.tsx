@@ -17,10 +17,11 @@ import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { WayLink } from "../../components/WayLink";
 import { count, day, joined, listOf, nameOf } from "../../format";
-import { NotInPack, notInPack, paperName } from "../bookings/Papers";
+import { NotInPack, notInPack, outstanding, papersDue } from "../bookings/Papers";
 import { takesCarers } from "../bookings/carers";
 import { Summaries } from "../children/Decisions";
 import { FilingLink } from "../filing/documents";
+import { Waiting } from "./Waiting";
 
 const QUORUM: Record<string, string> = {
   quorate: "The panel may decide.",
@@ -36,6 +37,7 @@ export function Sitting(): ReactElement {
   const id = useId();
   const detail = useSitting(id);
   const { sitting, attendance } = detail;
+  const isCancelled = sitting.status === "cancelled";
   const { entries } = useAgenda(id);
   const first = entries.find(
     ({ standing, operations }) => operations.includes("adjournBooking") && standing !== "awaiting_decision",
@@ -53,21 +55,23 @@ export function Sitting(): ReactElement {
             ["Status", <Tag key="status" status={sitting.status} />],
             ["Time", joined([sitting.startTime, sitting.endTime], " to ")],
             ["Place", sitting.location],
-            ["Papers due", day(sitting.dates.find(({ name }) => name === "paperworkDueOn")?.on)],
+            ["Papers due", papersDue(sitting.dates)],
             ["Note", sitting.reason],
             [
               "To read",
-              <span className="inline" key="files">
-                <Download path={`/sittings/${id}/agenda/page`} name="agenda">
-                  Agenda (PDF)
-                </Download>
-                <Download path={`/sittings/${id}/pack`} name="pack">
-                  Pack (PDF)
-                </Download>
-                <Download path={`/sittings/${id}/pack`} name="papers" mediaType="application/zip">
-                  Original papers (ZIP)
-                </Download>
-              </span>,
+              !isCancelled && (
+                <span className="inline" key="files">
+                  <Download path={`/sittings/${id}/agenda/page`} name="agenda">
+                    Agenda (PDF)
+                  </Download>
+                  <Download path={`/sittings/${id}/pack`} name="pack">
+                    Pack (PDF)
+                  </Download>
+                  <Download path={`/sittings/${id}/pack`} name="papers" mediaType="application/zip">
+                    Original papers (ZIP)
+                  </Download>
+                </span>
+              ),
             ],
           ]}
         />
@@ -119,10 +123,21 @@ export function Sitting(): ReactElement {
               <Link to="change">Move or cancel the sitting</Link>
             </li>
           )}
+          {sitting.operations.includes("reinstateSitting") && (
+            <li>
+              <Link to="reinstate">Reinstate the sitting</Link>
+            </li>
+          )}
         </ul>
       </div>
-      <Agenda sittingId={id} />
-      <Attendance detail={detail} />
+      {isCancelled ? (
+        <Waiting sittingId={id} />
+      ) : (
+        <>
+          <Agenda sittingId={id} />
+          <Attendance detail={detail} />
+        </>
+      )}
       <h2>Letters and other open tasks</h2>
       <TaskRows filter={{ sittingId: id }} empty="The sitting has no open tasks." />
     </Page>
@@ -152,13 +167,13 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
             </Link>
           ),
           Request: (entry) => <Request entry={entry} />,
-          Papers: ({ bookingId, outcome, papers }) =>
+          Papers: ({ bookingId, outcome, papers, socialWorkerName }) =>
             outcome ? (
               count(new Set(papers).size, "paper")
             ) : (
               <Failure>
                 <Suspense fallback={<span aria-busy>…</span>}>
-                  <MissingPapers bookingId={bookingId} />
+                  <MissingPapers bookingId={bookingId} worker={socialWorkerName} />
                 </Suspense>
               </Failure>
             ),
@@ -192,21 +207,20 @@ function Request({ entry }: { entry: Api["AgendaEntry"] }): ReactElement {
   );
 }
 
-function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
+function MissingPapers({ bookingId, worker }: { bookingId: string; worker: string | null }): ReactNode {
   const { checklist, papers } = useRead(bookingId, () =>
     body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })),
   );
-  const missing = checklist
-    .filter(({ required, counts }) => required && !counts)
-    .map(({ document }) => paperName(document));
+  const missing = outstanding(checklist);
   if (missing.length + notInPack(papers).length === 0) return "Complete";
   return (
     <>
-      {missing.length > 0 && (
-        <>
-          <span className="late">Missing</span> <span className="quiet">{missing.join(", ")}</span>
-        </>
-      )}
+      {missing.map(([cause, names]) => (
+        <div key={cause}>
+          <span className="late">{cause}</span> <span className="quiet">{names}</span>
+        </div>
+      ))}
+      {missing.length > 0 && worker && <span className="quiet">Social worker: {worker}</span>}
       <NotInPack bookingId={bookingId} papers={papers} />
     </>
   );
