@@ -279,7 +279,7 @@ describe("the example front end", () => {
       await user.follow(link);
       titles.push(await user.page.title());
     }
-    await user.page.getByLabel("Family name").fill(child.familyName);
+    await user.page.getByLabel("Name", { exact: true }).fill(child.familyName);
     await user.press("Search");
     await user.follow(name);
     await user.page.goBack();

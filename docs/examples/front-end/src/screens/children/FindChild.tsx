@@ -13,8 +13,7 @@ import { date, isBlank, object, text, type Values } from "../../forms/schema";
 import { SchemaForm } from "../../forms/SchemaForm";
 
 const SCHEMA = object<Api["CaseSearch"]>({
-  familyName: text("Family name"),
-  givenName: text("First name"),
+  name: text("Name", "Any word of the first or family name, or both."),
   reference: text("Reference"),
   dateOfBirth: date("Date of birth"),
 });
