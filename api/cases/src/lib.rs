@@ -29,7 +29,7 @@ pub mod service;
 pub mod setting_facts;
 pub mod single;
 pub mod store;
-mod store_names;
+pub mod store_names;
 mod store_other_reference;
 mod store_posts;
 mod store_single;

@@ -149,7 +149,7 @@ test("a worker finds a child by both names, and takes back a fact that was meant
   const user = await stage.signIn(WORKER);
   await user.follow("Find a child");
   await user.main.getByLabel("Name", { exact: true }).fill("exam wrën");
-  await user.main.getByRole("button", { name: "Search" }).click();
+  await user.press("Search");
   await user.follow("Wren Example");
   await user.unfold("Facts that staff have entered");
   await user.follow(/^Take back: /);

@@ -7,9 +7,8 @@ use permanence_cases::care_events::store::care_event_list_with_withdrawn;
 use permanence_cases::imported::{SYNCED, Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::record::{Case, merged_into};
-use permanence_cases::store::{
-    CaseFilter, CasePage, CaseSort, case_list, case_list_by_ids, case_list_by_reference,
-};
+use permanence_cases::store::{case_list_by_ids, case_list_by_reference};
+use permanence_cases::store_names::{Particulars, case_exists_like};
 use permanence_cases::store_synced::sync_days;
 use permanence_core::care::Teller;
 use permanence_core::identifier::{self, is_same_reference};
@@ -95,11 +94,9 @@ pub(super) async fn find(
             excluded = excluded_case_ids(conn, &caller.council, &caller.actor.id, now).await?;
         }
         for (child, like) in found.iter_mut().zip(doubles) {
-            if let Some(filter) = like.filter(|_| child.matched.case.is_none()) {
-                let page =
-                    CasePage { sort: CaseSort::Created, descending: false, after: None, limit: 1 };
-                let same = case_list(conn, &caller.council, &caller.scope, &filter, page).await?;
-                child.has_double = !same.is_empty();
+            if let Some(like) = like.filter(|_| child.matched.case.is_none()) {
+                child.has_double =
+                    case_exists_like(conn, &caller.council, &caller.scope, &like).await?;
             }
             if let Some(case) = &child.matched.case
                 && identifier::reference(&case.reference) != case.reference
@@ -167,13 +164,12 @@ fn has_other(caller: &Caller, case: &Case, alike: &[Case]) -> bool {
     alike.iter().filter(is_other).any(|it| is_in_scope(&caller.scope, it))
 }
 
-/// The filter for the cases with a child's names and date of birth, if all are sent.
-fn like(child: &SentChild) -> Option<CaseFilter> {
-    Some(CaseFilter {
-        given_name: Some(child.given_name.clone()?),
-        family_name: Some(child.family_name.clone()?),
-        date_of_birth: Some(child.date_of_birth?),
-        ..CaseFilter::default()
+/// A child's names and date of birth, if all are sent.
+fn like(child: &SentChild) -> Option<Particulars> {
+    Some(Particulars {
+        given_name: child.given_name.clone()?,
+        family_name: child.family_name.clone()?,
+        date_of_birth: child.date_of_birth?,
     })
 }
 
