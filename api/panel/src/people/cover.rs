@@ -195,18 +195,17 @@ async fn checked(
         let message = "This colleague leaves before the cover begins. Choose someone else.";
         return refused("coveredBy", "has_left", message);
     }
-    let recorded =
-        colleague.iter().flat_map(|it| &it.roles).filter_map(|it| Role::parse(it.as_str()));
     let used = roles_used(unit.tx, unit.council, &by).await?;
-    if !used.is_empty() && !used.iter().copied().chain(recorded).any(can_cover) {
+    if !used.is_empty() && !can_cover(colleague.as_ref(), &used) {
         let message = "This colleague signs in with no role that can take on children, so they would get none. Choose a social worker or a manager.";
         return refused("coveredBy", "post_not_held", message);
     }
     Ok(CoverPeriod { by, ..period })
 }
 
-/// Whether cover gives a user with this role any child, or they have all anyway.
-fn can_cover(role: Role) -> bool {
-    let cases = reach(role, Right::CasesRead);
-    cases.own || cases.teams || cases.council
+/// Whether a colleague has a role, on their record or in use, to which cover gives children, or which has them all anyway.
+pub(super) fn can_cover(colleague: Option<&Person>, used: &[Role]) -> bool {
+    let recorded = colleague.into_iter().flat_map(|it| &it.roles);
+    let roles = recorded.filter_map(|it| Role::parse(it.as_str())).chain(used.iter().copied());
+    roles.map(|it| reach(it, Right::CasesRead)).any(|it| it.own || it.teams || it.council)
 }

@@ -13,6 +13,7 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{Conn, StoreError};
 
+use super::cover::can_cover;
 use super::record::Person;
 use super::store::person_find_by_reference;
 use super::store_users::roles_used;
@@ -96,9 +97,9 @@ async fn doubt_about_colleague(
         "leaves before this cover ends. Choose someone else for the remaining days."
     } else if colleague.cover_periods().iter().any(is_away) {
         "is on leave for some of these days, and their own cover does not get these children. Choose someone else for those days."
-    } else if colleague.roles.is_empty() && roles_used(conn, council, &period.by).await?.is_empty()
+    } else if !can_cover(Some(&colleague), &roles_used(conn, council, &period.by).await?)
     {
-        "has no recorded role and has not signed in yet. They get the children only if they sign in as a social worker or team manager."
+        "is not known to be a social worker or a manager. They get the children only if they sign in as one."
     } else {
         return Ok(None);
     };

@@ -45,6 +45,11 @@ impl Panel<'_> {
         let posts =
             posts.map(|role| json!({ "role": role, "name": "Rowan Ashdown", "personRef": USER }));
         self.first("appointMember", Method::POST, "/members", posts).await?;
+        // A person has one term in a post at a time, so the example appoints another.
+        if let Some(term) = self.body_of("appointMember") {
+            let other = json!({ "role": term["role"], "name": "Kit Harrow", "personRef": "sw-105" });
+            self.body("appointMember", other);
+        }
         self.calendar_feeds().await?;
         self.external(case).await
     }

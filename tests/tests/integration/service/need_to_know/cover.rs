@@ -170,15 +170,16 @@ on_both_databases!(
         let (absent, locum) =
             (absent.id().await, day.clerk.person("locum", "Kit Harrow").id().await);
         let warning = async || text(&cover(&day, &absent).await[0]["message"]);
-        assert!(warning().await.starts_with("Kit Harrow has no recorded role"));
+        assert!(warning().await.starts_with("Kit Harrow is not known to be"));
         let away = json!({ "roles": ["social_worker"], "coveredBy": "sw-1", "coveredUntil": "2026-03-04" });
         day.clerk.patch(&format!("/people/{locum}"), away).ok().await;
         assert!(warning().await.starts_with("Kit Harrow is on leave"));
 
-        day.clerk.person("analyst", "Jo Marsh").create().await;
-        day.user("analyst", Role::PerformanceAnalyst).get("/cases").await.expect(403);
+        appoint(&day, "chair", "2026-01-01", None).await;
+        let task = json!({ "description": "Book the room." });
+        day.user("chair", Role::PanelChair).post("/actions", task).created().await;
         day.clerk.person("leaver", "Bo Birch").set("leftOn", "2026-03-06").create().await;
-        for (colleague, code) in [("analyst", "post_not_held"), ("leaver", "has_left")] {
+        for (colleague, code) in [("chair", "post_not_held"), ("leaver", "has_left")] {
             let one = json!({ "coveredBy": colleague, "coveredFrom": "2026-03-09", "coveredUntil": "2026-03-13" });
             let refused =
                 day.clerk.patch(&format!("/people/{absent}"), json!({ "covers": [one] })).await;
