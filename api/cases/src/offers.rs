@@ -171,3 +171,11 @@ async fn accepts(
     }
     Ok(false)
 }
+
+/// Whether the caller is the child's reviewing officer, who may ask for an action without the permission for actions.
+#[must_use]
+pub fn asks_as_officer(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
+    let role = Role::IndependentReviewingOfficer;
+    caller.rights.has_role(role)
+        && case_people::staff_in_role(case, role.as_str(), today).contains(&caller.actor.id)
+}

@@ -11,7 +11,7 @@ use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_pe
 use uuid::Uuid;
 
 use crate::merged::{duplicates, merged_into};
-use crate::offers::{acting_with, decides_urgently};
+use crate::offers::{acting_with, asks_as_officer, decides_urgently};
 use crate::record::{Case, CaseKind, CaseStatus};
 use crate::retention::views::{CaseRetention, tag};
 use crate::retention::{self, Retention};
@@ -164,6 +164,9 @@ impl CaseView {
         {
             // The officer may record a review of every case that they can read.
             self.operations.add("createCareEvent", Right::CasesRead);
+            if asks_as_officer(&offers.writer, case, offers.today) {
+                self.operations.add("createAction", Right::FormsWrite);
+            }
         }
         if !offers.has_tracker {
             self.operations.refuse("recordTrackerEntry", "The council's policy has no tracker.");

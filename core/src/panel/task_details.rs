@@ -83,6 +83,14 @@ pub struct TaskDetails<I: Ids> {
     pub on_behalf: Vec<OnBehalf>,
     /// Date on which a user opened it again. Only later records complete it.
     pub reopened_on: Option<NaiveDate>,
+    /// Why they did.
+    pub reopened_because: Option<String>,
+    /// User who asked for it, if it is an action on its own.
+    pub asked_by: Option<String>,
+    /// The due date that was asked for, if another user has set a later one or none.
+    pub put_off_from: Option<NaiveDate>,
+    /// Why they did, if they said.
+    pub put_off_because: Option<String>,
     /// User who cancelled it, if the server did not.
     pub cancelled_by: Option<String>,
     /// User who set the due date, because the policy gives none.
@@ -232,6 +240,10 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
             completed_with_sibling: all.take("completedWithSibling"),
             on_behalf: all.take_or_default("onBehalf"),
             reopened_on: all.take("reopenedOn"),
+            reopened_because: all.take("reopenedBecause"),
+            asked_by: all.take("askedBy"),
+            put_off_from: all.take("putOffFrom"),
+            put_off_because: all.take("putOffBecause"),
             cancelled_by: all.take("cancelledBy"),
             due_set_by: all.take("dueSetBy"),
             follows_worker: all.take("followsWorker"),

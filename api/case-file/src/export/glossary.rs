@@ -132,14 +132,14 @@ pub(super) const NAMED: &[&str] = &[
     "placement", "ratifiedBy", "ratifiedOn", "reason", "receivedAt", "recommendation", "reference", "references", "referral", "releasedAt",
     "reopened", "reopenedOn", "reportedTo", "requestType", "requestedBy", "responsibleRole", "reversalReason", "reviewOn", "revokedAt",
     "section", "service", "sex", "signatures", "signedAt", "source", "start", "status", "substituteFor", "team", "timescale", "to", "toLead",
-    "toSection", "untilAt", "value", "year",
+    "toSection", "untilAt", "value", "year", "putOffBecause", "putOffFrom", "reopenedBecause",
 ];
 
 /// Members that name a member of staff or another person by an id.
 #[rustfmt::skip]
-pub(super) const STAFF: [&str; 16] = [
-    "approvedBy", "assigneeId", "by", "cancelledBy", "completedBy", "draftedBy", "dueSetBy", "grantedBy", "person", "personRef",
-    "placedBy", "recordedBy", "releasedBy", "signedBy", "socialWorker", "submittedBy",
+pub(super) const STAFF: [&str; 17] = [
+    "approvedBy", "askedBy", "assigneeId", "by", "cancelledBy", "completedBy", "draftedBy", "dueSetBy", "grantedBy", "person",
+    "personRef", "placedBy", "recordedBy", "releasedBy", "signedBy", "socialWorker", "submittedBy",
 ];
 
 /// Members that say how the program and the council's rules work, and nothing about the child. The page says that it omits them.

@@ -17,7 +17,7 @@ use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::engine;
 use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
-use super::own::{assign, at_work, described, is_own};
+use super::own::{assign, at_work, described, is_own, note_delay};
 use super::record::{ESCALATED, FollowUpKind, ON_MINUTES, Task};
 use super::stand_ins::LetterActions;
 use crate::people::record::Person;
@@ -36,6 +36,7 @@ pub struct FollowUpChanges {
     pub description: Option<String>,
     /// Responsible role, for an action on its own.
     pub responsible_role: Option<Code>,
+    pub reason: Option<String>,
 }
 
 /// Whether the policy gave the due date, and not the panel, a user or the server.
@@ -83,7 +84,7 @@ pub async fn update(
         None => None,
     };
     let today = context.services.today();
-    let (remind_on, due_on) = (changes.remind_on, changes.due_on);
+    let (remind_on, due_on, reason) = (changes.remind_on, changes.due_on, changes.reason);
     let (description, role) = (changes.description, changes.responsible_role);
     description.as_deref().map(described).transpose()?;
     if let Some(role) = &role {
@@ -98,11 +99,12 @@ pub async fn update(
         };
         let by = unit.caller.actor.id.clone();
         apply_move(&mut follow_up, FollowUpMove::Edit)?;
-        if due_on.is_some_and(|due_on| due_on != follow_up.due_on) {
+        if let Some(due_on) = due_on.filter(|due_on| *due_on != follow_up.due_on) {
             if has_date_of_policy(&follow_up) {
                 let message = "The council's policy sets the due date of this task.";
                 return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
             }
+            note_delay(&mut follow_up, due_on, &by, reason.clone());
             follow_up.details.due_set_by = Some(by);
         }
         if let Some(named) = &assignee {
@@ -124,7 +126,7 @@ pub async fn update(
         }
         follow_up.remind_on = remind_on.unwrap_or(follow_up.remind_on);
         follow_up.set_due_on(due_on.unwrap_or(follow_up.due_on));
-        store_change_in_txn(unit, follow_up, None).await
+        store_change_in_txn(unit, follow_up, reason).await
     })
     .await
 }

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::closure::refuse_closed_in_txn;
+use permanence_cases::offers::asks_as_officer;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
@@ -9,6 +10,7 @@ use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs};
 use permanence_service::external::service::claim_in_txn;
+use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
@@ -49,6 +51,21 @@ pub fn assign(one: &mut Task, person: Option<&Person>, case: Option<&Case>) {
     let is_worker = worker.is_some() && person.is_some_and(|it| it.reference.as_ref() == worker);
     one.assignee_id = person.map(|person| person.id);
     one.details.follows_worker = Some(is_worker);
+}
+
+/// Notes for the person who asked for a task that another user gives it a later due date, or none.
+pub(super) fn note_delay(
+    task: &mut Task,
+    due_on: Option<NaiveDate>,
+    by: &str,
+    why: Option<String>,
+) {
+    let details = &mut task.details;
+    let is_by_other = details.asked_by.as_ref().is_some_and(|it| it != by);
+    let asked_for = details.put_off_from.or(task.due_on);
+    details.put_off_from =
+        asked_for.filter(|asked| is_by_other && due_on.is_none_or(|new| new > *asked));
+    details.put_off_because = details.put_off_from.and(why);
 }
 
 /// Rejects a person who has left. `pointer` is the member that names them.
@@ -111,7 +128,10 @@ pub async fn create(
     if let Some(role) = &new.responsible_role {
         known_code(context.policy(context.services.today())?, "roles", "/responsibleRole", role)?;
     }
-    if case_id.is_none() && !context.caller.scope.all && !context.caller.access.chairs(None) {
+    let (writes, today) =
+        (context.caller.rights.has(Right::ActionsWrite), context.services.today());
+    let is_for_council = context.caller.scope.all || context.caller.access.chairs(None);
+    if case_id.is_none() && !(writes && is_for_council) {
         let message = "A task without a case needs access to all cases. Name the case.";
         return Err(ServiceError::invalid("/caseId", "required", message));
     }
@@ -124,10 +144,15 @@ pub async fn create(
                 let message = "The case does not exist or is outside your scope.";
                 return Err(ServiceError::invalid("/caseId", "not_found", message));
             }
+            if !writes && !case.as_ref().is_some_and(|it| asks_as_officer(unit.caller, it, today)) {
+                let message = "You can ask only about a child whose case names you as their reviewing officer.";
+                return Err(ServiceError::invalid("/caseId", "post_not_held", message));
+            }
             refuse_closed_in_txn(unit.tx, unit.council, id).await?;
         }
         let mut action = new.into_follow_up(case.as_ref(), unit.now)?;
         note_mention(&mut action);
+        action.details.asked_by = Some(unit.caller.actor.id.clone());
         action.details.external_refs = read_refs(&refs, &[]);
         let of = (ReferredKind::Action, action.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &action.details.external_refs).await?;

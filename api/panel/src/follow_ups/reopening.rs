@@ -41,6 +41,7 @@ pub async fn reopen(
         (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
         (follow_up.details.reopened_on, follow_up.details.marks.corrected_from) =
             (Some(today), None);
+        follow_up.details.reopened_because = Some(reason.clone());
         letters.follow_in_txn(unit, &follow_up).await?;
         sends_again_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, Some(reason)).await

@@ -15,6 +15,7 @@ use permanence_http::{
 };
 use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
+use permanence_service::rights::{Right, Role, Scope};
 use uuid::Uuid;
 
 use super::assignees::warnings;
@@ -92,6 +93,10 @@ pub struct FollowUpUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Why, for the history. If you put off a task, the person who asked for it reads this as `details.putOffBecause`.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(null))]
+    pub reason: Option<String>,
 }
 
 impl Clearable for FollowUpUpdate {
@@ -124,17 +129,28 @@ fn either<T>(by_id: Option<T>, by_reference: Option<T>) -> Reply<Option<T>> {
     Ok(by_id.or(by_reference))
 }
 
+/// The permission for actions, which a reviewing officer does not need to ask about their own children.
+struct Asks;
+
+impl Scope for Asks {
+    const RIGHT: Right = Right::ActionsWrite;
+    const OR_ROLE: Option<Role> = Some(Role::IndependentReviewingOfficer);
+}
+
 /// Create a task
 ///
 /// For work that was agreed outside a panel's decision, on a case or for the whole council. The task has the kind `action` and
 /// the code `other_action`, and is on the to-do list until a user completes or cancels it. An id in `externalRefs` that another
 /// action has returns 409, so a repeated job creates no second task.
 ///
+/// Use it to ask a colleague for anything. `details.askedBy` is the caller, who finds the answer with `asked` of `listTasks`. An
+/// independent reviewing officer can ask without the permission, about a child whose case names them in that post.
+///
 /// `listCaseStaff` returns the people to whom it can be given. If the assignee cannot see the child, the task is created with
 /// the warning `assignee_cannot_see_case`, which says who has it instead.
 #[op(post "/v1/councils/{council}/actions", tag = "Panel", also(409))]
 async fn create_action(
-    who: Authz<scope::ActionsWrite>,
+    who: Authz<Asks>,
     key: Idempotency,
     body: Json<ActionCreation>,
 ) -> Reply<Created<FollowUpView>> {
@@ -203,6 +219,7 @@ async fn update_follow_up(
         due_on: body.due_on.into_change(),
         description: body.description,
         responsible_role: optional_code("/responsibleRole", body.responsible_role.as_ref())?,
+        reason: body.reason,
     };
     let assigns = matches!(changes.assignee, Some(Some(_)));
     let task = management::update(&context, id, admits(version), changes).await?;

@@ -97,8 +97,7 @@ async fn doubt_about_colleague(
         "leaves before this cover ends. Choose someone else for the remaining days."
     } else if colleague.cover_periods().iter().any(is_away) {
         "is on leave for some of these days, and their own cover does not get these children. Choose someone else for those days."
-    } else if !can_cover(Some(&colleague), &roles_used(conn, council, &period.by).await?)
-    {
+    } else if !can_cover(Some(&colleague), &roles_used(conn, council, &period.by).await?) {
         "is not known to be a social worker or a manager. They get the children only if they sign in as one."
     } else {
         return Ok(None);

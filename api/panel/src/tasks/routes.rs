@@ -5,6 +5,7 @@ use std::slice::from_ref;
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::Code;
+use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -87,6 +88,10 @@ pub struct ListTasks {
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub filing: bool,
+    /// Only the tasks that the caller asked for with `createAction`. Send `status` too, for those that were done or dropped.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub asked: bool,
 }
 
 /// List tasks
@@ -127,6 +132,9 @@ async fn list_tasks(
             return listing.complete(who.sees_all()).page([], None::<()>);
         }
     }
+    if query.asked && code.is_empty() {
+        code.extend(Code::new(OTHER_ACTION).ok());
+    }
     let completes_all = context.caller.rights.has(Right::ActionsWrite);
     let owner = match query.mine || !completes_all {
         true => Some(Owner::of(&context).await?),
@@ -158,6 +166,7 @@ async fn list_tasks(
         social_worker: spellings(&query.social_worker),
         team: spellings(&query.team),
         completed_from: query.completed_from,
+        asked_by: query.asked.then(|| context.caller.actor.id.clone()),
     };
     let (found, next) = service::list_of(
         &context,

@@ -44,6 +44,7 @@ pub(super) struct Narrowing {
     pub social_worker: Vec<String>,
     pub team: Vec<String>,
     pub completed_from: Option<NaiveDate>,
+    pub asked_by: Option<String>,
 }
 
 impl Narrowing {
@@ -55,6 +56,7 @@ impl Narrowing {
         };
         !(self.without_overdue_notices && follow_up.code == *OVERDUE)
             && has(&self.social_worker, case.and_then(|it| it.social_worker.as_ref()))
+            && (self.asked_by.is_none() || self.asked_by == follow_up.details.asked_by)
             && has(&self.team, case.and_then(|it| it.team.as_ref()))
             && follow_up.completed_on.is_none_or(|day| Some(day) >= self.completed_from)
     }

@@ -45,8 +45,8 @@ pub(super) fn check(found: &mut Checker<'_>) {
         found.at(format!("duty {}", duty.code));
         found.parties([&duty.responsible]);
     }
-    for filing in &rulebook.filing {
-        found.at(format!("filing {}", filing.code()));
+    for (index, filing) in rulebook.filing.iter().enumerate() {
+        found.at(format!("filing {}", index + 1));
         found.parties(&filing.responsible);
     }
 }

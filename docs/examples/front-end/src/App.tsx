@@ -71,6 +71,7 @@ import { Reports } from "./screens/week/Reports";
 import { SetAside } from "./screens/week/SetAside";
 import { WeeklyList } from "./screens/week/WeeklyList";
 import { AllTasks } from "./screens/work/AllTasks";
+import { Asked } from "./screens/work/Asked";
 import { CancelTask } from "./screens/work/CancelTask";
 import { ChangeTask } from "./screens/work/ChangeTask";
 import { Cover } from "./screens/work/Cover";
@@ -96,6 +97,7 @@ export default function App(): ReactElement {
           <Route path="weekly-list" element={<WeeklyList />} />
           <Route path="reports" element={<Reports />} />
           <Route path="set-aside" element={<SetAside />} />
+          <Route path="asked" element={<Asked />} />
           <Route path="cover" element={<Cover />} />
           <Route path="follow-ups/:id" element={<Task />} />
           <Route path="follow-ups/:id/letter" element={<WriteLetter />} />
@@ -115,6 +117,7 @@ export default function App(): ReactElement {
           <Route path="children/:id/form" element={<FillInForm />} />
           <Route path="children/:id/tracker" element={<Tracker />} />
           <Route path="children/:id/task" element={<AgreeAction />} />
+          <Route path="children/:id/ask-chair" element={<AgreeAction isForChair />} />
           <Route path="children/:id/report" element={<WriteReport />} />
           <Route path="children/:id/accept" element={<AcceptDelay />} />
           <Route path="children/:id/confirm" element={<ConfirmRecords />} />

@@ -159,3 +159,33 @@ test("a worker finds a child by both names, and takes back a fact that was meant
   assert.doesNotMatch(await user.main.innerText(), /Facts that staff have entered/);
   await user.leave();
 });
+
+test("a reviewing officer raises a concern, and sees why the manager has put it off", async () => {
+  const officer = "independent_reviewing_officer";
+  const id = await newChild("U6", "adoption", "2026-01-09");
+  await stage.call(HEAD, "PATCH", `/cases/${id}`, { people: [{ role: officer, person: officer }] });
+  const user = await stage.signIn(officer, `/children/${id}`);
+  await user.follow("Raise a concern");
+  await user.main.getByLabel("What is to be done?").fill("Say why no family is sought.");
+  await user.main.getByLabel("By when?").fill("2026-03-09");
+  await user.save("Save the action");
+  const own = `/tasks?mine=true&code=other_action&caseId=${id}`;
+  assert.deepEqual((await stage.call(WORKER, "GET", own)).items, []);
+  const [task] = (await stage.call("team_manager", "GET", own)).items;
+
+  const manager = await stage.signIn("team_manager", `/follow-ups/${task.id}`);
+  assert.match(await manager.main.innerText(), /Asked by.*Asked on\s+2 March 2026/s);
+  await manager.follow("Hand over or change the task");
+  await manager.main.getByLabel("By when?").fill("2026-04-01");
+  await manager.press("Save");
+  assert.match(await manager.main.innerText(), /Say why it is put off/);
+  await manager.main.getByLabel("If you put it off, why?").fill("The court sits first.");
+  await manager.save("Save");
+  await manager.leave();
+
+  await user.follow("My work");
+  await user.follow("See what I asked for, and the answers");
+  assert.match(await user.main.innerText(), /Put off from 9 March 2026\.\s*The court sits first\./);
+  await look(user, "asked");
+  await user.leave();
+});

@@ -91,7 +91,7 @@ async function visitChildren({ call, signIn }) {
   await worker.leave();
 
   const user = await signIn(ADMINISTRATOR);
-  await visitAll(user, "", ["/tasks", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
+  await visitAll(user, "", ["/tasks", "/asked", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });
   await visit(user, report);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
@@ -119,7 +119,7 @@ async function visitChildren({ call, signIn }) {
     TODAY,
     "the saved fact cannot be changed",
   );
-  await visitAll(user, child, ["", "/history", "/move", "/fact/withdraw"]);
+  await visitAll(user, child, ["", "/history", "/move", "/fact/withdraw", "/ask-chair"]);
   await visit(user, `/children/${rows[1].caseId}/accept`);
   await user.main.getByRole("checkbox").first().check();
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");

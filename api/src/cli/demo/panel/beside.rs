@@ -47,7 +47,8 @@ impl Panel<'_> {
         self.first("appointMember", Method::POST, "/members", posts).await?;
         // A person has one term in a post at a time, so the example appoints another.
         if let Some(term) = self.body_of("appointMember") {
-            let other = json!({ "role": term["role"], "name": "Kit Harrow", "personRef": "sw-105" });
+            let other =
+                json!({ "role": term["role"], "name": "Kit Harrow", "personRef": "sw-105" });
             self.body("appointMember", other);
         }
         self.calendar_feeds().await?;

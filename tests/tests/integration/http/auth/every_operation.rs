@@ -95,8 +95,10 @@ on_both_servers!(
                 let answer = call(app, &operation, Some(&token)).await;
                 let is_admitted = matches!(
                     (role, operation.id.as_str()),
-                    (Role::IndependentReviewingOfficer, "createCareEvent" | "updateCareEvent")
-                        | (Role::PanelAdministrator, "correctDecision" | "withdrawDecision")
+                    (
+                        Role::IndependentReviewingOfficer,
+                        "createCareEvent" | "updateCareEvent" | "createAction"
+                    ) | (Role::PanelAdministrator, "correctDecision" | "withdrawDecision")
                 );
                 if reach(*role, right(&operation)).is_none() && !is_admitted {
                     answer.problem(403, "forbidden");

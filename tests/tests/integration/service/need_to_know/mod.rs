@@ -1,5 +1,6 @@
 //! Access ends with its reason, a post decides what its holder may do, and nothing is shared or brought back on an assumption.
 
+mod asking;
 mod authority;
 mod chairs;
 mod cover;

@@ -93,6 +93,11 @@ export function Booking(): ReactElement {
               <Link to="put-back">Put back on the agenda</Link>
             </li>
           )}
+          {can("actions.write") && !can("panel.decide") && !booking.decisionId && view.asOf <= view.heldOn && (
+            <li>
+              <Link to={`/children/${booking.caseId}/ask-chair`}>Ask the chair, for example to keep it on the agenda</Link>
+            </li>
+          )}
           {booking.operations.includes("moveBooking") && (
             <li>
               <Link to="move">Move to another sitting</Link>

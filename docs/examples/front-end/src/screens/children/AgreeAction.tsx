@@ -1,28 +1,41 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
+import { can } from "../../api/council";
 import { useId, useOverview } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { date, longText, object } from "../../forms/schema";
+import { type Choices, date, longText, object } from "../../forms/schema";
 import { useAssigneeField, useCaseStaff } from "../work/assignees";
 import { ChildPage } from "./ChildPage";
 
-/** The choice for a social worker who has no record as a person, or is not allocated yet. */
-const WORKER = "worker";
+/** The posts that can be asked without naming a person. A social worker may have no record, or not be allocated yet. */
+const POSTS: Choices = [
+  ["social_worker", "The child's social worker"],
+  ["team_manager", "The child's team manager"],
+  ["panel_chair", "The chair of the panel"],
+];
 
-export function AgreeAction(): ReactElement {
+/** A reviewing officer can only ask. */
+export function askingTitle(): string {
+  return can("actions.write") ? "Agree an action" : "Raise a concern";
+}
+
+export function AgreeAction({ isForChair = false }: { isForChair?: boolean }): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
   const steps = (useOverview().steps ?? []).filter(({ needsAction }) => needsAction).slice(0, 3);
   const staff = useCaseStaff(caseId);
-  const worker = staff.find(({ role, isCover }) => role === "social_worker" && !isCover);
-  const who = useAssigneeField("Who is to do it?", staff, worker ? [] : [[WORKER, "The child's social worker"]]);
+  const post = isForChair ? "panel_chair" : can("actions.write") ? "social_worker" : "team_manager";
+  const holder = (wanted: string): string | undefined =>
+    staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
+  const posts = POSTS.filter(([code]) => !holder(code) && (code !== "panel_chair" || code === post));
+  const who = useAssigneeField("Who is to do it?", staff, posts);
   const schema = object<Api["ActionCreation"]>(
     {
       description: longText("What is to be done?"),
-      assigneeId: { ...who, default: worker?.personId ?? WORKER },
+      assigneeId: { ...who, default: holder(post) ?? post },
       dueOn: date("By when?"),
     },
     ["description", "assigneeId"],
@@ -30,16 +43,19 @@ export function AgreeAction(): ReactElement {
 
   async function save({ assigneeId, ...answers }: Api["ActionCreation"], header: Guards): Promise<Saved> {
     if (!assigneeId) throw mistake("/assigneeId", "Choose a person.");
-    const action = { ...answers, caseId, assigneeId: assigneeId === WORKER ? undefined : assigneeId };
+    const [code, words] = posts.find(([offered]) => offered === assigneeId) ?? [];
+    // A task stays with its post too, so the default post would give a manager's task to the social worker as well.
+    const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
+    const action = { ...answers, caseId, responsibleRole, assigneeId: code ? undefined : assigneeId };
     const { warnings, status, assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
     const late =
       status === "overdue" ? [{ message: "Its date is in the past. To correct that, open the action." }] : [];
-    const message = `The action is saved. It is for ${assigneeName ?? "the child's social worker"}.`;
+    const message = `The action is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
     return { to, message, warnings: [...(warnings ?? []), ...late] };
   }
 
   return (
-    <ChildPage title="Agree an action" operation="createAction">
+    <ChildPage title={isForChair ? "Ask the chair" : askingTitle()} operation="createAction">
       {steps.length > 0 && (
         <div className="govuk-inset-text narrow">
           {steps.map(({ reason }, index) => (

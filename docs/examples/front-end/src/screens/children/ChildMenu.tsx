@@ -7,6 +7,7 @@ import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Folded } from "../../components/Folded";
 import { Siblings } from "./Siblings";
+import { askingTitle } from "./AgreeAction";
 
 const RARE = [
   ["createCareEvent", "event", "Record a review, plan or meeting"],
@@ -37,13 +38,13 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
     <div className="side">
       <div className="govuk-button-group">
         <Button to="task" when={operations.includes("createAction")} isMain>
-          Agree an action
+          {askingTitle()}
         </Button>
         <Button to="book" when={operations.includes("createBooking")}>
           Book a panel
         </Button>
       </div>
-      {!can("actions.write") && can("exceptions.read") && (
+      {!can("actions.write") && can("exceptions.read") && !operations.includes("createAction") && (
         <p className="quiet">
           Your role cannot add an action. Ask the child's social worker or manager to agree one, also for you.
         </p>

@@ -1,6 +1,8 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
+import { me } from "../../api/council";
 import { useTask } from "../../api/read";
+import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
@@ -15,14 +17,20 @@ export function ChangeTask(): ReactElement {
   const to = `/follow-ups/${task.id}`;
   // Only what a person typed outside a panel can get other words or another date.
   const isOwn = code === "other_action" && !bookingId && !decisionId;
+  const { askedBy } = task.followUp.details as { askedBy?: string };
+  const isAskedByOther = !!dueOn && !!askedBy && askedBy !== me.subject;
   const schema = object<Api["FollowUpUpdate"]>({
     assigneeId: useAssigneeField("Give the task to", useCaseStaff(caseId)),
     description: isOwn && longText("What is to be done?"),
     dueOn: isOwn && date("By when?"),
+    reason: isAskedByOther && longText("If you put it off, why?", "The person who asked for it sees this."),
     remindOn: date("Send a reminder on"),
   });
 
   async function save(answers: Api["FollowUpUpdate"], header: Guards, before: Api["FollowUpUpdate"]): Promise<Saved> {
+    if (isAskedByOther && answers.dueOn && answers.dueOn > dueOn && !answers.reason) {
+      throw mistake("/reason", "Say why it is put off.");
+    }
     const changes: Api["FollowUpUpdate"] = {
       ...answers,
       remindOn: answers.remindOn === before.remindOn ? undefined : answers.remindOn,

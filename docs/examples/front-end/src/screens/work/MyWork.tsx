@@ -139,8 +139,9 @@ function Tasks(): ReactElement {
     <section id="tasks" tabIndex={-1}>
       <h2>My tasks</h2>
       <TaskRows filter={{ mine: true }} empty="You have no tasks." />
-      <p>
+      <p className="inline">
         <Link to="/all-tasks">See my colleagues' tasks too</Link>
+        {(can("actions.write") || hasChildren) && <Link to="/asked">See what I asked for, and the answers</Link>}
       </p>
     </section>
   );

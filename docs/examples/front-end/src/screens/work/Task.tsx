@@ -30,6 +30,7 @@ export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
   const { description, cancelledBy, cancelledBecause, letterId } = facts.details as Record<string, string | undefined>;
+  const { askedBy, putOffFrom, putOffBecause, reopenedBecause } = facts.details as Record<string, string | undefined>;
   const { missingDocuments = [] } = facts.details as { missingDocuments?: string[] };
   const canChange = operations.includes("updateFollowUp");
   const { filing } = task;
@@ -63,7 +64,12 @@ export function Task(): ReactElement {
               )),
           ],
           ["Papers to send", isToDo && missingDocuments.map(paperName).join("\n")],
+          ["Asked by", askedBy && <StaffName key="asker" userId={askedBy} />],
+          ["Asked on", askedBy && day(facts.createdAt)],
           ["Due", day(facts.dueOn)],
+          ["Put off from", day(putOffFrom)],
+          ["Why it was put off", putOffBecause],
+          ["Why it was reopened", isToDo && reopenedBecause],
           [
             "Reminder",
             isToDo && (facts.remindOn || canChange) && (
