@@ -41,6 +41,7 @@ const APPENDED: &[(&str, &str)] = &[
     ("OverdueChild", "reason.overdueFor"),
     ("OverdueChild", "reason.acceptedIn"),
     ("OverdueChild", "reason.step.followUpId"),
+    ("PersonView", "covers"),
     ("RedactionView", "preview.discussionLeftTo"),
     ("TaskView", "schema"),
     ("TaskView", "openDays"),

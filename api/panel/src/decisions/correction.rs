@@ -5,6 +5,7 @@ use permanence_cases::record::Case;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::are_same_carers;
+use permanence_core::rulebook::FiledOn;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
@@ -26,7 +27,7 @@ use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdr
 use super::{recommendation, urgent};
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
-use crate::follow_ups::corrections::{due_after, hand_over_in_txn};
+use crate::follow_ups::corrections::{due_after, hand_over_in_txn, unfile_for_carers_in_txn};
 use crate::follow_ups::creation::NewAction;
 use crate::follow_ups::filing::files_decision;
 use crate::follow_ups::judgement::is_approved;
@@ -76,8 +77,13 @@ pub(super) async fn correct(
     };
     let planned: Result<_, ServiceError> = planned.await;
     let (work, following) = (context.work(), Following::of(context)?);
+    let filing = context.policy(context.services.today())?.rulebook.filing.iter();
+    let for_carers: Vec<String> =
+        filing.filter(|it| it.on == FiledOn::Carers).map(|it| it.code().to_owned()).collect();
     work.create(once, async move |unit| {
         let (old, replacement, amendment) = planned?;
+        let carers = &replacement.decision.details.carers;
+        unfile_for_carers_in_txn(unit, &old, carers, &for_carers).await?;
         let (corrected_by, keeps_outcome) = (Some(replacement.decision.id), amendment.is_some());
         let why = Withdrawal { reason, corrected_by, keeps_outcome };
         let decided = match amendment {

@@ -33,7 +33,9 @@ async fn get_decision_page(
         document.paragraph(part.to_owned());
     }
     let decision = &decided.decision;
+    let is_reworded = decision.details.withdrawal.as_ref().is_some_and(|it| it.keeps_outcome);
     let version = match (decision.withdrawn_on, decision.details.corrects) {
+        _ if is_reworded => "-earlier-version",
         (Some(_), _) => "-withdrawn",
         (None, Some(_)) => "-corrected",
         (None, None) => "",

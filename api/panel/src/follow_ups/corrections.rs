@@ -4,8 +4,9 @@
 use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::Code;
-use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
+use permanence_core::contract::code::{MINUTES, OTHER_ACTION, PANEL_ADMINISTRATOR, task};
 use permanence_core::contract::record::RecordKind;
+use permanence_core::panel::Carer;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::DecisionId;
@@ -95,6 +96,32 @@ pub(crate) async fn put_right_in_txn(
     drafts.extend(notes.map(|it| it.with(|it| it.withdrawn_decision_id = Some(decision.id))));
     add_in_txn(unit, Origin { decision_id: None, ..Origin::from(decision) }, drafts).await?;
     correct_minutes_in_txn(unit, decision, follow_ups, Some(decision.id)).await
+}
+
+/// Creates a task if a decision was filed for carers whom its correction no longer names, because no later document reaches them.
+/// `codes` are those of the policy's tasks to file for carers.
+pub(crate) async fn unfile_for_carers_in_txn(
+    unit: &mut Unit<'_>,
+    old: &Decision,
+    carers: &[Carer],
+    codes: &[String],
+) -> Result<(), ServiceError> {
+    let is_kept = |former: &Carer| carers.iter().any(|it| it.is_same_as(former));
+    if codes.is_empty() || old.details.carers.iter().all(is_kept) {
+        return Ok(());
+    }
+    let mut filed = follow_up_list_of_decision(unit.tx, unit.council, old.id).await?;
+    filed.retain(|it| it.completed_on.is_some() && codes.iter().any(|code| it.code == **code));
+    let references = filed.iter().filter_map(|it| it.details.reference.as_deref()).join(", ");
+    let known =
+        if references.is_empty() { references } else { format!(" (filed as {references})") };
+    let text = format!(
+        "Take the panel's record{known} off the file of each carer whom the corrected decision no longer names."
+    );
+    let draft = Draft::own(OTHER_ACTION, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
+    let draft = draft.filter(|_| !filed.is_empty()).map(|it| it.saying(text));
+    let origin = Origin { case_id: Some(old.case_id), ..Origin::default() };
+    add_in_txn(unit, origin, draft).await.map(drop)
 }
 
 /// Creates the task to correct approved minutes that have a decision with these tasks, unless it is open already.

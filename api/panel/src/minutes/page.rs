@@ -32,7 +32,7 @@ pub(crate) fn minutes(
     let mut document = opened(context, policy, sitting, kind);
     document.paragraph(standing(shown, is_extract));
     if is_extract && shown.minutes.status == MinutesStatus::Superseded {
-        document.paragraph("The minutes of this sitting have a later revision.");
+        document.paragraph("The minutes of this sitting have a later revision, which need not have changed this part.");
     }
     if !is_complete && !is_extract {
         document.paragraph(INCOMPLETE);

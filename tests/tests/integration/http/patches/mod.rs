@@ -206,7 +206,7 @@ async fn minutes_keep_their_texts_unless_they_are_named() {
 /// A new member of a patch that can be null must be in `Clearable::MEMBERS`, or in this list.
 #[tokio::test]
 async fn every_patch_accepts_the_name_of_each_member_that_null_clears() {
-    let not_cleared = "clear why reason externalRefs people roles recordKinds details content name fromOn heldOn status responsibleRole";
+    let not_cleared = "clear why reason externalRefs covers people roles recordKinds details content name fromOn heldOn status responsibleRole";
     let (app, spec) = (TestApp::on(TestDatabase::sqlite()).await, Spec::of_this_build());
     let token = app.mint("test", &["derby"], Role::ALL, &[], 3600);
     for operation in spec.operations().iter().filter(|operation| operation.method == "PATCH") {

@@ -87,6 +87,24 @@ on_both_databases!(
 );
 
 #[tokio::test]
+async fn a_minute_on_the_file_of_the_wrong_carer_is_to_be_taken_off() {
+    let Heard { office, wren, ash } = Heard::at("somerset").await;
+    office.approve_minutes().await;
+    let of_carers = format!("/tasks?code=add_minutes_to_carer_file&caseId={}", wren.case);
+    let filed = office.clerk().all(&of_carers).await.remove(0);
+    office.clerk().complete(&filed, json!({ "reference": "LCS-5" })).ok().await;
+    for (child, count) in [(&wren, 1), (&ash, 0)] {
+        office.correct(child, |it| it["carers"] = json!(["Jo Marsh"])).await;
+        let own = format!("/tasks?mine=true&code=other_action&caseId={}", child.case);
+        let tasks = office.clerk().all(&own).await;
+        assert_eq!(tasks.len(), count, "{tasks:?}");
+        for task in tasks {
+            says(&task["title"].to_string(), "(filed as LCS-5) off the file of each carer");
+        }
+    }
+}
+
+#[tokio::test]
 async fn somerset_files_every_child_on_the_agenda_and_each_siblings_minute_for_the_carers() {
     let office = Office::open("somerset").await;
     let (wren, ash) = office.siblings(MATCH).await;

@@ -26,6 +26,8 @@ on_both_databases!(
         // The task that was done still says which text was filed.
         let done = office.read(&format!("/tasks/{}", id(&first))).await;
         assert_eq!(done["filing"]["documentId"], first["filing"]["documentId"]);
+        let name = office.download_name(&path_of(&done)).await;
+        assert_eq!(name, "decision-2026-03-25-CH-Wren-earlier-version.pdf");
         office.file_all().await;
 
         office.on("03-30");

@@ -3,6 +3,7 @@ import { all, api } from "../../api/client";
 import { choices } from "../../api/council";
 import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Summary } from "../../components/Summary";
 import { joined } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
@@ -76,6 +77,10 @@ function Change({ section, entry }: { section: Section; entry: Api["TrackerEntry
   }
 
   return (
+    <>
+    {entry.decisions.length > 0 && (
+      <Summary rows={[["Decisions", entry.decisions.map(({ summary }) => summary).join("\n")]]} />
+    )}
     <Form
       name={entry.id}
       schema={section.schema}
@@ -86,5 +91,6 @@ function Change({ section, entry }: { section: Section; entry: Api["TrackerEntry
       cancel={to}
       save={save}
     />
+    </>
   );
 }

@@ -4,6 +4,7 @@ import { Link } from "react-router";
 import { api } from "../../api/client";
 import { label } from "../../api/council";
 import { useId, useMinutes } from "../../api/read";
+import { Restricted } from "../../components/Restricted";
 import { Table } from "../../components/Table";
 import { day, joined, nameOf, prose } from "../../format";
 import { SittingPage } from "../sittings/SittingPage";
@@ -37,8 +38,8 @@ export function FileSitting(): ReactElement {
       )}
       {view && !view.complete && (
         <p className="govuk-inset-text">
-          This sitting heard a child whose case you cannot open, and their documents are not counted here. Ask the head
-          of service to give you access, or to have them filed by someone who has it.
+          This sitting heard a child whose case you cannot open, so their documents are not counted here. Someone who
+          has access must file them: if in doubt, ask the head of service.
         </p>
       )}
       {tasks.length > 0 && (
@@ -56,7 +57,14 @@ export function FileSitting(): ReactElement {
         rows={tasks}
         empty="There is nothing for you to file. If the policy wants the minutes on a child's file, they are listed here once the chair has approved them."
         columns={{
-          Child: (task) => <Link to={`/children/${task.followUp.caseId}`}>{nameOf(task)}</Link>,
+          Child: (task) => (
+            <>
+              <Link to={`/children/${task.followUp.caseId}`}>{nameOf(task)}</Link>{" "}
+              {view?.entries.some(({ caseId, restricted }) => restricted && caseId === task.followUp.caseId) && (
+                <Restricted />
+              )}
+            </>
+          ),
           Document: (task) => (
             <>
               <strong>{documentName(task)}</strong>

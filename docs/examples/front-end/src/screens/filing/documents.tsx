@@ -22,14 +22,18 @@ export function useFiling(sittingId: string): FilingTask[] {
   return useRead("filing", () => readFiling({ sittingId, status: ["open", "completed"] }));
 }
 
-/** Whether a filed minute has a corrected version among these tasks. */
-export function isReplaced({ filing, followUp }: FilingTask, tasks: FilingTask[]): boolean {
+/** Whether a filed document has a corrected version among these tasks. Ids are in the order of their creation. */
+export function isReplaced({ id, filing, followUp }: FilingTask, tasks: FilingTask[]): boolean {
+  const isLater = (other: FilingTask): boolean =>
+    filing.document === "decision"
+      ? !!followUp.completedOn && !!followUp.bookingId && other.followUp.bookingId === followUp.bookingId && other.id > id
+      : (other.filing.revision ?? 0) > (filing.revision ?? Infinity);
   return tasks.some(
     (other) =>
       other.followUp.caseId === followUp.caseId &&
       other.followUp.sittingId === followUp.sittingId &&
       other.followUp.code === followUp.code &&
-      (other.filing.revision ?? 0) > (filing.revision ?? Infinity),
+      isLater(other),
   );
 }
 

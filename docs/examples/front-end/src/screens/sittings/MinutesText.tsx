@@ -2,6 +2,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
+import { Restricted } from "../../components/Restricted";
 import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { day, joined, listOf, prose } from "../../format";
@@ -29,7 +30,7 @@ export function Entry({ entry, children }: { entry: Api["MinutesItemView"]; chil
     <section>
       <h2>
         {entry.number && `${entry.number}. `}
-        {entry.childName}: {label("request_types", entry.requestType)}
+        {entry.childName}: {label("request_types", entry.requestType)} {entry.restricted && <Restricted />}
       </h2>
       <Summary
         rows={[
