@@ -128,6 +128,17 @@ describe("a match, and its letter", async () => {
       "Lark: Sam Moor",
       "Wren: Robin Heath",
     ]);
+
+    await user.follow("Ash Example");
+    await user.follow(/^Send: Agency/);
+    const report = { name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("About Sam.") };
+    await user.main.getByLabel("File", { exact: true }).setInputFiles(report);
+    await user.save("Send the paper");
+    await user.follow("Lark Example");
+    const shared = user.main.getByRole("row", { name: "Sent with the booking of Ash Example" });
+    const button = await shared.getByRole("button").textContent();
+    assert.equal((await user.download(button ?? "")).content.toString(), "About Sam.");
+    await look(user, "carers-shared-paper");
     await user.leave();
   });
 

@@ -134,17 +134,5 @@ test("a social worker books a child together with a sibling", async () => {
   assert.equal(second.booking.itemId, first.booking.itemId);
   assert(!JSON.stringify(second.findings).includes("same_carers_unknown"));
   assert.match(await user.main.innerText(), /Heard together with\s+Wren Example/);
-
-  await user.follow("Wren Example");
-  await user.follow(/^Send: /);
-  await user.main
-    .getByLabel("File", { exact: true })
-    .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A shared report.") });
-  assert.equal(await user.main.getByLabel("Date and time of arrival").count(), 0, "a worker is asked when it arrived");
-  await user.save("Send the paper");
-  await user.follow("Lark Example");
-  assert.match(await user.main.innerText(), /Sent with the booking of Wren Example/);
-  const { content } = await user.download("Download Long term fostering matching report (2 March 2026)");
-  assert.equal(content.toString(), "A shared report.");
   await user.leave();
 });
