@@ -189,7 +189,7 @@ async fn plan(
 fn no_sitting(panel: &Panel) -> Fault {
     let message = match panel.sits {
         Pattern::AsCalled => {
-            "This panel has no fixed pattern. Create a single sitting with heldOn."
+            "This panel has no fixed pattern. Schedule each sitting on its own day."
         }
         _ => "The panel's pattern has no sitting in this period.",
     };
