@@ -22,9 +22,6 @@ steps:
 - social_worker createCareEvent: { kind: episode, startedOn: 2026-03-30, details: { start: P, legalStatus: C2, placement: U6, provider: PR1 } }
 - social_worker updateCase: { people: [{ role: foster_carer, name: Kit Fenwick }] }
 - panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
-  refused: { DER-LETTER-02: letter_field_missing }
-- panel_chair draftLetter: { facts: { addresseeNames: [Robin Heath] } }
-- panel_chair completeTask: { followUpId: $decision_letter, sentTo: [foster_carer] }
   name: letter
 - panel_chair getLetterPage: { letterId: $letter }
   says: [Dear Robin Heath]

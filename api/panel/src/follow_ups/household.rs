@@ -52,13 +52,19 @@ pub(crate) async fn household(
 ) -> Result<Household, StoreError> {
     let said = stated(one.1, other.1).or_else(|| stated(other.1, one.1));
     let (own, theirs) = (&one.1.details.carers, &other.1.details.carers);
-    if !own.is_empty() && !theirs.is_empty() {
-        let is_same = are_same_carers(own, theirs) && said != Some(false);
-        return Ok(if is_same { Household::Same } else { Household::Different });
+    let is_about_next = |it: &Booking| it.about().is_some_and(|about| about == *"next_carers");
+    let is_next = is_about_next(one.1) || is_about_next(other.1);
+    let has_names = !own.is_empty() && !theirs.is_empty();
+    if has_names && (!are_same_carers(own, theirs) || said == Some(false)) {
+        return Ok(Household::Different);
+    }
+    // Names alone may be a note that both bookings took from their cases.
+    let has_ids = [own, theirs].iter().all(|all| all.iter().any(|it| it.person_ref.is_some()));
+    if has_names && (has_ids || is_next || said == Some(true)) {
+        return Ok(Household::Same);
     }
     // The cases have only the present carers.
-    let is_about_next = |it: &Booking| it.about().is_some_and(|about| about == *"next_carers");
-    if is_about_next(one.1) || is_about_next(other.1) {
+    if is_next {
         return Ok(match said {
             Some(true) => Household::Same,
             Some(false) => Household::Different,
@@ -75,8 +81,13 @@ pub(crate) async fn household(
         |since: NaiveDate| own_moves.first_after(since) == their_moves.first_after(since);
     let (own, theirs) = (carers(one.0, own_moves), carers(other.0, their_moves));
     // Equal text can be a note such as "Details withheld".
-    let is_one_home = own.intersection(&theirs).any(|(person, _)| person.is_some())
-        || own_moves.latest.zip(their_moves.latest).is_none_or(|(one, other)| one == other);
+    let is_one_placement =
+        own_moves.latest.zip(their_moves.latest).is_none_or(|(one, other)| one == other);
+    if has_names {
+        return Ok(if is_one_placement { Household::Same } else { Household::Unknown });
+    }
+    let is_one_home =
+        is_one_placement || own.intersection(&theirs).any(|(person, _)| person.is_some());
     // If each case also names a carer whom the other lacks, the common one may give short breaks to both.
     let named = match own.intersection(&theirs).count() {
         _ if own.is_empty() || theirs.is_empty() => None,

@@ -78,7 +78,9 @@ on_both_databases!(
         let caller = user(&app, "admin-1", Role::PanelAdministrator);
         let chair = |from: &str| json!({ "role": "panel_chair", "name": "Rowan Ashdown", "personRef": "p-1", "fromOn": from });
         let member = caller.post("/members", chair("2026-01-01")).created().await;
-        let later = caller.post("/members", chair("2026-12-01")).created().await;
+        let mut successor = chair("2026-12-01");
+        successor["personRef"] = json!("p-2");
+        let later = caller.post("/members", successor).created().await;
         let made = caller
             .post("/sittings", json!({ "from": "2026-03-01", "to": "2026-03-31" }))
             .created()

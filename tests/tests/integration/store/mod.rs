@@ -7,6 +7,7 @@ mod migrations;
 pub(crate) mod query_plans;
 mod reads;
 mod releases;
+mod releases_decisions;
 mod releases_facts;
 mod releases_pilot;
 mod releases_responses;

@@ -11,6 +11,7 @@ use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
+use super::releases_decisions::align_decisions;
 use super::releases_responses::{
     changed, changed_list, kind_of_deleted_list, lost, mark_recommendations, name_successors,
     reword, take_chairs_access, take_later_work, without_other_child, without_seal,
@@ -260,6 +261,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         let mut now = get(path).await;
         sealed.iter().for_each(|case| without_seal(path, then, &mut now, case));
         name_successors(path, then, release.format);
+        align_decisions(path, then, &mut now);
         let mut later = take_later_work(path, then, &mut now);
         if is_before_1_4 {
             later.extend(take_chairs_access(then, &mut now));

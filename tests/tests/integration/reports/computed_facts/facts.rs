@@ -48,10 +48,11 @@ fn policy() -> Value {
     let rules = rules.map(|(name, when, rule)| {
         json!({ "clauses": [id(name)], "when": when, "rule": rule, "if_unknown": "report" })
     });
-    let panels = ["stability_panel", "gateway_panel"].map(|code| {
+    let mut panels = ["stability_panel", "gateway_panel"].map(|code| {
         json!({ "code": code, "clauses": [id("MOVES")], "sits": "as_called", "on_bank_holiday": "keep",
             "papers": "not_said", "request_types": ["permanent_fostering_match"] })
     });
+    panels[1]["recommends"] = json!({ "to": ["head_of_service"] });
     let derived = json!({
         "recent_moves": { "count": "placement_moves",
             "where": [{ "member": "moved_on", "within_last": "12 calendar_months" }] },

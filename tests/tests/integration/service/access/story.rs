@@ -165,6 +165,10 @@ impl Planter<'_> {
     fn plant(&mut self, child: Option<char>, name: &str, schema: &Value, value: &mut Value) {
         let schema = defined(self.spec, schema);
         match value {
+            // One word with a digit would be a carer's id.
+            Value::String(text) if text == "<text>" && name == "carers" => {
+                *text = format!("Kit {}", self.marker(child.expect("a child"), name))
+            }
             Value::String(text) if text == "<text>" => {
                 *text = self.marker(child.expect("a child"), name)
             }

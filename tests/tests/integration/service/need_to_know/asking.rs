@@ -22,8 +22,9 @@ fn concern(case: &str) -> Value {
 on_both_databases!(
     async fn a_reviewing_officer_asks_only_about_their_own_children(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
-        let people = json!([{ "role": "independent_reviewing_officer", "person": "officer" }]);
-        let own = day.child("Wren", json!({ "team": "north", "people": people })).await;
+        day.clerk.person("officer", "Jo Marsh").create().await;
+        let own =
+            day.child("Wren", json!({ "team": "north", "reviewingOfficer": "officer" })).await;
         let other = day.child("Ash", json!({ "team": "north" })).await;
         let officer = day.user("officer", OFFICER);
         for (case, is_offered) in [(&own, true), (&other, false)] {
