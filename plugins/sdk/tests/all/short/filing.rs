@@ -81,7 +81,11 @@ fn mistakes_in_them_are_reported() {
         ("on: carers", "task: minutes", "filing needs another code"),
         ("within: time_to_file", "within: -time_to_file", "a time after"),
         ("time_to_file, clauses: [ANY-01]", "time_to_file, clauses: [ANY-02]", "ANY-02"),
-        ("responsible: social_worker", "responsible: social_wroker", "Did you mean social_worker?"),
+        (
+            "responsible: social_worker",
+            "responsible: head_of_servcie",
+            "Did you mean head_of_service?",
+        ),
         ("requests: [permanence_plan_tracking]", "requests: [staying_put]", "that a panel hears"),
         ("title: Tracking\n", "title: Tracking\n    about: council\n", "must be about a case"),
         (
