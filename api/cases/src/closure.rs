@@ -20,6 +20,7 @@ use crate::merged::refuse_merged;
 use crate::record::{Case, CaseStatus};
 use crate::service::change;
 use crate::store::case_lock_in_txn;
+use crate::unusual::PREGNANCY;
 
 /// Closes a case. That answers the question about a child whom their source has dropped.
 ///
@@ -48,6 +49,10 @@ pub async fn close(
     change(&context.services, &context.caller, id, admits, why, move |case| {
         if case.status == CaseStatus::Closed {
             return Err(ServiceError::Conflict("The case is already closed.".to_owned()));
+        }
+        if closed_on < today && closed_on.checked_add_months(PREGNANCY) < case.date_of_birth {
+            let message = "This day is long before the child's birth. Check the year.";
+            return Err(ServiceError::invalid("/closedOn", "out_of_order", message));
         }
         case.status = CaseStatus::Closed;
         case.closed_on = Some(closed_on);

@@ -14,15 +14,17 @@ use permanence_http::{
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Caller, ServiceError};
 
+use crate::ask_first::AskFirst;
 use crate::record::{Case, CaseKind, CaseStatus};
 use crate::retention::service::{self as retention, RetentionFilter};
 use crate::retention::views::tag;
-use crate::service;
 use crate::service::{CaseChanges, CaseQuestion, NewCase};
 use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::{CaseOffers, CaseView};
 use crate::views_people::{self, CasePersonEntry};
+use crate::views_warnings::RecordWarning;
+use crate::{service, unusual};
 
 pub use crate::routes_path::CasePath;
 
@@ -272,6 +274,7 @@ async fn list_cases(
 #[op(post "/v1/councils/{council}/cases", tag = "Cases", also(409))]
 async fn create_case(
     who: Authz<scope::CasesWrite>,
+    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<CaseCreate>,
 ) -> Reply<Created<CaseView>> {
@@ -279,18 +282,18 @@ async fn create_case(
     let (council, seal) = (caller.council.clone(), caller.access.seal.clone());
     let kept = retention::of_new_case(who.services(), &caller, body.date_of_birth).await?;
     let offers = CaseOffers::of_one(who.services(), &caller, None).await;
-    let answer = move |case: &Case| {
-        let location = format!("/v1/councils/{council}/cases/{}", case.id);
-        Ok(Created::with_tag(
-            CaseView::new(case, Some(&kept), &seal).checked(case, &offers),
-            location,
-            &tag(case, &kept),
-        ))
-    };
     body.cleared()?;
     let people =
         views_people::read(&who, body.people.as_deref(), body.social_worker.clone().map(Some))?;
     let new = NewCase::from(body.0);
+    let warnings = Box::pin(unusual::of_new_case(&who.context()?, &new, &people)).await?;
+    ask.check(&warnings)?;
+    let answer = move |case: &Case| {
+        let location = format!("/v1/councils/{council}/cases/{}", case.id);
+        let mut view = CaseView::new(case, Some(&kept), &seal).checked(case, &offers);
+        view.warnings = RecordWarning::joined(None, warnings.clone());
+        Ok(Created::with_tag(view, location, &tag(case, &kept)))
+    };
     let (once, created) = once(&key, &caller, answer);
     let made = service::create(who.services(), &caller, (new, people), once).await;
     created(made.map_err(|error| with_the_first(error, &caller))?)
@@ -314,6 +317,7 @@ async fn create_case(
 async fn update_case(
     who: Authz<scope::CasesWrite>,
     path: Path<CasePath>,
+    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<CaseUpdate>,
 ) -> Reply<Tagged<CaseView>> {
@@ -321,9 +325,13 @@ async fn update_case(
     let body = body.0;
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));
     let people = views_people::read(&who, body.people.as_deref(), changes.social_worker.clone())?;
+    let warnings = Box::pin(unusual::of_change(&who.context()?, id, &changes, &people)).await?;
+    ask.check(&warnings)?;
     let case = service::update(who.services(), &caller, id, admits, (changes, people), why).await;
     let case = case.map_err(|error| with_the_first(error, &caller))?;
-    CaseView::tagged(who.services(), &caller, &case).await
+    let mut view = CaseView::tagged(who.services(), &caller, &case).await?;
+    view.body.warnings = RecordWarning::joined(None, warnings);
+    Ok(view)
 }
 
 /// Converts an error; if another case has the reference, adds that case's address as `Location`.

@@ -32,7 +32,7 @@ use crate::store::{
     case_list_by_ids, case_list_with,
 };
 use crate::store_names::case_ids_by_name;
-use crate::store_users::team_of;
+use crate::store_users::staff_get;
 
 pub use crate::store::case_of;
 pub use permanence_service::Admits;
@@ -179,7 +179,7 @@ pub(crate) async fn create(
     let made = work.create(once, async move |unit| {
         // Without a team the child would be on no manager's list.
         if let Some(worker) = case.social_worker.as_ref().filter(|_| case.team.is_none()) {
-            case.team = team_of(unit.tx, unit.council, worker).await?;
+            case.team = staff_get(unit.tx, unit.council, worker).await?.and_then(|it| it.team);
         }
         if !is_in_scope(unit.scope, &case) {
             return Err(not_the_callers());

@@ -1,6 +1,6 @@
 //! Setting facts on a case by name.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_core::facts::Dictionary;
 use permanence_core::{FactName, Facts};
@@ -25,6 +25,23 @@ pub struct NewFact {
     pub dated_on: Option<NaiveDate>,
     pub source: Option<String>,
     pub note: Option<String>,
+}
+
+impl NewFact {
+    /// The fact as it is first stored.
+    pub fn fact(self, case_id: CaseId, name: FactName, now: DateTime<Utc>) -> CaseFact {
+        CaseFact {
+            case_id,
+            name,
+            value: self.value,
+            dated_on: self.dated_on,
+            source: self.source.unwrap_or_else(|| "api".to_owned()),
+            note: self.note,
+            recorded_at: now,
+            version: 0,
+            withdrawn_on: None,
+        }
+    }
 }
 
 /// Sets a fact on a case; the latest value applies. Changing an existing fact requires its version.
@@ -80,17 +97,8 @@ pub async fn put_fact(
             (None, Some(_)) => return Err(ServiceError::Stale),
             (Some(_), Some(_)) | (None, None) => {}
         }
-        let fact = CaseFact {
-            case_id,
-            name,
-            value: new.value,
-            dated_on: new.dated_on,
-            source: new.source.unwrap_or_else(|| "api".to_owned()),
-            note: new.note,
-            recorded_at: unit.now,
-            version: before.map_or(0, |before| before.version),
-            withdrawn_on: None,
-        };
+        let version = before.map_or(0, |before| before.version);
+        let fact = CaseFact { version, ..new.fact(case_id, name, unit.now) };
         let fact = unit.update(fact, None).await?;
         let is_sealed =
             fact.name.as_str() == ADOPTION_ORDER_ON && seal_changed(unit, case_id).await?;

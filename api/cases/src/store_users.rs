@@ -1,12 +1,17 @@
 //! Reads who the users of a council are.
 
-use chrono::NaiveDate;
+use std::collections::BTreeSet;
+
+use chrono::{NaiveDate, TimeDelta};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::external::record::ExternalRef;
-use permanence_store::ids::PersonId;
-use permanence_store::schema::{audit_events, people};
-use permanence_store::{Conn, Document, StoreError, load};
+use permanence_service::rights::Role;
+use permanence_store::ids::{CaseId, PersonId};
+use permanence_store::schema::{audit_events, cases, people};
+use permanence_store::{Conn, Document, Moment, StoreError, load};
+
+use crate::record::CaseStatus;
 
 /// A recorded person with a user id.
 pub(crate) struct User {
@@ -53,14 +58,86 @@ pub(crate) async fn has_worked(
     Ok(!found.is_empty())
 }
 
-/// The team in a person's record.
-pub(crate) async fn team_of(
+/// A role that a user has not used for this long before their last request no longer counts.
+const IN_USE: TimeDelta = TimeDelta::days(28);
+
+/// The roles of a user's last weeks of work. The number and the order of their requests make no difference.
+pub async fn roles_used(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<Role>, StoreError> {
+    use audit_events::dsl;
+    let own = || {
+        dsl::audit_events.filter(dsl::council.eq(council.as_str())).filter(dsl::actor.eq(person))
+    };
+    let last: Vec<Moment> =
+        load!(conn, own().order(dsl::seq.desc()).select(dsl::occurred_at).limit(1))?;
+    let Some(since) = last.into_iter().next().map(|it| Moment::new(it.utc() - IN_USE)) else {
+        return Ok(Vec::new());
+    };
+    let older: Vec<i64> = load!(
+        conn,
+        own().filter(dsl::occurred_at.lt(since)).order(dsl::seq.desc()).select(dsl::seq).limit(1)
+    )?;
+    let after = older.into_iter().next().unwrap_or_default();
+    let roles: Vec<Option<String>> =
+        load!(conn, own().filter(dsl::seq.gt(after)).select(dsl::actor_role).distinct())?;
+    Ok(roles.iter().flatten().filter_map(|it| Role::parse(it)).collect())
+}
+
+/// What the record of a user says about their work.
+pub(crate) struct Staff {
+    pub(crate) name: String,
+    pub(crate) roles: Vec<Role>,
+    pub(crate) team: Option<String>,
+    pub(crate) left_on: Option<NaiveDate>,
+}
+
+pub(crate) async fn staff_get(
     conn: &mut Conn,
     council: &CouncilCode,
     id: &str,
-) -> Result<Option<String>, StoreError> {
+) -> Result<Option<Staff>, StoreError> {
     let own =
         people::table.filter(people::council.eq(council.as_str())).filter(people::reference.eq(id));
-    let teams: Vec<Option<String>> = load!(conn, own.select(people::team))?;
-    Ok(teams.into_iter().flatten().next())
+    let rows: Vec<(String, Document, Option<String>, Option<NaiveDate>)> =
+        load!(conn, own.select((people::name, people::roles, people::team, people::left_on)))?;
+    Ok(rows.into_iter().next().map(|(name, Document(roles), team, left_on)| {
+        let codes = roles.as_array().into_iter().flatten();
+        let roles = codes.filter_map(|it| Role::parse(it.as_str()?)).collect();
+        Staff { name, roles, team, left_on }
+    }))
+}
+
+/// Whether the council has recorded any member of staff.
+pub(crate) async fn has_staff(conn: &mut Conn, council: &CouncilCode) -> Result<bool, StoreError> {
+    let all =
+        people::table.filter(people::council.eq(council.as_str())).filter(people::kind.eq("staff"));
+    let found: Vec<PersonId> = load!(conn, all.select(people::id).limit(1))?;
+    Ok(!found.is_empty())
+}
+
+/// The council's teams, unless a person or an open case that is not hidden has this one.
+pub(crate) async fn teams_without(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    hidden: &[CaseId],
+    team: &str,
+) -> Result<Option<BTreeSet<String>>, StoreError> {
+    let of_cases = || {
+        cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(cases::status.eq(CaseStatus::Open.as_str()))
+            .filter(cases::id.ne_all(hidden))
+            .select(cases::team)
+    };
+    let same: Vec<Option<String>> = load!(conn, of_cases().filter(cases::team.eq(team)).limit(1))?;
+    if !same.is_empty() {
+        return Ok(None);
+    }
+    let of_people = people::table.filter(people::council.eq(council.as_str())).select(people::team);
+    let all: Vec<Option<String>> = load!(conn, of_cases().union(of_people))?;
+    let all: BTreeSet<String> = all.into_iter().flatten().collect();
+    Ok((!all.contains(team)).then_some(all))
 }

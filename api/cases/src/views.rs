@@ -121,7 +121,8 @@ pub struct CaseView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(case.version).as_str().to_owned())]
     pub etag: String,
-    /// In the response to `closeCase` and `reopenCase`: the contradictions in the child's records. Otherwise null.
+    /// In the response to `closeCase` and `reopenCase`: the contradictions in the child's records. In that to `createCase`
+    /// and `updateCase`: the unusual values, such as a new team. Otherwise null.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     #[value(None)]

@@ -2,9 +2,10 @@
 
 use permanence_api_macros::dto;
 use permanence_core::care::Doubt;
+use permanence_core::{Code, Effect, Finding};
 
 /// A contradiction in the child's records, which is on the list `questions` until it is settled. For a care event it can also be
-/// a value that no rule can use, and for a task an assignee who cannot see the child.
+/// a value that no rule can use, and for a task an assignee who cannot see the child. Any change can have an unusual value.
 #[dto]
 pub struct RecordWarning {
     /// Its code, as on that list or in the issues of a sync.
@@ -22,12 +23,31 @@ pub struct RecordWarning {
 }
 
 impl RecordWarning {
+    pub fn new(code: &str, message: impl Into<String>, next_step: impl Into<String>) -> Self {
+        Self { code: code.to_owned(), message: message.into(), next_step: next_step.into() }
+    }
+
     pub fn list(doubts: Option<Vec<Doubt>>) -> Option<Vec<Self>> {
-        let view = |doubt: Doubt| Self {
-            code: doubt.code().to_owned(),
-            message: doubt.message().to_owned(),
-            next_step: doubt.next_step().to_owned(),
-        };
-        Some(doubts?.into_iter().map(view).collect())
+        Some(doubts?.into_iter().map(Self::from).collect())
+    }
+
+    /// The warnings of a response, which are null if there is nothing to say.
+    pub fn joined(first: Option<Vec<Self>>, more: Vec<Self>) -> Option<Vec<Self>> {
+        if more.is_empty() { first } else { Some([first.unwrap_or_default(), more].concat()) }
+    }
+
+    /// The same for a record whose warnings are findings.
+    pub fn finding(&self) -> Option<Finding> {
+        Some(Finding::new(Code::new(self.code.as_str()).ok()?, Effect::Flag, self.text()))
+    }
+
+    pub(crate) fn text(&self) -> String {
+        format!("{} {}", self.message, self.next_step)
+    }
+}
+
+impl From<Doubt> for RecordWarning {
+    fn from(doubt: Doubt) -> Self {
+        Self::new(doubt.code(), doubt.message(), doubt.next_step())
     }
 }

@@ -16,25 +16,29 @@ pub async fn of_case(context: &CouncilContext, id: CaseId) -> Option<Vec<Doubt>>
 }
 
 /// The doubts once the records have this event. `None` also if its kind cannot cause one.
-pub(crate) async fn with_event(context: &CouncilContext, event: &CareEvent) -> Option<Vec<Doubt>> {
+pub(crate) fn with_event(
+    context: &CouncilContext,
+    child: &Child,
+    event: &CareEvent,
+) -> Option<Vec<Doubt>> {
     let kinds = [EPISODE, REVIEW, PLACED_FOR_ADOPTION, CareEventKind::PermanencePlan.as_str()];
     if !kinds.contains(&event.kind.as_str()) {
         return None;
     }
-    let mut child = load(context, event.case_id).await.ok()?;
+    let mut child = child.clone();
     let mut events = [child.events, child.withdrawn].concat();
     put_event(&mut child.case, &mut events, event, context.services.today()).ok()?;
     (child.events, child.withdrawn) = split_withdrawn(events);
     doubts(context, child).ok()
 }
 
-async fn load(context: &CouncilContext, id: CaseId) -> Result<Child, ServiceError> {
+pub(crate) async fn load(context: &CouncilContext, id: CaseId) -> Result<Child, ServiceError> {
     let scope = &context.caller.scope;
     let found = context.read(async |conn, council| child_as_stored(conn, council, scope, id).await);
     found.await?.ok_or(ServiceError::NotFound)
 }
 
-fn doubts(context: &CouncilContext, child: Child) -> Result<Vec<Doubt>, ServiceError> {
+pub(crate) fn doubts(context: &CouncilContext, child: Child) -> Result<Vec<Doubt>, ServiceError> {
     let (child, today) = (child.dated(), context.services.today());
     let sheet = child.open_work(context.policy(today)?.dictionary(), today)?;
     Ok(sheet.doubts(sheet.care(today)))

@@ -235,7 +235,7 @@ rules! {
     ManyLeave = "many_children_leave", Warning, "An unusual share of the children leaves care in one week. Check the export, or confirm the import to close their cases.";
     BirthDoubtful = "date_of_birth_doubtful", Warning, "By the new date of birth the child is an adult, or was born after coming into care. The earlier date stays. Correct the source or the case, or send it again with a confirmation.";
     CarerIsChild = "carer_is_child", Warning, "The case with this reference was a carer's, and is a child's now. If they are two people, create the carer's case again with another reference.";
-    ReviewBooked = "review_booked", Warning, "The review is dated after the day of the extract, so it counts as booked and not as held.";
+    ReviewBooked = "review_booked", Warning, "The review or meeting is dated after the day of the extract, so it counts as booked and not as held.";
     LastDayAssumed = "last_day_assumed", Notice, "The return has too few records to show when it was produced, and counts as complete up to today. Put the day of the extract into the name of its folder.";
     LastDayEarlier = "last_day_earlier", Warning, "The records of the return end more than four weeks before the day in its name, so it counts only up to its last record.";
     ReferenceChanged = "reference_changed", Notice, "The case had the child's other id in ssd_person as its reference, and now has the reference of these files.";

@@ -125,7 +125,8 @@ coded! {
         CareOrder = "C2",
         /// Freeing order, no longer made.
         FreeingOrder = "D1",
-        /// Placement order; a care order may exist beside it without being recorded.
+        // A care order may exist beside it without being recorded.
+        /// Placement order.
         PlacementOrder = "E1",
         /// Accommodated by agreement under section 20.
         Section20 = "V2",

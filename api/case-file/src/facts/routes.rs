@@ -3,6 +3,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_cases::ask_first::AskFirst;
 use permanence_cases::routes::CasePath;
 use permanence_cases::setting_facts::{NewFact, put_fact, withdraw_fact};
 use permanence_cases::views_warnings::RecordWarning;
@@ -24,7 +25,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::known::{KnownFact, OtherValue};
-use super::{known, uncounted};
+use super::{days, known};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_case_facts).add(get_case_fact).add(put_case_fact).add(withdraw_case_fact);
@@ -100,7 +101,7 @@ pub struct CaseFactView {
     /// to a time in care, a plan or a placement that has ended, or a later record replaces it.
     #[value(true)]
     pub applies: bool,
-    /// In the response to `putCaseFact`: why the value does not count, as `value_does_not_count`; and for `lookedAfter` or
+    /// In the response to `putCaseFact`: why the value does not count or is unusual; and for `lookedAfter` or
     /// `becameLookedAfterOn`, the contradictions in the child's records. Otherwise null.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
@@ -186,15 +187,18 @@ async fn get_case_fact(
 /// available facts and their types. To change a fact that already has a value, send its `ETag` as `If-Match`.
 ///
 /// To say that there is none, or that a step has not happened, send `null`, or `[]` for a fact with several values. For a legal
-/// approval or assessment, a date in the future or before the child's birth means the same.
+/// approval or assessment, a date before the child's birth means the same.
+///
+/// A day in the future is refused for a fact about what has happened. So is a court's extension to a day before the proceedings,
+/// or over two years away.
 ///
 /// A fact that is a date belongs to the time in care, plan or placement that contains that date. For any other fact, its
 /// `datedOn` decides, or else the day on which it was entered. Only one value is kept for each fact, so do not enter an earlier
 /// placement's value over the present one. A list of conditions, such as `longTermFosteringConditions`, has no date: set it
 /// again for a later placement.
 ///
-/// If a day does not count, because it belongs to an earlier placement or plan, is too early for its deadline or is in the
-/// future, it is stored, and `warnings` says why.
+/// If a day does not count, because it belongs to an earlier placement or plan, or is too early for its deadline, it is
+/// stored, and `warnings` says why.
 ///
 /// If a clause needs a value that is not in the council's code lists, the weekly list shows the child under missing data with
 /// `fact_not_accepted`.
@@ -206,6 +210,7 @@ async fn get_case_fact(
 async fn put_case_fact(
     who: Authz<scope::CasesWrite>,
     path: Path<CaseFactPath>,
+    ask: Query<AskFirst>,
     version: MaybeMatch,
     body: Json<CaseFactPut>,
 ) -> Reply<Tagged<CaseFactView>> {
@@ -215,6 +220,9 @@ async fn put_case_fact(
     let new = NewFact { value, dated_on, source, note };
     let admits = version.0.map(admits);
     let case_id = path.case_id.into();
+    let draft = new.clone().fact(case_id, name.clone(), who.services().now());
+    let unusual = Box::pin(days::check(&who.context()?, &draft)).await?;
+    ask.check(&unusual)?;
     let fact = put_fact(who.services(), &caller, case_id, name, admits, new, &dictionary).await?;
     let view = match known::get_fact(who.services(), &caller, case_id, &fact.name).await {
         Ok(known) if known.known_on.is_none() => CaseFactView::from(&known),
@@ -228,11 +236,7 @@ async fn put_case_fact(
         true => warnings::of_case(&who.context()?, case_id).await,
         false => None,
     };
-    let mut warnings = RecordWarning::list(doubts);
-    if let Some(warning) = Box::pin(uncounted::warning(&who.context()?, &fact, view.applies)).await
-    {
-        warnings.get_or_insert_default().push(warning);
-    }
+    let warnings = RecordWarning::joined(RecordWarning::list(doubts), unusual);
     Ok(Tagged::new(CaseFactView { warnings, ..view }, fact.version))
 }
 

@@ -1,7 +1,6 @@
-//! Says why a value that a user has just set changes nothing, so that no one enters it again and again.
+//! Says why a value that a user sets changes nothing, so that no one enters it again and again.
 
 use chrono::NaiveDate;
-use permanence_cases::facts::child::child_of;
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::views_warnings::RecordWarning;
@@ -15,23 +14,21 @@ use permanence_service::CouncilContext;
 const IF_WRONG: &str = "Correct the day if it is wrong.";
 const IF_TRUE: &str = "If it is right, record the day on which this is done again, or ask a manager to accept the delay.";
 
-/// `None` if the value counts, and also if the records cannot be read: the value is stored in any case.
-pub(super) async fn warning(
+/// `None` if the value counts. The child of the sheet has the fact.
+pub(super) fn warning(
     context: &CouncilContext,
+    policy: &Policy,
+    sheet: &Sheet<'_>,
     fact: &CaseFact,
-    applies: bool,
 ) -> Option<RecordWarning> {
-    let (today, on) = (context.services.today(), day(&fact.value));
+    let (applies, on) = (sheet.said.contains(&fact), day(&fact.value));
     if applies && on.is_none() {
         return None;
     }
-    let (policy, child) =
-        (context.policy(today).ok()?, child_of(context, fact.case_id).await.ok()?);
-    let sheet = child.sheet(policy.dictionary(), today).ok()?;
     let (message, next_step) = match on {
-        Some(on) if applies => too_early_or_late(context, policy, &sheet, fact, on)?,
-        _ => on.and_then(|on| of_earlier_span(policy, &sheet, fact, on)).unwrap_or_else(|| {
-            let message = "The value is stored, but does not count. It is from an earlier time in care, plan, placement or set of proceedings, or a later record replaces it.";
+        Some(on) if applies => too_early_or_late(context, policy, sheet, fact, on)?,
+        _ => on.and_then(|on| of_earlier_span(policy, sheet, fact, on)).unwrap_or_else(|| {
+            let message = "The value does not count. It is from an earlier time in care, plan, placement or set of proceedings, or a later record replaces it.";
             (message.to_owned(), "Check it against the child's history.".to_owned())
         }),
     };

@@ -19,6 +19,7 @@ use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
 use uuid::Uuid;
 
+use super::views_deadlines::LaterDeadline;
 use super::views_moves::BookingToCheck;
 use super::views_story::CarePicture;
 use super::views_timeline::CareTimeline;
@@ -114,4 +115,8 @@ pub struct CaseOverview {
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
     pub bookings_to_check: Option<Vec<BookingToCheck>>,
+    /// The running time limits that are not among `steps` yet, the earliest first; null without `stage`.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub later_deadlines: Option<Vec<LaterDeadline>>,
 }

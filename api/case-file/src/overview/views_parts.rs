@@ -51,6 +51,7 @@ use tokio::try_join;
 
 use super::views::CaseOverview;
 use super::views_case::case_view;
+use super::views_deadlines::LaterDeadline;
 use super::views_moves::BookingToCheck;
 use super::views_story::{CarePicture, next_review_due_on};
 use super::views_timeline::CareTimeline;
@@ -83,6 +84,7 @@ struct DriftPart {
     exceptions: Option<Vec<ExceptionView>>,
     other_reasons: Option<Vec<OverdueReason>>,
     steps: Option<Vec<ChildStep>>,
+    later_deadlines: Vec<LaterDeadline>,
     waiting_for: Option<String>,
     next_review_due_on: Option<NaiveDate>,
     review_asked_by: Option<NaiveDate>,
@@ -141,6 +143,7 @@ pub(super) async fn overview(
         as_of: today,
         known_to: sheet.complete.episodes.to,
         steps: drift.steps,
+        later_deadlines: progress.and(Some(drift.later_deadlines)),
         bookings: panel.bookings,
         decisions: panel.decisions,
         tasks: panel.tasks,
@@ -237,12 +240,18 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
     let mut not_checked =
         listed.map(|it| NotChecked::all(it, (sheet, &asked), notes, policy)).unwrap_or_default();
     not_checked.truncate(MAX_ENTRIES.into());
+    let steps = listed.map(|it| ChildStep::all(it, &sight, today, policy));
     Ok(DriftPart {
+        later_deadlines: LaterDeadline::all(
+            &due_dates,
+            steps.as_deref().unwrap_or_default(),
+            policy,
+        ),
         not_checked: Some(not_checked),
         review_asked_by: listed.and_then(|it| review_asked_by(it, &sight, today, policy)),
         has_nothing_to_report: !found.is_reportable,
         progress: found.listed.as_ref().and_then(|it| it.tracked.progress.clone()),
-        steps: found.listed.as_ref().map(|it| ChildStep::all(it, &sight, today, policy)),
+        steps,
         waiting_for: found.listed.as_ref().and_then(|it| it.tracked.waiting_for()),
         next_review_due_on: next_review_due_on(&due_dates),
         other_reasons: found

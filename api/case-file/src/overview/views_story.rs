@@ -8,7 +8,8 @@ use permanence_drift::weekly::picture::picture;
 use permanence_pages::timeline::{Span, SpanKind};
 
 /// The results of the law that date a child's statutory reviews begin with these names.
-const REVIEWS: [&str; 3] = ["firstStatutoryReview", "secondStatutoryReview", "nextStatutoryReview"];
+pub(super) const REVIEWS: [&str; 3] =
+    ["firstStatutoryReview", "secondStatutoryReview", "nextStatutoryReview"];
 
 /// The picture of the pack and the weekly page: the child's life from birth to today.
 #[dto]

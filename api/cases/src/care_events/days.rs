@@ -1,30 +1,57 @@
-//! The days on which an event that staff record cannot have happened. Imports and syncs do not ask here, because they can bring
-//! a planned review.
+//! The days on which an event that staff record cannot have happened. Imports and syncs do not ask here, because they must not lose
+//! a child.
 
 use chrono::NaiveDate;
+use permanence_core::contract::record::day;
 use permanence_service::ServiceError;
 
-use super::kinds::CareEventKind;
+use super::kinds::CareEventKind::{
+    self, Adoption, Episode, Missing, PermanencePlan, PlacedForAdoption, PlanningMeeting, Review,
+};
+use super::kinds::member_pointer;
 use super::record::CareEvent;
+use super::values::MATCHED_ON;
 use crate::record::Case;
 
-/// A planned meeting would count as held once its day has passed, and so hide a missed one.
+/// What is only planned would count once its day has passed, and so hide that it was missed. A day that the event had `before`
+/// stays, so that the rest can be corrected.
 pub(super) fn refuse_impossible_day(
     case: &Case,
-    event: &CareEvent,
+    (before, event): (Option<&CareEvent>, &CareEvent),
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    use CareEventKind::{PlanningMeeting, Review};
-    let (code, message) = match (CareEventKind::parse(&event.kind), event.started_on) {
-        (Some(Review | PlanningMeeting), Some(day)) if day > today => (
-            "in_the_future",
-            "This day has not come yet. Record the meeting after it has been held.",
-        ),
-        (Some(Review), Some(day)) if Some(day) < case.date_of_birth => (
-            "out_of_order",
-            "This day is before the child's birth. Check the year, or correct the date of birth.",
-        ),
-        _ => return Ok(()),
+    let Some(kind) = CareEventKind::parse(&event.kind).filter(|_| event.withdrawn_on.is_none())
+    else {
+        return Ok(());
     };
-    Err(ServiceError::invalid("/startedOn", code, message))
+    let before = before.filter(|it| it.withdrawn_on.is_none());
+    let new = |of: fn(&CareEvent) -> Option<NaiveDate>| {
+        of(event).filter(|on| Some(*on) != before.and_then(of))
+    };
+    let (started_on, matched_on) =
+        (new(|it| it.started_on), new(|it| day(it.details.get(MATCHED_ON)?)));
+    let has_happened = matches!(
+        kind,
+        Review | PlanningMeeting | PermanencePlan | PlacedForAdoption | Adoption | Missing
+    );
+    let days = [
+        (
+            "/startedOn".to_owned(),
+            started_on,
+            has_happened,
+            matches!(kind, Review | Episode | Missing),
+        ),
+        (member_pointer(MATCHED_ON), matched_on, true, false),
+    ];
+    for (pointer, on, has_happened, needs_birth) in days {
+        if has_happened && on > Some(today) {
+            let message = "This day has not come yet. Record it after it has happened.";
+            return Err(ServiceError::invalid(pointer, "in_the_future", message));
+        }
+        if needs_birth && on.is_some() && on < case.date_of_birth {
+            let message = "This day is before the child's birth. Check the year, or correct the date of birth.";
+            return Err(ServiceError::invalid(pointer, "out_of_order", message));
+        }
+    }
+    Ok(())
 }

@@ -4,6 +4,7 @@ mod check;
 mod days;
 pub mod routes;
 pub mod service;
+mod unusual;
 pub mod views;
 pub mod views_details;
 

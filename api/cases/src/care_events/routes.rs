@@ -21,12 +21,13 @@ use uuid::Uuid;
 use super::kinds::CareEventKind;
 use super::origin::add_refs;
 use super::record::CareEvent;
-use super::service::{CareEventChange, NewCareEvent};
+use super::service::{CareEventChange, Edit, NewCareEvent};
 use super::views::{CareEventView, warnings_of};
 use super::views_details::{CareEventDetails, members, merge, refuse_unread};
-use super::{check, service, values};
+use super::{check, service, unusual, values};
+use crate::ask_first::AskFirst;
 use crate::routes_path::CasePath;
-use crate::warnings;
+use crate::views_warnings::RecordWarning;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_care_events).add(create_care_event).add(get_care_event).add(update_care_event);
@@ -149,6 +150,9 @@ impl Scope for RecordsEvents {
 /// episodes of one day, count once. An event that does not fit the others is stored, with `warnings`. To send whole histories,
 /// use `syncCases`. An independent reviewing officer can record a `review` without the permission.
 ///
+/// A review, a meeting, a plan, a decision or a match in the future is refused, and so is a review or an episode before the child's
+/// birth. A plan before the birth, or an event that the child has already, gets a warning.
+///
 /// Codes and the options of plans are read like the cells of a file, so "Full care order" is stored as `C2`. A value that is stored
 /// but that no rule can use is named in `warnings`.
 ///
@@ -162,6 +166,7 @@ impl Scope for RecordsEvents {
 async fn create_care_event(
     who: Authz<RecordsEvents>,
     path: Path<CasePath>,
+    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<CareEventCreate>,
 ) -> Reply<Created<CareEventView>> {
@@ -184,18 +189,19 @@ async fn create_care_event(
     };
     let draft = new.clone().event(case_id, services.now());
     let findings = check::findings(&context, &draft).await;
-    let doubts = warnings::with_event(&context, &draft).await;
+    let (unusual, doubts, asked) = Box::pin(unusual::check(&context, &draft, &ask)).await;
     remarks.extend(check::without_effect(&context, &draft).await);
+    let warnings = RecordWarning::joined(warnings_of(doubts, &remarks), unusual);
     let council = caller.council.clone();
     let answer = move |event: &CareEvent| {
         let location =
             format!("/v1/councils/{council}/cases/{}/care-events/{}", event.case_id, event.id);
-        let (findings, warnings) = (findings.clone(), warnings_of(doubts.clone(), &remarks));
+        let (findings, warnings) = (findings.clone(), warnings.clone());
         let view = CareEventView { findings, warnings, ..CareEventView::of(event)? };
         Ok(Created::new(view, location, event.version))
     };
     let (once, created) = once(&key, caller, answer);
-    created(service::add_event(services, caller, case_id, new, once).await?)
+    created(service::add_event(services, caller, case_id, (new, asked), once).await?)
 }
 
 /// Get a care event
@@ -219,14 +225,13 @@ async fn get_care_event(
 async fn update_care_event(
     who: Authz<RecordsEvents>,
     path: Path<CareEventPath>,
+    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<CareEventUpdate>,
 ) -> Reply<Tagged<CareEventView>> {
     let (case_id, id) = (path.case_id.into(), path.care_event_id.into());
-    if !who.caller().rights.has(Right::CasesWrite)
-        && service::get_event(who.services(), &who.caller(), case_id, id).await?.kind
-            != CareEventKind::Review.as_str()
-    {
+    let mut draft = service::get_event(who.services(), &who.caller(), case_id, id).await?;
+    if !who.caller().rights.has(Right::CasesWrite) && draft.kind != CareEventKind::Review.as_str() {
         let detail = "Without the permission cases.write you can change only a review.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
@@ -235,8 +240,13 @@ async fn update_care_event(
     let vocabulary = context.policy(context.services.today())?.dictionary().vocabulary();
     let (why, mut sent) = (body.why.clone(), body.details.clone().unwrap_or_default());
     let own = vocabulary.clone();
-    let change =
-        CareEventChange { edit: Arc::new(move |event| merge(event, body.clone(), &own)), why };
+    let edit: Edit = Arc::new(move |event| merge(event, body.clone(), &own));
+    // The transaction reports an invalid change, after it has checked the version.
+    let (unusual, doubts, asked) = match edit(&mut draft) {
+        Ok(()) => Box::pin(unusual::check(&context, &draft, &ask)).await,
+        Err(_) => (Vec::new(), None, Ok(())),
+    };
+    let change = CareEventChange { edit, why, asked };
     let event =
         service::update_event(who.services(), &who.caller(), case_id, id, admits(version), change)
             .await?;
@@ -244,7 +254,7 @@ async fn update_care_event(
     let mut remarks = kind.map(|it| values::read(it, &mut sent, vocabulary)).unwrap_or_default();
     remarks.extend(check::without_effect(&context, &event).await);
     let findings = check::findings(&context, &event).await;
-    let warnings = warnings_of(warnings::with_event(&context, &event).await, &remarks);
+    let warnings = RecordWarning::joined(warnings_of(doubts, &remarks), unusual);
     Ok(Tagged::new(
         CareEventView { findings, warnings, ..CareEventView::of(&event)? },
         event.version,

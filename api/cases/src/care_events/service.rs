@@ -64,6 +64,9 @@ impl NewCareEvent {
     }
 }
 
+/// The question for the caller, if there is one. Refusals and the reply to a repeated request come first.
+pub type Asked = Result<(), ServiceError>;
+
 /// Changes an event in place.
 pub type Edit = Arc<dyn Fn(&mut CareEvent) -> Result<(), ServiceError> + Send + Sync>;
 
@@ -71,13 +74,14 @@ pub type Edit = Arc<dyn Fn(&mut CareEvent) -> Result<(), ServiceError> + Send + 
 pub struct CareEventChange {
     pub edit: Edit,
     pub why: Option<String>,
+    pub asked: Asked,
 }
 
 pub async fn add_event(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
-    new: NewCareEvent,
+    (new, asked): (NewCareEvent, Asked),
     once: Idempotent<CareEvent>,
 ) -> Result<Creation<CareEvent>, ServiceError> {
     let faults = faults(new.kind, new.started_on, new.ended_on, &new.details);
@@ -90,10 +94,11 @@ pub async fn add_event(
     let created = work.create(once, async move |unit| {
         let case = unmerged_in_txn(unit, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
-        refuse_impossible_day(&case, &event, local_day(unit.now))?;
+        refuse_impossible_day(&case, (None, &event), local_day(unit.now))?;
         refuse_used_id(unit, &event).await?;
         check_post(unit, &case, &event)?;
         refuse_care_of_carer(&case, &event)?;
+        asked?;
         reopen_for_return(unit, case, &event).await?;
         care_event_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&event)).await?;
         unit.audit(&event, None)?;
@@ -230,12 +235,11 @@ pub async fn update_event(
         if !faults.is_empty() {
             return Err(ServiceError::Invalid(faults));
         }
-        if event.started_on != before.started_on {
-            refuse_impossible_day(&case, &event, local_day(unit.now))?;
-        }
+        refuse_impossible_day(&case, (Some(&before), &event), local_day(unit.now))?;
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
         check_post(unit, &case, &event)?;
         refuse_care_of_carer(&case, &event)?;
+        change.asked?;
         reopen_for_return(unit, case, &event).await?;
         let event = unit.update(event, change.why).await?;
         // It can end in an adoption now, or no longer be a return to care.

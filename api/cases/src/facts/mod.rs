@@ -9,6 +9,7 @@ pub mod complete;
 mod confirmed;
 mod corrected;
 mod coverage;
+pub mod extension;
 mod found;
 mod gaps;
 pub mod kind;

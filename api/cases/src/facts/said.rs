@@ -15,6 +15,7 @@ use permanence_service::ServiceError;
 use permanence_service::fact_sheet::local_day;
 use serde_json::Value;
 
+use super::extension::EXTENDED_TO;
 use super::record::{CaseFact, FROM_TABLE};
 use super::sheet::Sheet;
 use crate::care_history::record::CareEvent;
@@ -62,6 +63,14 @@ impl Sheet<'_> {
             if !self.has_ended(said) && !self.is_replaced(said)? {
                 self.said.push(said);
             }
+        }
+        // A table or an earlier release can have stored an impossible extension. Without it, the weekly list asks again.
+        let is_impossible = |it: &&CaseFact| {
+            let to = (it.name == EXTENDED_TO).then(|| day(&it.value)).flatten();
+            to.is_some_and(|to| self.fault_of_extension(to, local_day(it.recorded_at)).is_some())
+        };
+        if let Some(place) = self.said.iter().position(is_impossible) {
+            self.said.remove(place);
         }
         Ok(())
     }

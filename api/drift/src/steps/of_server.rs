@@ -20,7 +20,7 @@ pub(super) fn of_gap(gap: &Reason, given: &Given<'_>) -> Action {
         "care_taken_back" => Action::Correct(Place::Feed),
         "value_not_used" => Action::Correct(Place::CaseSystem(None)),
         "care_denied_by_fact" => Action::Correct(Place::Facts(Vec::from_iter(in_care()))),
-        "adoption_not_decided" => in_history(PermanencePlan),
+        "adoption_not_decided" | "plan_in_future" => in_history(PermanencePlan),
         _ => in_history(Episode),
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
+use permanence_cases::facts::extension::{EXTENDED_TO, too_far};
 use permanence_cases::facts::record::{CaseFact, FROM_TABLE};
 use permanence_cases::facts::store::case_fact_get;
 use permanence_cases::facts::written::{expected, forms, is_kept_as_records};
@@ -176,6 +177,9 @@ fn given(row: &mut Row, dictionary: &Dictionary, today: NaiveDate) -> Option<(Fa
     let day = value.as_str().and_then(|day| day.parse::<NaiveDate>().ok());
     if fact.kind == FactType::Date && !fact.planned && day.is_some_and(|day| day > today) {
         row.refuse(VALUE, "date_invalid", "The fact is about the past, and this day is to come.");
+    }
+    if let Some(message) = day.filter(|_| *name == EXTENDED_TO).and_then(|to| too_far(to, today)) {
+        row.refuse(VALUE, "date_invalid", message);
     }
     (!row.is_refused()).then(|| (name.clone(), value))
 }

@@ -105,6 +105,10 @@ pub(super) fn printable(text: &str) -> String {
         // The tick and the cross of telephones, which only coloured fonts have.
         '✅' => Some('✔'),
         '❌' => Some('✘'),
+        // A list that is pasted from Word has the private characters of its symbol fonts.
+        '\u{F0B7}' | '\u{F0A7}' | '\u{F0D8}' => Some('•'),
+        '\u{F0FC}' => Some('✔'),
+        '\u{F0E0}' => Some('→'),
         c => Some(c),
     };
     text.chars().filter_map(shown).collect()

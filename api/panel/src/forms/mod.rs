@@ -1,6 +1,7 @@
 //! The forms that a policy defines, and submitted forms.
 
 pub mod check;
+mod days;
 mod of_item;
 pub mod page;
 pub mod record;

@@ -1,6 +1,7 @@
 //! Submitted forms. Permissions: `forms.read` and `forms.write`, within the caller's scope.
 
 use permanence_api_macros::{dto, op};
+use permanence_cases::ask_first::AskFirst;
 use permanence_cases::routes::CasePath;
 use permanence_cases::service::get as get_case;
 use permanence_http::auth::{Authz, scope};
@@ -147,6 +148,7 @@ async fn list_form_submissions(
 async fn submit_form(
     who: Authz<scope::FormsWrite>,
     path: Path<CasePath>,
+    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<FormSubmit>,
 ) -> Reply<Created<FormSubmissionDetail>> {
@@ -156,7 +158,7 @@ async fn submit_form(
         booking_id: body.booking_id.map(Into::into),
         content: body.0.content,
     };
-    submit(&who, new, &key).await
+    submit(&who, new, &ask, &key).await
 }
 
 /// List submitted forms about the council
@@ -193,7 +195,7 @@ async fn submit_council_form(
         booking_id: None,
         content: body.0.content,
     };
-    submit(&who, new, &key).await
+    submit(&who, new, &AskFirst { ask_first: false }, &key).await
 }
 
 /// Get a submitted form
@@ -228,6 +230,7 @@ async fn get_form_submission(
 async fn update_form_submission(
     who: Authz<scope::FormsWrite>,
     path: Path<FormSubmissionPath>,
+    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<FormSubmissionUpdate>,
 ) -> Reply<Tagged<FormSubmissionDetail>> {
@@ -238,13 +241,14 @@ async fn update_form_submission(
         booking_id: body.booking_id.into_change().map(|id| id.map(Into::into)),
         why: body.why,
     };
-    let checked = service::update(&context, id, admits(version), change).await?;
+    let checked = service::update(&context, id, admits(version), change, &ask).await?;
     Ok(tagged(&checked))
 }
 
 async fn submit(
     who: &Authz<scope::FormsWrite>,
     new: NewForm,
+    ask: &AskFirst,
     key: &Idempotency,
 ) -> Reply<Created<FormSubmissionDetail>> {
     let context = who.context()?;
@@ -256,7 +260,7 @@ async fn submit(
         Ok(Created::new(checked.into(), location, version))
     };
     let (once, created) = once(key, &context.caller, answer);
-    created(service::submit(&context, new, once).await?)
+    created(service::submit(&context, new, ask, once).await?)
 }
 
 fn tagged(checked: &CheckedForm) -> Tagged<FormSubmissionDetail> {

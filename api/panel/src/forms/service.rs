@@ -1,12 +1,14 @@
 //! Submitted forms and their check against the council's policy.
 
 use chrono::{DateTime, Utc};
+use permanence_cases::ask_first::AskFirst;
 use permanence_cases::care_events::service::case_of;
 use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::merged::unmerged_in_txn;
 use permanence_cases::protections::service::log_changes;
 use permanence_cases::retention::sealing::seal_changed;
 use permanence_cases::store::case_get;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::code::camel;
@@ -24,10 +26,10 @@ use permanence_store::ids::{BookingId, CaseId, FormSubmissionId};
 use serde_json::{Map, Value};
 
 use super::check::{FormCheck, check, without_form};
-use super::of_item;
 use super::record::{FormFilter, FormSubmission, FormsAbout};
 use super::signatures::{check_signatures, remove_outdated};
 use super::store::{form_submission_get, form_submission_list, form_submission_note_repeat_in_txn};
+use super::{days, of_item};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_get;
 
@@ -51,11 +53,13 @@ pub struct FormChange {
 }
 
 /// A submitted form with the result of its policy check.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone)]
 pub struct CheckedForm {
     pub submission: FormSubmission,
     /// Result of the policy check on the day of the last change.
     pub check: FormCheck,
+    /// About the days that this request has set.
+    pub warnings: Vec<RecordWarning>,
 }
 
 /// Submits a form.
@@ -67,10 +71,12 @@ pub struct CheckedForm {
 pub async fn submit(
     context: &CouncilContext,
     new: NewForm,
+    ask: &AskFirst,
     once: Idempotent<CheckedForm>,
 ) -> Result<Creation<CheckedForm>, ServiceError> {
     let work = context.work();
     let planned = plan(context, new, work.now).await;
+    let planned = planned.and_then(|it| ask.check(&it.warnings).map(|()| it));
     let adopted = planned.as_ref().ok().and_then(|it| adopted_case(&it.submission));
     let submitted = planned.as_ref().ok().map(|it| it.submission.clone());
     let created = work.create(once, async move |unit| {
@@ -139,7 +145,21 @@ async fn plan(
         created_at: now,
         updated_at: now,
     };
-    judged(context, submission, child.as_ref(), booking.as_ref()).await
+    let warnings = warnings(context, child.as_ref(), (&Map::new(), &submission))?;
+    Ok(CheckedForm {
+        warnings,
+        ..judged(context, submission, child.as_ref(), booking.as_ref()).await?
+    })
+}
+
+fn warnings(
+    context: &CouncilContext,
+    child: Option<&Child>,
+    change: (&Map<String, Value>, &FormSubmission),
+) -> Result<Vec<RecordWarning>, ServiceError> {
+    let today = context.services.today();
+    let policy = context.policy(today)?;
+    Ok(child.map(|child| days::warnings(policy, child, change, today)).unwrap_or_default())
 }
 
 pub async fn get(
@@ -190,6 +210,7 @@ pub async fn update(
     id: FormSubmissionId,
     admits: Admits,
     change: FormChange,
+    ask: &AskFirst,
 ) -> Result<CheckedForm, ServiceError> {
     let before = current(Some(find(context, id).await?), &admits)?;
     let work = context.work();
@@ -208,10 +229,12 @@ pub async fn update(
     if after == before {
         return judged(context, before, child.as_ref(), booking.as_ref()).await;
     }
+    let warnings = warnings(context, child.as_ref(), (&before.content, &after))?;
+    ask.check(&warnings)?;
     let child = child.map(|child| without_form(child, &before));
     after.judged_by = context.judged_by(policy);
     after.updated_at = work.now;
-    let CheckedForm { submission, check } =
+    let CheckedForm { submission, check, .. } =
         judged(context, after, child.as_ref(), booking.as_ref()).await?;
     let why = change.why;
     let adopted = adopted_case(&submission);
@@ -227,7 +250,7 @@ pub async fn update(
         log_changes(&context.services, &context.caller.council).await;
     }
     Box::pin(of_item::follow(context, &submission)).await?;
-    Ok(CheckedForm { submission, check })
+    Ok(CheckedForm { submission, check, warnings })
 }
 
 fn form_of<'a>(policy: &'a Policy, code: &Code) -> Option<&'a Form> {
@@ -295,7 +318,7 @@ async fn judged(
 ) -> Result<CheckedForm, ServiceError> {
     let as_of = london::local(submission.updated_at).date();
     let check = check(context, &submission, child, booking, as_of).await?;
-    Ok(CheckedForm { submission, check })
+    Ok(CheckedForm { submission, check, warnings: Vec::new() })
 }
 
 audited!(FormSubmission as FORM_SUBMISSION, case_id);

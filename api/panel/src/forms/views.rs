@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Finding;
 use permanence_http::{ETag, Operations};
 use permanence_service::rights::Right;
@@ -78,6 +79,11 @@ pub struct FormSubmissionDetail {
     pub submission: FormSubmissionView,
     /// Result of the policy check.
     pub check: FormCheckView,
+    /// In the response to a change: what is doubtful about the day of the form's meeting, such as a day without a review.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    #[value(checked.warnings.clone())]
+    pub warnings: Vec<RecordWarning>,
 }
 
 /// Result of checking a form against the policy.

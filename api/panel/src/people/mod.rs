@@ -12,4 +12,5 @@ pub mod routes_external;
 pub mod service;
 pub mod store;
 pub(crate) mod store_users;
+mod unusual;
 mod views;

@@ -2,6 +2,8 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::ask_first::AskFirst;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::identifier::{owned_id, spellings};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::{Members, cleared};
@@ -22,7 +24,7 @@ use super::record::{Person, PersonFilter, PersonKind};
 use super::routes_duplicate::naming_other;
 use super::service::{NewPerson, PersonChanges};
 use super::views::{is_manager_of, is_own, manages_people, shown, view};
-use super::{authority, service};
+use super::{authority, service, unusual};
 
 pub use super::views::PersonView;
 
@@ -227,6 +229,7 @@ async fn list_people(
 #[op(post "/v1/councils/{council}/people", tag = "People", also(409))]
 async fn create_person(
     who: Authz<scope::PanelManage>,
+    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<PersonCreate>,
 ) -> Reply<Created<PersonView>> {
@@ -235,9 +238,12 @@ async fn create_person(
     body.cleared()?;
     let new = new_person(body.0)?;
     check_authority(&context, &authority::set_by(&new))?;
+    let unusual = Box::pin(unusual::of_new(&context, &new)).await?;
+    ask.check(&unusual)?;
     let answer = move |person: &Person| {
+        let findings = unusual.iter().filter_map(RecordWarning::finding).collect();
         let location = format!("/v1/councils/{council}/people/{}", person.id);
-        Ok(Created::new(PersonView::from(person), location, person.version))
+        Ok(Created::new(PersonView { findings, ..person.into() }, location, person.version))
     };
     let (reference, (once, created)) = (new.reference.clone(), once(&key, &context.caller, answer));
     created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
@@ -288,6 +294,7 @@ async fn get_person(
 async fn update_person(
     who: Authz<scope::PanelRead>,
     path: Path<PersonPath>,
+    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<PersonUpdate>,
 ) -> Reply<Tagged<PersonView>> {
@@ -338,10 +345,13 @@ async fn update_person(
         let changed = authority::changed_by(&changes, &person, &context.caller);
         check_authority(&context, &changed)?;
     }
-    let reference = changes.reference.clone().flatten();
-    let sends_cover = cover.is_sent();
+    let unusual =
+        unusual::of_team(&context, changes.team.as_ref().and_then(Option::as_ref)).await?;
+    ask.check(&unusual)?;
+    let (reference, sends_cover) = (changes.reference.clone().flatten(), cover.is_sent());
     let updated = service::update(&context, id, admits(version), changes, cover).await;
     let person = naming_other(&context, reference, updated).await?;
-    let findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
+    let mut findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
+    findings.extend(unusual.iter().filter_map(RecordWarning::finding));
     Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))
 }

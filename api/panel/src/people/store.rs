@@ -62,6 +62,18 @@ pub(crate) async fn person_list_with_covered(
     load!(conn, of_council.filter(own).select(Person::as_select()))
 }
 
+/// The members of staff with this folded name.
+pub(super) async fn staff_with_name(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    name: &str,
+) -> Result<Vec<Person>, StoreError> {
+    let staff = people::table
+        .filter(people::council.eq(council.as_str()))
+        .filter(people::kind.eq(PersonKind::Staff.as_str()));
+    load!(conn, staff.filter(people::name_key.eq(name)).select(Person::as_select()))
+}
+
 /// The person who has this reference, with any padding.
 pub(crate) async fn person_find_by_reference(
     conn: &mut Conn,

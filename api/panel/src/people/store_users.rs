@@ -2,43 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use chrono::TimeDelta;
 use diesel::dsl::{exists, not};
 use diesel::prelude::*;
+pub(crate) use permanence_cases::store_users::roles_used;
 use permanence_core::CouncilCode;
 use permanence_core::panel::FollowUpKind::{self, Action, Distribution, Letter, Record};
 use permanence_core::panel::FollowUpState;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_store::schema::{audit_events, cases, follow_ups, people};
-use permanence_store::{Conn, Moment, StoreError, load};
-
-/// A role that a user has not used for this long before their last request no longer counts.
-const IN_USE: TimeDelta = TimeDelta::days(28);
-
-/// The roles of a user's last weeks of work. The number and the order of their requests make no difference.
-pub(crate) async fn roles_used(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    person: &str,
-) -> Result<Vec<Role>, StoreError> {
-    use audit_events::dsl;
-    let own = || {
-        dsl::audit_events.filter(dsl::council.eq(council.as_str())).filter(dsl::actor.eq(person))
-    };
-    let last: Vec<Moment> =
-        load!(conn, own().order(dsl::seq.desc()).select(dsl::occurred_at).limit(1))?;
-    let Some(since) = last.into_iter().next().map(|it| Moment::new(it.utc() - IN_USE)) else {
-        return Ok(Vec::new());
-    };
-    let older: Vec<i64> = load!(
-        conn,
-        own().filter(dsl::occurred_at.lt(since)).order(dsl::seq.desc()).select(dsl::seq).limit(1)
-    )?;
-    let after = older.into_iter().next().unwrap_or_default();
-    let roles: Vec<Option<String>> =
-        load!(conn, own().filter(dsl::seq.gt(after)).select(dsl::actor_role).distinct())?;
-    Ok(roles.iter().flatten().filter_map(|it| Role::parse(it)).collect())
-}
+use permanence_store::{Conn, StoreError, load};
 
 /// The recorded people and the social workers with open tasks who have never worked in a role that has a list of tasks.
 pub(crate) async fn people_without_account(

@@ -84,6 +84,7 @@ const LISTS: &[List] = &[
             care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
             decided_outside_panel end_before_change end_does_not_fit episode_never_ended episode_out_of_date episodes_overlap
             booked_carers_left fact_not_accepted value_does_not_count
+            access_in_doubt before_birth care_before_birth day_unusual entered_twice named_on_case no_review_that_day plan_in_future team_unknown
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
@@ -177,6 +178,7 @@ const LISTS: &[List] = &[
             not_whole_quarters not_with_draft not_withdrawn not_yourself on_hold one_of_two other_council
             out_of_order out_of_range out_of_scope outside_the_sitting pattern payload_too_large plugin_failed
             post_not_held precondition_required preview_changed private_address privileged range rationale_missing
+            opens_nothing unconfirmed
             redacted repeated request_timeout request_type_not_panel_business required rule_refused same_case
             same_person set_by_policy sitting_full slot_taken slots_outside still_named still_retained still_running
             stored_fact_does_not_fit too_few too_long too_many too_many_requests unauthorized unavailable unchanged

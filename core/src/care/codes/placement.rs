@@ -105,13 +105,13 @@ coded! {
         RelativeLongTerm = "U1",
         /// Fostered by a relative or friend who is approved to adopt.
         RelativeEarlyPermanence = "U2",
-        /// Fostered by a relative or friend, other.
+        /// Fostered by a relative or friend, not long term.
         Relative = "U3",
         /// Fostered by others, long term.
         FosterLongTerm = "U4",
         /// Fostered by others who are approved to adopt.
         FosterEarlyPermanence = "U5",
-        /// Fostered by others, other.
+        /// Fostered by others, not long term.
         Foster = "U6",
         /// Other, until 2024-25.
         OtherUntil2025 = "Z1",

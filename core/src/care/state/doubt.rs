@@ -47,6 +47,10 @@ pub enum Doubt {
     AdoptionNotDecided,
     /// The case system has a later placement or legal status than the child's open episode.
     EpisodeOutOfDate,
+    /// A plan or a decision for adoption is dated in the future, and does not count.
+    PlanInFuture,
+    /// The child's present time in care begins before their birth.
+    CareBeforeBirth,
 }
 
 impl Doubt {
@@ -96,6 +100,8 @@ impl Doubt {
                 | Self::PlanOutsideCare
                 | Self::AdoptionNotDecided
                 | Self::EpisodeOutOfDate
+                | Self::PlanInFuture
+                | Self::CareBeforeBirth
         )
     }
 
@@ -210,6 +216,16 @@ impl Doubt {
                 "episode_out_of_date",
                 "The case system has a new placement or legal status for the child, but no episode begins with it. It has not been checked.",
                 "Begin an episode with the change, or correct the placement or the legal status.",
+            ),
+            Self::PlanInFuture => (
+                "plan_in_future",
+                "A plan, a decision for adoption or a match is dated in the future, and does not count.",
+                "Correct its date, or withdraw it until it has been agreed.",
+            ),
+            Self::CareBeforeBirth => (
+                "care_before_birth",
+                "The child's care is recorded as starting before their birth.",
+                "Correct the date of birth, or the first day of the episode.",
             ),
         }
     }

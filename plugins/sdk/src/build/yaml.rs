@@ -54,7 +54,8 @@ impl At {
 
 impl Node {
     pub fn parse(file: &Path, text: &str) -> Result<Self, RulebookProblem> {
-        let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+        // A no-break space comes with pasted text, and no message could show it.
+        let text = &text.strip_prefix('\u{feff}').unwrap_or(text).replace('\u{a0}', " ");
         let options = serde_saphyr::options! {
             strict_booleans: true,
             tag_policy: serde_saphyr::TagPolicy::RejectUnsupported,

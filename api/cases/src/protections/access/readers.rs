@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
+use permanence_core::Finding;
 use permanence_service::access::chairs::Chairs;
 use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::{Guard, Ways};
@@ -16,6 +17,7 @@ use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CaseId, SittingId};
 
+use super::effect::Effect;
 use super::record::ReadingBasis;
 use super::service::guard_of;
 use crate::record::Case;
@@ -30,7 +32,7 @@ pub(super) struct Readers {
 }
 
 /// A person, or all holders of a role, with one reason.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq)]
 pub(super) struct Reader {
     pub basis: ReadingBasis,
     pub person: Option<String>,
@@ -38,6 +40,8 @@ pub(super) struct Reader {
     pub sitting_id: Option<SittingId>,
     pub from_on: Option<NaiveDate>,
     pub to_on: Option<NaiveDate>,
+    /// Why a grant or a loan may open nothing.
+    pub doubt: Option<Finding>,
 }
 
 pub(super) async fn readers(
@@ -74,13 +78,36 @@ async fn load(
     let mut all: Vec<Reader> = claims.into_iter().map(|it| of_claim(it, today)).collect();
     let opens =
         |it: &&CaseAccess| it.loan.is_some() || (case.restricted && !it.grant.ends_with_post);
-    all.extend(guard.current().filter(opens).map(Reader::from));
+    all.extend(
+        of_grants(services, caller, case, guard.current().filter(opens).cloned().collect()).await?,
+    );
     all.extend(Role::ALL.iter().filter_map(|role| of_role(*role, case)));
     all.extend(of_chairs(&chairs, id));
     // A role opens a restricted case only with a grant, which has its own entry.
     all.retain(|it| it.person.as_ref().map_or(!case.restricted || it.sitting_id.is_some(), admits));
     all.dedup();
     Ok((all, guard))
+}
+
+async fn of_grants(
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+    grants: Vec<CaseAccess>,
+) -> Result<Vec<Reader>, ServiceError> {
+    let (case, today) = (case.clone(), services.today());
+    let read = services.work(caller).list(async move |conn, caller| {
+        let mut all = Vec::new();
+        for access in &grants {
+            let warning = match access.emergency || access.excluded {
+                true => None,
+                false => Effect::of(conn, &caller.council, (&case, access), today).await?.warning(),
+            };
+            all.push(Reader { doubt: warning.and_then(|it| it.finding()), ..access.into() });
+        }
+        Ok::<_, ServiceError>(all)
+    });
+    read.await
 }
 
 async fn unknown(
@@ -99,7 +126,7 @@ async fn unknown(
 impl Reader {
     fn new(basis: ReadingBasis, person: Option<String>, role: Role) -> Self {
         let post = Some(role.as_str().to_owned());
-        Self { basis, person, post, sitting_id: None, from_on: None, to_on: None }
+        Self { basis, person, post, sitting_id: None, from_on: None, to_on: None, doubt: None }
     }
 }
 
@@ -142,6 +169,7 @@ fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
         sitting_id,
         from_on: from,
         to_on: to.filter(|_| basis != ReadingBasis::Papers),
+        doubt: None,
     }
 }
 
@@ -158,6 +186,7 @@ impl From<&CaseAccess> for Reader {
             sitting_id: None,
             from_on: Some(local_day(access.created_at)),
             to_on: access.until_at.map(local_day),
+            doubt: None,
         }
     }
 }

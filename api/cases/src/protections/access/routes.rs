@@ -14,11 +14,13 @@ use uuid::Uuid;
 
 use super::readers::readers;
 use super::record::{AccessFilter, CaseAccess, LoanKind};
-use super::service::NewAccess;
+use super::service::{Granted, NewAccess};
 use super::views::{CaseAccessView, CaseRestriction, RestrictedCase, shown};
 use super::{emergency, service};
+use crate::ask_first::AskFirst;
 use crate::routes_path::CasePath;
 use crate::users::{PERSON_UNKNOWN, find_all};
+use crate::views_warnings::RecordWarning;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -161,6 +163,9 @@ async fn set_case_restriction(
 /// The person can then read and change a restricted case as far as their roles allow it. Giving access to a case that is not
 /// restricted has no effect until it is. With `loan`, any case is added to their scope until `untilAt`.
 ///
+/// Access is refused for a person who has left, and for another child's social worker, who needs a loan. If the server does not know
+/// that the person's role covers the child, `findings` has a warning. So has an exclusion of someone whom the case names.
+///
 /// With `excluded` the case is hidden from the person instead, whether it is restricted or not. No role, access or emergency
 /// overrides this, and the person cannot revoke it. An exclusion of a person who has no record with a user id, and is not in the audit
 /// log, returns 422 `person_unknown`: add them with `createPerson` first.
@@ -181,6 +186,7 @@ async fn set_case_restriction(
 async fn grant_case_access(
     who: Authz<scope::AccessManage>,
     path: Path<CasePath>,
+    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<CaseAccessGrant>,
 ) -> Reply<Created<CaseAccessView>> {
@@ -195,8 +201,9 @@ async fn grant_case_access(
     };
     let new = (NewAccess { person, reason, until_at, excluded }, loan.map(Into::into));
     let answer = answer(&caller.council);
-    let (once, created) = once(&key, &caller, answer);
-    let made = service::grant(who.services(), &caller, id, new, once).await?;
+    let warned = move |(access, warning): &Granted| answer(access, warning.as_ref());
+    let (once, created) = once(&key, &caller, warned);
+    let made = service::grant(who.services(), &caller, id, new, ask.0, once).await?;
     created(made)
 }
 
@@ -275,16 +282,21 @@ async fn take_emergency_access(
     let caller = who.caller();
     let EmergencyAccess { reference, reason } = body.0;
     let answer = answer(&caller.council);
-    let (once, created) = once(&key, &caller, answer);
+    let (once, created) = once(&key, &caller, move |access: &CaseAccess| answer(access, None));
     created(emergency::take(who.services(), &caller, reference, reason, once).await?)
 }
 
 fn answer(
     council: &permanence_core::CouncilCode,
-) -> impl Fn(&CaseAccess) -> Reply<Created<CaseAccessView>> + Clone + Send + Sync + 'static {
+) -> impl Fn(&CaseAccess, Option<&RecordWarning>) -> Reply<Created<CaseAccessView>>
++ Clone
++ Send
++ Sync
++ 'static {
     let council = council.clone();
-    move |access: &CaseAccess| {
+    move |access: &CaseAccess, warning: Option<&RecordWarning>| {
         let location = format!("/v1/councils/{council}/case-access?caseId={}", access.case_id);
-        Ok(Created::new(CaseAccessView::from(access), location, access.version))
+        let findings = Vec::from_iter(warning.and_then(RecordWarning::finding));
+        Ok(Created::new(CaseAccessView { findings, ..access.into() }, location, access.version))
     }
 }

@@ -12,13 +12,16 @@ use permanence_service::{
 use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
 
+use super::effect::Effect;
 use super::record::{AccessFilter, CaseAccess, Grant, Loan};
 use super::store::{case_access_get, case_access_list, restricted_case_list};
+use crate::ask_first::AskFirst;
 use crate::merged::unmerged_in_txn;
 use crate::protections::causes::{self, RestrictionCause, is_waiting};
 use crate::protections::service::logged;
 use crate::record::Case;
 use crate::store::case_of;
+use crate::views_warnings::RecordWarning;
 
 /// The operation in the audit log that sets or lifts a restriction.
 pub const RESTRICT: &str = "setCaseRestriction";
@@ -41,6 +44,9 @@ pub struct NewAccess {
     /// Whether it excludes the person instead.
     pub excluded: bool,
 }
+
+/// New access, and why it may not do what it seems to.
+pub type Granted = (CaseAccess, Option<RecordWarning>);
 
 /// Returns who has access to a case.
 pub async fn get(
@@ -145,17 +151,18 @@ pub(crate) async fn admit(
 /// Gives a person access to a case, or excludes them from it.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Invalid`] if the access would already have ended, or the person is
-/// excluded.
+/// [`ServiceError::NotFound`]; [`ServiceError::Invalid`] if the access would already have ended or opens nothing, or the
+/// person is excluded.
 pub async fn grant(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
     (new, loan): (NewAccess, Option<Loan>),
-    once: Idempotent<CaseAccess>,
-) -> Result<Creation<CaseAccess>, ServiceError> {
+    ask: AskFirst,
+    once: Idempotent<Granted>,
+) -> Result<Creation<Granted>, ServiceError> {
     let granted = services.work(caller).create(once, async move |unit| {
-        unmerged_in_txn(unit, case_id).await?;
+        let case = unmerged_in_txn(unit, case_id).await?;
         if new.until_at.is_some_and(|until| until <= unit.now) {
             let message = "The access must end in the future.";
             return Err(ServiceError::invalid("/untilAt", "in_the_past", message));
@@ -183,8 +190,11 @@ pub async fn grant(
             };
             return Err(ServiceError::invalid("/person", "already_exists", message));
         }
+        let effect = Effect::of(unit.tx, unit.council, (&case, &access), local_day(unit.now));
+        let warning = Box::pin(effect).await?.accepted()?;
+        ask.check(&warning)?;
         unit.create(&access, None).await?;
-        Ok(access)
+        Ok((access, warning))
     });
     logged(services, &caller.council, granted).await
 }

@@ -87,6 +87,7 @@ pub struct CaseAccessView {
     /// What it allows, if it is a loan.
     #[value(access.loan.map(LoanKind::from))]
     pub loan: Option<LoanKind>,
+    /// In the response to `grantCaseAccess`, why it may not do what is meant.
     /// In `getCaseRestriction`, the warning `person_unknown` on an exclusion that an earlier version accepted for an unknown user.
     #[rule(items(0, 10))]
     #[value(Vec::new())]
@@ -146,10 +147,10 @@ pub struct CaseReader {
     pub from_on: Option<NaiveDate>,
     /// Last day; null if no end is known yet.
     pub to_on: Option<NaiveDate>,
-    /// Warnings about this access. The server has none.
+    /// For a grant or a loan, the warning that it opens nothing (`opens_nothing`), or may not (`access_in_doubt`).
     #[rule(items(0, 10))]
     #[schema(example = json!([]))]
-    #[value(Vec::new())]
+    #[value(reader.doubt.iter().cloned().collect())]
     pub findings: Vec<Finding>,
 }
 

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 pub(super) use permanence_cases::care_events::history::EPISODE;
-use permanence_cases::care_events::history::{EventDraft, REVIEW};
+use permanence_cases::care_events::history::EventDraft;
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::origin::{SOURCE, add_refs, sync_key};
 use permanence_cases::care_events::record::CareEvent;
@@ -32,8 +32,8 @@ const LOST_MATCH: Loss = Loss::Member("placed_for_adoption.matchedOn");
 #[derive(Default)]
 pub(super) struct Pairs<'a> {
     sent: Vec<(&'a str, &'a NewCareEvent, Option<CareEvent>)>,
-    /// The ids of reviews that are still to come.
-    booked: Vec<&'a str>,
+    /// The ids of reviews and planning meetings that are still to come. Stored, they would count as held once their day has passed.
+    booked: Vec<(&'a str, CareEventKind)>,
     /// The events of the API that the sync does not list.
     rest: Vec<CareEvent>,
     /// The events that the system sends under another id of the case.
@@ -67,8 +67,9 @@ pub(super) fn pair<'a>(
         Some(pairs.rest.remove(pairs.rest.iter().position(is_it)?))
     };
     for (id, new) in &given.events {
-        if new.kind.as_str() == REVIEW && new.started_on > Some(today) {
-            pairs.booked.push(id);
+        let is_meeting = matches!(new.kind, CareEventKind::Review | CareEventKind::PlanningMeeting);
+        if is_meeting && new.started_on > Some(today) {
+            pairs.booked.push((id, new.kind));
             continue;
         }
         let same = take(&|it| it.kind == new.kind.as_str() && it.id_in(system) == Some(id));
@@ -168,8 +169,8 @@ impl Syncing<'_, '_> {
             }
             self.take_issues(Some(id));
         }
-        for id in &pairs.booked {
-            self.update.line(Rule::ReviewBooked, Action::RowNotUsed, Some(REVIEW));
+        for (id, kind) in &pairs.booked {
+            self.update.line(Rule::ReviewBooked, Action::RowNotUsed, Some(kind.as_str()));
             self.take_issues(Some(id));
         }
         for event in &pairs.rest {

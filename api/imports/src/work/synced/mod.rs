@@ -15,6 +15,7 @@ use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
 use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::facts::care::doubts_of_records;
+use permanence_cases::facts::care::is_plan_ahead;
 use permanence_cases::imported::confirmation;
 use permanence_cases::imported::{Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
@@ -373,7 +374,8 @@ impl Syncing<'_, '_> {
         let of_records = doubts_of_records(&Timeline::of(history, &[], today), events);
         let is_news =
             |it: &Doubt| *it != Doubt::Overlap && confirmation(&self.update.case, *it).is_none();
-        let doubts = of_state.into_iter().chain(of_records).filter(is_news);
+        let ahead = events.iter().any(|it| is_plan_ahead(it, today)).then_some(Doubt::PlanInFuture);
+        let doubts = of_state.into_iter().chain(of_records).chain(ahead).filter(is_news);
         self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
     }
 

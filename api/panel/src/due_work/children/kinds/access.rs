@@ -101,10 +101,15 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
         let list = List { policy: file.policy, staff, me: &me };
         unseen.retain(|it| staff.is_sealed_for(reader, it) || !list.has_by_post(it, Some(case)));
     }
+    let officer = Role::IndependentReviewingOfficer.as_str();
+    let is_excluded = |id: &String| guard.current().any(|it| it.excluded && it.person == *id);
+    let officers = staff_in_role(case, officer, today);
+    let lacks_officer = file.is_open() && !officers.is_empty() && officers.iter().all(is_excluded);
     let posts: BTreeSet<&str> = unseen
         .into_iter()
         .map(post_of)
         .chain(lacks_reader.then_some(SOCIAL_WORKER))
+        .chain(lacks_officer.then_some(officer))
         .chain(of_panel.clone())
         .collect();
     task(file, &posts, !of_panel.is_empty()).filter(|_| !posts.is_empty())

@@ -1,0 +1,61 @@
+//! The deadlines of a child that are too far ahead for the weekly list.
+
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_api_macros::dto;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, ClauseId, statute};
+use permanence_drift::weekly::views_child::ChildStep;
+use serde_json::{Map, Value};
+
+use super::views_story::REVIEWS;
+
+/// A time limit that is running, and is not among the child's `steps` yet.
+#[dto]
+pub struct LaterDeadline {
+    /// Its last day.
+    pub due_on: NaiveDate,
+    /// Id of the clause.
+    #[rule(len(1, 80))]
+    #[schema(example = "ANY-DEADLINE-01")]
+    pub clause: String,
+    /// What the clause says.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The adoption plan is written within two weeks of the first meeting.")]
+    pub says: String,
+}
+
+impl LaterDeadline {
+    /// From an answer about due dates, the earliest first. The overview has the law's next review by itself.
+    pub(super) fn all(answer: &Answer, steps: &[ChildStep], policy: &Policy) -> Vec<Self> {
+        let reasons = steps.iter().flat_map(|it| it.further_reasons.iter().chain([&it.reason]));
+        let listed = reasons.flat_map(|it| &it.clauses).map(ToString::to_string).collect_vec();
+        let by_clause = answer.results.get("byClause").and_then(Value::as_object);
+        let own = by_clause
+            .into_iter()
+            .flatten()
+            .map(|(id, it)| (id.as_str(), it.as_object(), Some(policy)));
+        let law = statute::on(answer.as_of);
+        let of_law = answer.statute.iter().map(|(id, it)| (id.as_str(), Some(it), law));
+        let deadlines = own.chain(of_law).filter_map(|(id, results, policy)| {
+            let due_on = first_open(results?).filter(|on| *on >= answer.as_of)?;
+            let says = policy?.clause(&ClauseId::new(id).ok()?)?.says.clone();
+            Some(Self { due_on, clause: id.to_owned(), says })
+        });
+        deadlines.filter(|it| !listed.contains(&it.clause)).sorted_by_key(|it| it.due_on).collect()
+    }
+}
+
+/// Each due date has its status beside it, under the same name.
+fn first_open(results: &Map<String, Value>) -> Option<NaiveDate> {
+    let open = results.iter().filter(|(_, status)| *status == "open");
+    let days = open.filter_map(|(name, _)| {
+        let due = match name.strip_suffix("Status") {
+            Some(step) if !REVIEWS.contains(&step) => format!("{step}DueOn"),
+            None if name == "status" => "dueOn".to_owned(),
+            _ => return None,
+        };
+        results.get(&due)?.as_str()?.parse().ok()
+    });
+    days.min()
+}
