@@ -14,7 +14,7 @@ use permanence_http::{
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Caller, ServiceError};
 
-use crate::ask_first::AskFirst;
+use crate::if_unusual::IfUnusual;
 use crate::record::{Case, CaseKind, CaseStatus};
 use crate::retention::service::{self as retention, RetentionFilter};
 use crate::retention::views::tag;
@@ -119,6 +119,10 @@ pub struct CaseCreate {
     pub people: Option<Vec<CasePersonEntry>>,
     /// Whose case it is. A carer must be an adult.
     pub kind: Option<CaseKind>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false. `putExternalCase` ignores it.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl CaseCreate {
@@ -190,6 +194,10 @@ pub struct CaseUpdate {
     pub people: Option<Vec<CasePersonEntry>>,
     /// Whose case it is. It cannot be `carer` if the case has records of a child in care.
     pub kind: Patch<CaseKind>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for CaseUpdate {
@@ -274,10 +282,10 @@ async fn list_cases(
 #[op(post "/v1/councils/{council}/cases", tag = "Cases", also(409))]
 async fn create_case(
     who: Authz<scope::CasesWrite>,
-    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<CaseCreate>,
 ) -> Reply<Created<CaseView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let caller = who.caller();
     let (council, seal) = (caller.council.clone(), caller.access.seal.clone());
     let kept = retention::of_new_case(who.services(), &caller, body.date_of_birth).await?;
@@ -317,10 +325,10 @@ async fn create_case(
 async fn update_case(
     who: Authz<scope::CasesWrite>,
     path: Path<CasePath>,
-    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<CaseUpdate>,
 ) -> Reply<Tagged<CaseView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let (caller, id) = (who.caller(), path.case_id.into());
     let body = body.0;
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));

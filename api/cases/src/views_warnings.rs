@@ -38,7 +38,9 @@ impl RecordWarning {
 
     /// The same for a record whose warnings are findings.
     pub fn finding(&self) -> Option<Finding> {
-        Some(Finding::new(Code::new(self.code.as_str()).ok()?, Effect::Flag, self.text()))
+        let finding =
+            Finding::new(Code::new(self.code.as_str()).ok()?, Effect::Flag, self.message.clone());
+        Some(Finding { next_step: Some(self.next_step.clone()), ..finding })
     }
 
     pub(crate) fn text(&self) -> String {

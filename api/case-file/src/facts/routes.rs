@@ -3,7 +3,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_cases::ask_first::AskFirst;
+use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::routes::CasePath;
 use permanence_cases::setting_facts::{NewFact, put_fact, withdraw_fact};
 use permanence_cases::views_warnings::RecordWarning;
@@ -62,6 +62,10 @@ pub struct CaseFactPut {
     #[rule(len(1, 2000))]
     #[schema(example = "From the court's order.")]
     pub note: Option<String>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// A fact of a case.
@@ -210,13 +214,13 @@ async fn get_case_fact(
 async fn put_case_fact(
     who: Authz<scope::CasesWrite>,
     path: Path<CaseFactPath>,
-    ask: Query<AskFirst>,
     version: MaybeMatch,
     body: Json<CaseFactPut>,
 ) -> Reply<Tagged<CaseFactView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let caller = who.caller();
     let (name, dictionary) = named(who.services(), &caller, &path.fact)?;
-    let CaseFactPut { value, dated_on, source, note } = body.0;
+    let CaseFactPut { value, dated_on, source, note, .. } = body.0;
     let new = NewFact { value, dated_on, source, note };
     let admits = version.0.map(admits);
     let case_id = path.case_id.into();

@@ -25,7 +25,7 @@ use super::service::{CareEventChange, Edit, NewCareEvent};
 use super::views::{CareEventView, warnings_of};
 use super::views_details::{CareEventDetails, members, merge, refuse_unread};
 use super::{check, service, unusual, values};
-use crate::ask_first::AskFirst;
+use crate::if_unusual::IfUnusual;
 use crate::routes_path::CasePath;
 use crate::views_warnings::RecordWarning;
 
@@ -75,6 +75,10 @@ pub struct CareEventCreate {
     /// corrects or withdraws the event.
     #[rule(items(0, 20), nested)]
     pub external_refs: Option<Vec<ExternalRef>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// Changes to a care event.
@@ -99,6 +103,10 @@ pub struct CareEventUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for CareEventUpdate {
@@ -166,10 +174,10 @@ impl Scope for RecordsEvents {
 async fn create_care_event(
     who: Authz<RecordsEvents>,
     path: Path<CasePath>,
-    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<CareEventCreate>,
 ) -> Reply<Created<CareEventView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     if body.kind != CareEventKind::Review && !who.caller().rights.has(Right::CasesWrite) {
         let detail = "Without the permission cases.write you can record only a review.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
@@ -189,7 +197,7 @@ async fn create_care_event(
     };
     let draft = new.clone().event(case_id, services.now());
     let findings = check::findings(&context, &draft).await;
-    let (unusual, doubts, asked) = Box::pin(unusual::check(&context, &draft, &ask)).await;
+    let (unusual, doubts, asked) = Box::pin(unusual::check(&context, &draft, ask)).await;
     remarks.extend(check::without_effect(&context, &draft).await);
     let warnings = RecordWarning::joined(warnings_of(doubts, &remarks), unusual);
     let council = caller.council.clone();
@@ -225,10 +233,10 @@ async fn get_care_event(
 async fn update_care_event(
     who: Authz<RecordsEvents>,
     path: Path<CareEventPath>,
-    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<CareEventUpdate>,
 ) -> Reply<Tagged<CareEventView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let (case_id, id) = (path.case_id.into(), path.care_event_id.into());
     let mut draft = service::get_event(who.services(), &who.caller(), case_id, id).await?;
     if !who.caller().rights.has(Right::CasesWrite) && draft.kind != CareEventKind::Review.as_str() {
@@ -243,7 +251,7 @@ async fn update_care_event(
     let edit: Edit = Arc::new(move |event| merge(event, body.clone(), &own));
     // The transaction reports an invalid change, after it has checked the version.
     let (unusual, doubts, asked) = match edit(&mut draft) {
-        Ok(()) => Box::pin(unusual::check(&context, &draft, &ask)).await,
+        Ok(()) => Box::pin(unusual::check(&context, &draft, ask)).await,
         Err(_) => (Vec::new(), None, Ok(())),
     };
     let change = CareEventChange { edit, why, asked };

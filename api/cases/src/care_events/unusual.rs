@@ -10,8 +10,8 @@ use super::kinds::CareEventKind::{self, Assessment, ConnectedPerson, Episode, Si
 use super::record::CareEvent;
 use super::service::Asked;
 use super::values::MATCHED_ON;
-use crate::ask_first::AskFirst;
 use crate::facts::child::Child;
+use crate::if_unusual::IfUnusual;
 use crate::unusual::before_birth;
 use crate::views_warnings::RecordWarning;
 use crate::warnings;
@@ -24,7 +24,7 @@ const DISTINCT_BY: [&str; 5] = ["option", "assessment", "person", "legalStatus",
 pub(super) async fn check(
     context: &CouncilContext,
     event: &CareEvent,
-    ask: &AskFirst,
+    ask: IfUnusual,
 ) -> (Vec<RecordWarning>, Option<Vec<Doubt>>, Asked) {
     let Ok(child) = warnings::load(context, event.case_id).await else {
         return (Vec::new(), None, Ok(()));
@@ -32,7 +32,7 @@ pub(super) async fn check(
     let doubts = warnings::with_event(context, &child, event);
     let mut news = doubts.clone().unwrap_or_default();
     let own = of_values(context, &child, event, &news);
-    if ask.ask_first && !news.is_empty() {
+    if ask == IfUnusual::Refuse && !news.is_empty() {
         let known = warnings::doubts(context, child).unwrap_or_default();
         news.retain(|it| !known.contains(it));
     }

@@ -3,6 +3,7 @@
 
 use chrono::{Months, NaiveDate, TimeDelta};
 use permanence_core::contract::record::day;
+use permanence_core::statute::proceedings::is_of_earlier;
 use permanence_core::weekly::long_date;
 use permanence_service::Fault;
 
@@ -30,7 +31,7 @@ impl Sheet<'_> {
         }
         let on = |name| self.value(name).and_then(day);
         let began = on("proceedings_issued_on").or_else(|| on("interim_care_order_on"));
-        began.filter(|it| to < *it).map(|began| {
+        began.filter(|it| to < *it && !is_of_earlier(EXTENDED_TO, to, &self.timeline)).map(|began| {
             let message = format!(
                 "This day is before the proceedings, which the records show from {}. Check the year.",
                 long_date(began)

@@ -105,8 +105,7 @@ pub(super) fn printable(text: &str) -> String {
         // The tick and the cross of telephones, which only coloured fonts have.
         '✅' => Some('✔'),
         '❌' => Some('✘'),
-        // A list that is pasted from Word has the private characters of its symbol fonts.
-        '\u{F0B7}' | '\u{F0A7}' | '\u{F0D8}' => Some('•'),
+        // The tick and the arrow of Word's symbol fonts.
         '\u{F0FC}' => Some('✔'),
         '\u{F0E0}' => Some('→'),
         c => Some(c),

@@ -1,7 +1,7 @@
 //! Submitted forms. Permissions: `forms.read` and `forms.write`, within the caller's scope.
 
 use permanence_api_macros::{dto, op};
-use permanence_cases::ask_first::AskFirst;
+use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::routes::CasePath;
 use permanence_cases::service::get as get_case;
 use permanence_http::auth::{Authz, scope};
@@ -72,6 +72,10 @@ pub struct FormSubmit {
     /// Content of the form, validated against its schema (see `getForm`).
     #[schema(value_type = Object)]
     pub content: Map<String, Value>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// A form about the council.
@@ -105,6 +109,10 @@ pub struct FormSubmissionUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for FormSubmissionUpdate {
@@ -148,17 +156,17 @@ async fn list_form_submissions(
 async fn submit_form(
     who: Authz<scope::FormsWrite>,
     path: Path<CasePath>,
-    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<FormSubmit>,
 ) -> Reply<Created<FormSubmissionDetail>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let new = NewForm {
         form: code("/form", &body.form)?,
         case_id: Some(path.case_id.into()),
         booking_id: body.booking_id.map(Into::into),
         content: body.0.content,
     };
-    submit(&who, new, &ask, &key).await
+    submit(&who, new, ask, &key).await
 }
 
 /// List submitted forms about the council
@@ -195,7 +203,7 @@ async fn submit_council_form(
         booking_id: None,
         content: body.0.content,
     };
-    submit(&who, new, &AskFirst { ask_first: false }, &key).await
+    submit(&who, new, IfUnusual::Warn, &key).await
 }
 
 /// Get a submitted form
@@ -230,10 +238,10 @@ async fn get_form_submission(
 async fn update_form_submission(
     who: Authz<scope::FormsWrite>,
     path: Path<FormSubmissionPath>,
-    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<FormSubmissionUpdate>,
 ) -> Reply<Tagged<FormSubmissionDetail>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let (context, id) = (who.context()?, path.submission_id.into());
     let body = body.0;
     let change = FormChange {
@@ -241,14 +249,14 @@ async fn update_form_submission(
         booking_id: body.booking_id.into_change().map(|id| id.map(Into::into)),
         why: body.why,
     };
-    let checked = service::update(&context, id, admits(version), change, &ask).await?;
+    let checked = service::update(&context, id, admits(version), change, ask).await?;
     Ok(tagged(&checked))
 }
 
 async fn submit(
     who: &Authz<scope::FormsWrite>,
     new: NewForm,
-    ask: &AskFirst,
+    ask: IfUnusual,
     key: &Idempotency,
 ) -> Reply<Created<FormSubmissionDetail>> {
     let context = who.context()?;

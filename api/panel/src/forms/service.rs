@@ -1,9 +1,9 @@
 //! Submitted forms and their check against the council's policy.
 
 use chrono::{DateTime, Utc};
-use permanence_cases::ask_first::AskFirst;
 use permanence_cases::care_events::service::case_of;
 use permanence_cases::facts::child::{Child, child_load};
+use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::merged::unmerged_in_txn;
 use permanence_cases::protections::service::log_changes;
 use permanence_cases::retention::sealing::seal_changed;
@@ -71,7 +71,7 @@ pub struct CheckedForm {
 pub async fn submit(
     context: &CouncilContext,
     new: NewForm,
-    ask: &AskFirst,
+    ask: IfUnusual,
     once: Idempotent<CheckedForm>,
 ) -> Result<Creation<CheckedForm>, ServiceError> {
     let work = context.work();
@@ -210,7 +210,7 @@ pub async fn update(
     id: FormSubmissionId,
     admits: Admits,
     change: FormChange,
-    ask: &AskFirst,
+    ask: IfUnusual,
 ) -> Result<CheckedForm, ServiceError> {
     let before = current(Some(find(context, id).await?), &admits)?;
     let work = context.work();

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_cases::ask_first::AskFirst;
+use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::identifier::{owned_id, spellings};
 use permanence_http::auth::{Authz, Right, scope};
@@ -104,6 +104,10 @@ pub struct PersonCreate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false. `putExternalPerson` ignores it.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl PersonCreate {
@@ -176,6 +180,10 @@ pub struct PersonUpdate {
     #[rule(items(0, 20), nested)]
     #[schema(example = json!(null))]
     pub covers: Option<Vec<LeaveCover>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for PersonUpdate {
@@ -229,10 +237,10 @@ async fn list_people(
 #[op(post "/v1/councils/{council}/people", tag = "People", also(409))]
 async fn create_person(
     who: Authz<scope::PanelManage>,
-    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<PersonCreate>,
 ) -> Reply<Created<PersonView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let context = who.context()?;
     let council = context.caller.council.clone();
     body.cleared()?;
@@ -294,10 +302,10 @@ async fn get_person(
 async fn update_person(
     who: Authz<scope::PanelRead>,
     path: Path<PersonPath>,
-    ask: Query<AskFirst>,
     version: IfMatch,
     body: Changes<PersonUpdate>,
 ) -> Reply<Tagged<PersonView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let (context, id) = (who.context()?, path.person_id.into());
     let body = body.0;
     let mut changes = PersonChanges {

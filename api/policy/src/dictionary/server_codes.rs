@@ -178,7 +178,7 @@ const LISTS: &[List] = &[
             not_whole_quarters not_with_draft not_withdrawn not_yourself on_hold one_of_two other_council
             out_of_order out_of_range out_of_scope outside_the_sitting pattern payload_too_large plugin_failed
             post_not_held precondition_required preview_changed private_address privileged range rationale_missing
-            opens_nothing unconfirmed
+            opens_nothing unusual
             redacted repeated request_timeout request_type_not_panel_business required rule_refused same_case
             same_person set_by_policy sitting_full slot_taken slots_outside still_named still_retained still_running
             stored_fact_does_not_fit too_few too_long too_many too_many_requests unauthorized unavailable unchanged

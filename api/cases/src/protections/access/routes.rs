@@ -17,7 +17,7 @@ use super::record::{AccessFilter, CaseAccess, LoanKind};
 use super::service::{Granted, NewAccess};
 use super::views::{CaseAccessView, CaseRestriction, RestrictedCase, shown};
 use super::{emergency, service};
-use crate::ask_first::AskFirst;
+use crate::if_unusual::IfUnusual;
 use crate::routes_path::CasePath;
 use crate::users::{PERSON_UNKNOWN, find_all};
 use crate::views_warnings::RecordWarning;
@@ -98,6 +98,10 @@ pub struct CaseAccessGrant {
     /// `read` or `write` lends the case: it is in the person's scope until `untilAt`, whether it is restricted or not.
     #[schema(value_type = Option<String>, pattern = "^(read|write)$", max_length = 5, example = json!(null))]
     pub loan: Option<LoanKind>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// Request for access in an emergency.
@@ -186,12 +190,12 @@ async fn set_case_restriction(
 async fn grant_case_access(
     who: Authz<scope::AccessManage>,
     path: Path<CasePath>,
-    ask: Query<AskFirst>,
     key: Idempotency,
     body: Json<CaseAccessGrant>,
 ) -> Reply<Created<CaseAccessView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let caller = who.caller();
-    let CaseAccessGrant { person, reason, until_at, excluded, loan } = body.0;
+    let CaseAccessGrant { person, reason, until_at, excluded, loan, .. } = body.0;
     let (id, text) = (path.case_id.into(), owned_id(person));
     let found = find_all(who.services(), &caller, vec![text.clone()]).await?.pop().flatten();
     // A mistyped grant opens nothing, but a mistyped exclusion would leave the case open.
@@ -203,7 +207,7 @@ async fn grant_case_access(
     let answer = answer(&caller.council);
     let warned = move |(access, warning): &Granted| answer(access, warning.as_ref());
     let (once, created) = once(&key, &caller, warned);
-    let made = service::grant(who.services(), &caller, id, new, ask.0, once).await?;
+    let made = service::grant(who.services(), &caller, id, new, ask, once).await?;
     created(made)
 }
 

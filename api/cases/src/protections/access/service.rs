@@ -15,7 +15,7 @@ use permanence_store::ids::{CaseAccessId, CaseId};
 use super::effect::Effect;
 use super::record::{AccessFilter, CaseAccess, Grant, Loan};
 use super::store::{case_access_get, case_access_list, restricted_case_list};
-use crate::ask_first::AskFirst;
+use crate::if_unusual::IfUnusual;
 use crate::merged::unmerged_in_txn;
 use crate::protections::causes::{self, RestrictionCause, is_waiting};
 use crate::protections::service::logged;
@@ -158,7 +158,7 @@ pub async fn grant(
     caller: &Caller,
     case_id: CaseId,
     (new, loan): (NewAccess, Option<Loan>),
-    ask: AskFirst,
+    ask: IfUnusual,
     once: Idempotent<Granted>,
 ) -> Result<Creation<Granted>, ServiceError> {
     let granted = services.work(caller).create(once, async move |unit| {
