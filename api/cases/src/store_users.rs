@@ -88,7 +88,6 @@ pub async fn roles_used(
 
 /// What the record of a user says about their work.
 pub(crate) struct Staff {
-    pub(crate) name: String,
     pub(crate) roles: Vec<Role>,
     pub(crate) team: Option<String>,
     pub(crate) left_on: Option<NaiveDate>,
@@ -101,12 +100,12 @@ pub(crate) async fn staff_get(
 ) -> Result<Option<Staff>, StoreError> {
     let own =
         people::table.filter(people::council.eq(council.as_str())).filter(people::reference.eq(id));
-    let rows: Vec<(String, Document, Option<String>, Option<NaiveDate>)> =
-        load!(conn, own.select((people::name, people::roles, people::team, people::left_on)))?;
-    Ok(rows.into_iter().next().map(|(name, Document(roles), team, left_on)| {
+    let rows: Vec<(Document, Option<String>, Option<NaiveDate>)> =
+        load!(conn, own.select((people::roles, people::team, people::left_on)))?;
+    Ok(rows.into_iter().next().map(|(Document(roles), team, left_on)| {
         let codes = roles.as_array().into_iter().flatten();
         let roles = codes.filter_map(|it| Role::parse(it.as_str()?)).collect();
-        Staff { name, roles, team, left_on }
+        Staff { roles, team, left_on }
     }))
 }
 

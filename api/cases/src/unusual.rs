@@ -50,7 +50,7 @@ pub async fn new_team(
             }
             _ => "Check its name.".to_owned(),
         };
-        let message = format!("No member of staff and no other child is in the team “{team}”.");
+        let message = "No member of staff and no other child is in this team.";
         RecordWarning::new("team_unknown", message, next_step)
     }))
 }
@@ -145,14 +145,13 @@ async fn of_person(
         return Ok(None);
     }
     if let Some(staff) = staff_get(conn, council, id).await? {
-        let message = format!("{} has left, and will not see the child.", staff.name);
+        let message = "A person whom you have named has left, and will not see the child.";
         let warning = RecordWarning::new("has_left", message, "Choose someone else.");
         return Ok(staff.left_on.is_some_and(|last| last < today).then_some(warning));
     }
     let is_new = has_staff(conn, council).await? && !has_worked(conn, council, id).await?;
-    let message =
-        format!("No member of staff has the user id “{id}”, so they may not see the child.");
-    let next_step = "Check the id, or add the person to the staff.";
+    let message = "A person whom you have named is not among the staff, and may not see the child.";
+    let next_step = "Check their user id, or add the person to the staff.";
     Ok(is_new.then(|| RecordWarning::new(PERSON_UNKNOWN, message, next_step)))
 }
 
@@ -207,8 +206,13 @@ async fn second_case(
             && folded(it.family_name.as_deref()) == folded(new.family_name.as_deref())
             && !is_same_reference(&it.reference, &new.reference)
     };
-    Ok(found.await?.into_iter().find(is_same).map(|other| {
-        let message = format!("The case {} has this name and date of birth.", other.reference);
-        RecordWarning::new("entered_twice", message, "If it is the same child, keep only one case.")
-    }))
+    let (message, next_step) = (
+        "Another case has this name and date of birth.",
+        "If it is the same child, keep only one case.",
+    );
+    Ok(found
+        .await?
+        .iter()
+        .any(is_same)
+        .then(|| RecordWarning::new("entered_twice", message, next_step)))
 }

@@ -36,10 +36,7 @@ pub(super) fn warnings(
         let name = field.camel();
         let on = day(form.content.get(&name).filter(|it| Some(*it) != before.get(&name))?)?;
         if on > today {
-            let message = format!(
-                "{} has not come yet. From then on it counts as having happened.",
-                long_date(on)
-            );
+            let message = "The day of this record has not come yet. From then on it counts as having happened.";
             return Some(RecordWarning::new("in_the_future", message, "Check the day."));
         }
         let is_review = entries.clone().any(|it| {
@@ -66,8 +63,7 @@ fn no_review(
     }
     let nearest = present.iter().min_by_key(|it| (**it - on).abs());
     let nearest = nearest.map(|it| format!(" The nearest was on {}.", long_date(*it)));
-    let message =
-        format!("No review is on record for {}.{}", long_date(on), nearest.unwrap_or_default());
+    let message = format!("No review is on record for this day.{}", nearest.unwrap_or_default());
     Some(RecordWarning::new(
         "no_review_that_day",
         message,

@@ -10,6 +10,7 @@ mod refusals;
 mod retention;
 mod search;
 mod units;
+mod unusual;
 
 use serde_json::{Value, json};
 

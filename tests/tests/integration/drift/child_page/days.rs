@@ -32,13 +32,11 @@ on_both_databases!(
             "26 January 2026 does not count, because it belongs to the time before the present placement. Only a day from 2 February 2026 counts."
         );
         assert_eq!(
-            set("carersVisitedOn", "2026-04-01").await,
-            "1 April 2026 is in the future, so it does not count yet."
-        );
-        assert_eq!(
             set("homeCheckedOn", "2026-02-23").await,
             "23 February 2026 does not meet ANY-HOME-02. That time limit runs from 2 March 2026, and this day is too early for it."
         );
+        let ahead = worker.fact(&child.case, "carersVisitedOn", "2026-04-01").if_match("*").await;
+        assert_eq!(ahead.faults(), [("/value".to_owned(), "in_the_future".to_owned())]);
         let found = async || {
             let all = worker.all(&format!("/exceptions?caseId={}", child.case)).await;
             let codes = all.iter().map(|it| &it["finding"]["code"]);

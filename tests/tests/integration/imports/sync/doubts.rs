@@ -48,6 +48,30 @@ fn list_8(day: &str, rows: &str) -> Value {
 }
 
 on_both_databases!(
+    async fn an_impossible_day_is_a_question_and_a_planned_meeting_is_not(database: &TestDatabase) {
+        let (app, set_day) = server(database).await;
+        let mut sent = child(0);
+        let meeting = json!({ "id": "1", "kind": "planning_meeting", "startedOn": "2026-03-03" });
+        sent["careEvents"].as_array_mut().unwrap().extend([review("2", "2026-03-03"), meeting]);
+        let result = sync(&app, &sent).await;
+        assert_eq!(listed(&app, "questions").await, [""; 0]);
+        set_day("2026-03-04");
+        assert_eq!(events(&app, &result).await.len(), 2);
+        assert!(has_overdue_review(&app).await);
+
+        let plan = |on: &str| json!({ "id": "1", "kind": "permanence_plan", "startedOn": on, "details": { "option": "adoption" } });
+        sent["careEvents"][3] = plan("2062-01-09");
+        assert!(issues(&sync(&app, &sent).await).iter().any(|it| it.starts_with("plan_in_future")));
+        assert_eq!(listed(&app, "questions").await, ["plan_in_future"]);
+        sent["careEvents"][3] = plan("2026-01-09");
+        sent["careEvents"][0]["startedOn"] = "2015-10-01".into();
+        sync(&app, &sent).await;
+        assert_eq!(listed(&app, "questions").await, ["care_before_birth"]);
+        sent["careEvents"][0]["startedOn"] = "2025-10-01".into();
+        sync(&app, &sent).await;
+        assert_eq!(listed(&app, "questions").await, [""; 0]);
+    }
+
     async fn a_closed_case_keeps_its_duties_until_the_end_of_care_is_recorded(
         database: &TestDatabase,
     ) {
