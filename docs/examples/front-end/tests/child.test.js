@@ -57,6 +57,11 @@ test("a plan leads to the form for its endorsement, and the page says what was n
   await look(user, "child-not-checked-open");
   await user.follow("Record its endorsement: Review record");
   assert.match(await user.main.locator("form").innerText(), /endorse/i);
+  await user.main.getByLabel("Which review it is").fill("2026-02-26");
+  assert.match(await user.doubts("Save the form"), /No review is on record for this day.*26 November 2025/);
+  await user.main.getByLabel("Which review it is").fill("2025-11-26");
+  await user.save("Save the form");
+  assert.match(await user.main.locator(".story").innerText(), /not long term\s+Since 2 June 2025/);
   await user.leave();
 });
 
@@ -152,11 +157,33 @@ test("a worker finds a child by both names, and takes back a fact that was meant
   await user.press("Search");
   await user.follow("Wren Example");
   await user.unfold("Facts that staff have entered");
+  assert.match(await user.main.getByRole("row", { name: /2 February 2026/ }).innerText(), /By: (?!Someone)/);
   await user.follow(/^Take back: /);
   await look(user, "take-back-fact");
   await user.main.getByLabel("Why is it taken back?").fill("It is about another child.");
   assert.equal(await user.save("Take back the fact"), "The fact is taken back.");
   assert.doesNotMatch(await user.main.innerText(), /Facts that staff have entered/);
+  await user.follow("See the history");
+  assert.match(
+    await user.main.innerText(),
+    /Fact taken back: .*2 February 2026\s+By: .*another child.*Fact entered: /s,
+  );
+  await look(user, "facts-in-history");
+  await user.leave();
+});
+
+test("access that would open nothing is questioned before it is given", async () => {
+  const id = await newChild("U6", "adoption", "2026-01-09");
+  await stage.call(HEAD, "PUT", `/cases/${id}/restriction`, { restricted: true, reason: "Known to staff." });
+  const person = { reference: "other", name: "Quill Invented", kind: "staff", roles: [WORKER] };
+  await stage.call("panel_administrator", "POST", "/people", person);
+  const user = await stage.signIn(HEAD, `/access/${id}/person`);
+  await user.main.getByLabel("Member of staff").selectOption({ label: "Quill Invented (Social worker)" });
+  await user.main.getByLabel("Reason").fill("Helps out.");
+  assert.match(await user.doubts("Give access"), /probably opens nothing.*lend it to them/);
+  await user.press("Save anyway");
+  await user.page.getByText("The access is recorded, but may not work.").waitFor();
+  await look(user, "access-in-doubt");
   await user.leave();
 });
 

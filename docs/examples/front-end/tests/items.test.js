@@ -206,7 +206,7 @@ describe("a panel that decides", async () => {
 
     await user.open(`${child}/details`);
     await user.main.getByLabel("Team").fill("Nroth");
-    assert.match(await user.doubts("Save the details"), /in the team “Nroth”. They are in .*north/);
+    assert.match(await user.doubts("Save the details"), /no other child is in this team.*The teams are: .*north/);
     await user.main.getByLabel("Team").fill("north");
     assert.equal(await user.save("Save the details"), "The details are saved.");
     await user.leave();

@@ -91,7 +91,16 @@ async function visitChildren({ call, signIn }) {
   await worker.leave();
 
   const user = await signIn(ADMINISTRATOR);
-  await visitAll(user, "", ["/tasks", "/asked", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
+  await visitAll(user, "", [
+    "/tasks",
+    "/asked",
+    "/all-tasks",
+    "/weekly-list",
+    "/overview",
+    "/changes",
+    "/reports",
+    "/nowhere",
+  ]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });
   await visit(user, report);
   await user.main.getByLabel("Who signed").fill("Toni Brook");

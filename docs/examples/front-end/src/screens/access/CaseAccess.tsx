@@ -10,6 +10,8 @@ import { useRestriction } from "./AccessPage";
 import { whyRestricted } from "./causes";
 import { kindOf, useEntries, useNames } from "./entries";
 
+const opensNothing = ({ code }: Api["Finding"]): boolean => code === "opens_nothing";
+
 export function CaseAccess(): ReactElement {
   const { caseId, reference, restricted, restrictions, access, exclusions, openTo } = useRestriction();
   const entries = useEntries(caseId);
@@ -18,6 +20,8 @@ export function CaseAccess(): ReactElement {
   const isCurrent = ({ id }: Api["CaseAccessView"]): boolean => current.some((one) => one.id === id);
   const isUnknown = (person: string): boolean =>
     current.some((one) => one.person === person && one.findings.some(({ code }) => code === "person_unknown"));
+  const isWithoutEffect = ({ person, loan, excluded }: Api["CaseAccessView"]): boolean =>
+    !loan && !excluded && openTo.some((one) => one.person === person && one.findings.some(opensNothing));
   // A chair has the same reason once for each sitting.
   const readers = new Map(openTo.map((one) => [joined([one.person, one.post, one.basis, one.toOn]), one]));
   const isHidden = restricted && !openTo.some(({ person }) => person === me.subject);
@@ -38,11 +42,16 @@ export function CaseAccess(): ReactElement {
       </div>
       <h2>Who can open the case today</h2>
       <Table
-        rows={[...readers.values()]}
+        rows={[...readers.values()].filter(({ findings }) => !findings.some(opensNothing))}
         empty="No one can open the case."
         columns={{
           Who: ({ person, post }) => (person ? nameOf(person) : post ? label("roles", post) : "Another child's worker"),
-          Why: ({ basis, person, post }) => joined([BASES[basis] ?? basis, person && label("roles", post)], ": "),
+          Why: ({ basis, person, post, findings }) => (
+            <>
+              {joined([BASES[basis] ?? basis, person && label("roles", post)], ": ")}
+              <span className="quiet">{findings[0]?.message}</span>
+            </>
+          ),
           Until: ({ toOn }) => day(toOn),
         }}
       />
@@ -52,7 +61,14 @@ export function CaseAccess(): ReactElement {
         empty="No one has been given access, or been excluded."
         columns={{
           Who: ({ person }) => joined([nameOf(person), isUnknown(person) && "(unknown user id)"], " "),
-          What: kindOf,
+          What: (entry) =>
+            joined(
+              [
+                kindOf(entry),
+                isCurrent(entry) && isWithoutEffect(entry) && "(it opens nothing: lend the case instead)",
+              ],
+              " ",
+            ),
           Reason: ({ reason, createdAt }) => `${reason} (${day(createdAt)})`,
           End: (entry) =>
             isCurrent(entry) ? (
@@ -74,7 +90,7 @@ export function CaseAccess(): ReactElement {
 const BASES: Record<string, string> = {
   post: "The case names them",
   seat: "They are on the panel that hears the child",
-  grant: "They were given access, which works if their role covers the child",
+  grant: "They were given access",
   emergency: "They took access in an emergency",
   team: "Those of the child's team",
   role: "Everyone in this role",

@@ -20,7 +20,11 @@ export function EndAccess(): ReactElement {
 
   async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await api.POST("/case-access/{accessId}/revocation", { params: { path: { accessId }, header }, body });
-    return { to, message: `The ${what} has ended.` };
+    const others = (entry?.excluded ? exclusions : access).filter(
+      (one) => one.person === entry?.person && one !== entry,
+    );
+    const message = `This person has another ${what}, which goes on. End that too if you mean to.`;
+    return { to, message: `The ${what} has ended.`, warnings: others.length > 0 ? [{ message }] : [] };
   }
 
   return (

@@ -24,11 +24,7 @@ const HINTS: Record<string, string> = {
   exclude: "If you choose yourself, only another head of service can undo it.",
 };
 
-interface Answers {
-  person: string;
-  untilAt?: string;
-  reason: string;
-}
+type Answers = Pick<Api["CaseAccessGrant"], "person" | "untilAt" | "reason" | "refuseIfUnusual">;
 
 export function GiveAccess(): ReactElement {
   const { caseId, restricted } = useRestriction();
@@ -52,16 +48,17 @@ export function GiveAccess(): ReactElement {
     async function save(answers: Answers, header: Guards): Promise<Saved> {
       const untilAt = answers.untilAt && new Date(`${answers.untilAt}T23:59:59`).toJSON();
       if (untilAt === null) throw mistake("/untilAt", "The year must have four digits.");
-      const grant: Api["CaseAccessGrant"] = { person: answers.person, untilAt, loan, excluded, reason: answers.reason };
+      const grant: Api["CaseAccessGrant"] = { ...answers, untilAt, loan, excluded };
       const params = { path: { caseId }, header };
       const saved = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
       if (excluded && saved.person === me.subject)
         return { to: "/access", message: "The case is now hidden from you." };
-      return { to, message: excluded ? "The person is excluded." : "The access is given." };
+      const given = saved.findings.length > 0 ? "The access is recorded, but may not work." : "The access is given.";
+      return { to, message: excluded ? "The person is excluded." : given, warnings: saved.findings };
     }
 
     const button = excluded ? "Exclude the person" : "Give access";
-    return <Form name={way} schema={schema} button={button} cancel={to} save={save} />;
+    return <Form name={way} schema={schema} button={button} cancel={to} asksIfUnusual save={save} />;
   }
 
   // A grant has no effect on a case that is not restricted.
@@ -98,7 +95,7 @@ function AddPerson({ cancel }: { cancel: string }): ReactElement {
     return { to: pathname, message: "The person is added. Now give them access, or hide the case from them." };
   }
 
-  return <Form name="add" schema={schema} button="Add the person" cancel={cancel} save={save} />;
+  return <Form name="add" schema={schema} button="Add the person" cancel={cancel} asksIfUnusual save={save} />;
 }
 
 function withPosts({ reference, name, roles, team }: Api["PersonView"]): string {

@@ -3,7 +3,6 @@ import { api, body } from "../../api/client";
 import { choices } from "../../api/council";
 import { useCase, usePeople, useStaff } from "../../api/read";
 import type { Api } from "../../api/types";
-import { listOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, object, oneOf, text } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
@@ -60,17 +59,15 @@ export function ChangeDetails(): ReactElement {
     people: child.people.filter((one) => one.role !== "social_worker" || one.person !== child.socialWorker),
   });
 
-  function doubts({ team }: Api["CaseUpdate"]): string[] {
-    if (!team || team === child.team || teams.length === 0 || teams.includes(team)) return [];
-    return [`No one in the list of staff is in the team “${team}”. They are in ${listOf(teams)}.`];
-  }
-
   async function save(answers: Api["CaseUpdate"], header: Guards): Promise<Saved> {
     // Later imports do not overwrite a field that was sent, so only the changed ones are.
     const changed = FIELDS.filter((name) => JSON.stringify(answers[name]) !== JSON.stringify(stored[name]));
     const change = Object.fromEntries(changed.map((name) => [name, answers[name] ?? (name === "people" ? [] : null)]));
     const { warnings } = await body(
-      api.PATCH("/cases/{caseId}", { params: { path: { caseId: child.id }, header }, body: change }),
+      api.PATCH("/cases/{caseId}", {
+        params: { path: { caseId: child.id }, header },
+        body: { ...change, refuseIfUnusual: answers.refuseIfUnusual },
+      }),
     );
     return { to, message: "The details are saved.", warnings };
   }
@@ -87,7 +84,7 @@ export function ChangeDetails(): ReactElement {
         etag={child.etag}
         button="Save the details"
         cancel={to}
-        doubts={doubts}
+        asksIfUnusual
         save={save}
       />
     </ChildPage>

@@ -20,14 +20,18 @@ export function ChangeForm(): ReactElement {
   const back = `/form-submissions/${path.submissionId}`;
   const stored = submission.content as Values;
 
-  async function save(answers: Values, header: Guards): Promise<Saved> {
+  async function save({ refuseIfUnusual, ...answers }: Values, header: Guards): Promise<Saved> {
     const saved = await body(
       api.PATCH("/form-submissions/{submissionId}", {
         params: { path, header },
-        body: { content: patchOf(stored, answers) },
+        body: { content: patchOf(stored, answers), refuseIfUnusual: !!refuseIfUnusual },
       }),
     );
-    return { to: caseId ? `/children/${caseId}` : back, message: "The form is saved.", warnings: saved.check.findings };
+    return {
+      to: caseId ? `/children/${caseId}` : back,
+      message: "The form is saved.",
+      warnings: [...saved.warnings, ...saved.check.findings],
+    };
   }
 
   return (
@@ -41,6 +45,7 @@ export function ChangeForm(): ReactElement {
           within="/content"
           button="Save the form"
           cancel={back}
+          asksIfUnusual
           save={save}
         />
       </Offered>

@@ -19,6 +19,7 @@ import { OnFile } from "../filing/OnFile";
 import { ChildMenu } from "./ChildMenu";
 import { Decisions } from "./Decisions";
 import { EnteredFacts } from "./EnteredFacts";
+import { LaterDeadlines } from "./LaterDeadlines";
 import { NotChecked } from "./NotChecked";
 import { Story } from "./Story";
 
@@ -134,6 +135,7 @@ function Steps({ overview, steps }: { overview: Api["CaseOverview"]; steps: Api[
         </p>
       )}
       {listed.map(shown)}
+      <LaterDeadlines all={overview.laterDeadlines ?? []} />
       {notes.length > 0 && (
         <Folded title="Other notes" className="further">
           <Findings findings={notes} />

@@ -39,7 +39,15 @@ export function CorrectEvent(): ReactElement {
       <h2 className="govuk-heading-m">{label("server", event.kind)}</h2>
       {event.source !== "api" && <p>This record came from your case system, so correct it there too.</p>}
       <Offered by={event} operation="updateCareEvent">
-        <Form schema={schema} stored={stored} etag={event.etag} button="Save the correction" cancel={to} save={save} />
+        <Form
+          schema={schema}
+          stored={stored}
+          etag={event.etag}
+          button="Save the correction"
+          cancel={to}
+          asksIfUnusual
+          save={save}
+        />
       </Offered>
     </ChildPage>
   );

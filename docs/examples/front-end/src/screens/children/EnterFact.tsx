@@ -77,6 +77,7 @@ function Value({ fact }: { fact: Api["FactDescription"] }): ReactElement {
       etag={current?.etag}
       button="Save the fact"
       cancel={to}
+      asksIfUnusual
       save={save}
     />
   );

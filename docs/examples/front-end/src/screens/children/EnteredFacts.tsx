@@ -1,17 +1,16 @@
 import type { ReactElement } from "react";
-import { useFacts, useId } from "../../api/read";
+import { useId } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Table } from "../../components/Table";
 import { WayLink } from "../../components/WayLink";
-import { day, inWords } from "../../format";
-import { Answers } from "../../forms/Answers";
-import { isBlank, simplest } from "../../forms/schema";
+import { day } from "../../format";
+import { ChangedBy, FactValue, useFactChanges, useFactTitle } from "./factChanges";
 
 /** The facts that staff have entered. A wrong one can hide a delay, so each can be changed or taken back. */
 export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): ReactElement {
   const to = `/children/${useId()}/fact`;
-  const described = new Map(useFacts().map((fact) => [fact.name, fact]));
-  const title = (name: string): string => described.get(name)?.label ?? inWords(name);
+  const title = useFactTitle();
+  const changes = useFactChanges();
   return (
     <Table
       rows={facts}
@@ -20,11 +19,18 @@ export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): React
         Fact: ({ name }) => title(name),
         Answer: ({ name, value, note }) => (
           <>
-            {isBlank(value) ? "None" : <Answers schema={simplest(described.get(name)?.schema ?? {})} value={value} />}
+            <FactValue name={name} value={value} />
             <span className="quiet typed">{note}</span>
           </>
         ),
-        Entered: ({ recordedAt }) => day(recordedAt),
+        Entered: ({ name, recordedAt }) => (
+          <>
+            {day(recordedAt)}
+            <span className="quiet">
+              <ChangedBy change={changes.findLast((one) => one.name === name)?.change} />
+            </span>
+          </>
+        ),
         Actions: ({ name, operations }) => (
           <>
             {operations.includes("putCaseFact") && (

@@ -33,11 +33,14 @@ function Questions({ form }: { form: string }): ReactElement {
   // It says from which list the user came.
   const { state } = useLocation();
 
-  async function save(content: Values, header: Guards): Promise<Saved> {
-    const { check } = await body(
-      api.POST("/cases/{caseId}/form-submissions", { params: { path: { caseId }, header }, body: { form, content } }),
+  async function save({ refuseIfUnusual, ...content }: Values, header: Guards): Promise<Saved> {
+    const { check, warnings } = await body(
+      api.POST("/cases/{caseId}/form-submissions", {
+        params: { path: { caseId }, header },
+        body: { form, content, refuseIfUnusual: !!refuseIfUnusual },
+      }),
     );
-    return { to, message: "The form is saved.", warnings: check.findings };
+    return { to, message: "The form is saved.", warnings: [...warnings, ...check.findings] };
   }
 
   return (
@@ -54,7 +57,15 @@ function Questions({ form }: { form: string }): ReactElement {
           ))}
         </div>
       )}
-      <Form name={form} schema={schema} within="/content" button="Save the form" cancel={to} save={save} />
+      <Form
+        name={form}
+        schema={schema}
+        within="/content"
+        button="Save the form"
+        cancel={to}
+        asksIfUnusual
+        save={save}
+      />
     </>
   );
 }

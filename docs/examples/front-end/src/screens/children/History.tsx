@@ -11,9 +11,23 @@ import { day, joined, prose } from "../../format";
 import { ChildPage } from "./ChildPage";
 import { useDecisions } from "./Decisions";
 import { RECORDED_KINDS } from "./events";
+import { ChangedBy, type FactChange, FactValue, useFactChanges, useFactTitle } from "./factChanges";
 import { kindOfMove, reasonOfMove, routeOfMove } from "./moves";
 
-type Entry = Api["TimelineEntryView"];
+type Entry = Api["TimelineEntryView"] & { fact?: FactChange };
+
+/** For the rows that the timeline lacks. */
+const BLANK: Entry = {
+  kind: "care_event",
+  code: "",
+  dayOn: "",
+  untilOn: null,
+  subjectId: "",
+  status: null,
+  standing: null,
+  summary: null,
+  carers: [],
+};
 
 const TASK_STATUSES = ["open", "completed", "cancelled"] as const;
 
@@ -49,11 +63,11 @@ export function History(): ReactElement {
   // A list of Annex A shows a move without an episode.
   const listed = moves
     .filter((move) => !entries.some((entry) => moveOf(entry) === move))
-    .map(({ movedOn }): Entry => {
-      const blank = { untilOn: null, subjectId: "", status: null, standing: null, summary: null, carers: [] };
-      return { ...blank, kind: "care_event", code: "episode", dayOn: movedOn };
-    });
-  const rows = [...entries, ...listed].toSorted((one, other) => one.dayOn.localeCompare(other.dayOn)).toReversed();
+    .map(({ movedOn }): Entry => ({ ...BLANK, code: "episode", dayOn: movedOn }));
+  const facts = useFactChanges().map((fact): Entry => ({ ...BLANK, dayOn: fact.change.occurredAt, fact }));
+  const rows = [...entries, ...listed, ...facts]
+    .toSorted((one, other) => one.dayOn.localeCompare(other.dayOn))
+    .toReversed();
 
   function describe({ kind, code, summary, subjectId }: Entry): string {
     if (kind === "import") return "Records imported";
@@ -69,7 +83,16 @@ export function History(): ReactElement {
     );
   }
 
-  function note({ kind, subjectId, carers }: Entry): ReactNode {
+  function note({ kind, subjectId, carers, fact }: Entry): ReactNode {
+    if (fact)
+      return (
+        <>
+          <div>
+            <ChangedBy change={fact.change} />
+          </div>
+          <span className="typed">{fact.change.why}</span>
+        </>
+      );
     const isIt = ({ id }: { id: string }): boolean => id === subjectId;
     if (kind === "booking") return <Carers names={carers} />;
     if (kind === "decision") return <Reasons decision={decisions.find(isIt)} />;
@@ -99,7 +122,9 @@ export function History(): ReactElement {
           Date: ({ kind, dayOn, untilOn }) =>
             joined([day(dayOn), untilOn !== dayOn && kind !== "follow_up" && day(untilOn)], " to "),
           What: (entry) =>
-            moveOf(entry) ? (
+            entry.fact ? (
+              <Fact fact={entry.fact} />
+            ) : moveOf(entry) ? (
               <Move
                 move={moveOf(entry)}
                 legalStatus={events.find(({ id }) => id === entry.subjectId)?.details.legalStatus}
@@ -149,6 +174,15 @@ function Move({ move, legalStatus }: { move?: Api["CareMove"]; legalStatus?: str
     <>
       <strong>{kindOfMove(move)}</strong> · {reasonOfMove(move)}
       <span className="quiet">{joined([routeOfMove(move), label("ssda903_legal_status", legalStatus)], " · ")}</span>
+    </>
+  );
+}
+
+function Fact({ fact: { name, value, isTakenBack } }: { fact: FactChange }): ReactElement {
+  const title = useFactTitle();
+  return (
+    <>
+      {isTakenBack ? "Fact taken back" : "Fact entered"}: {title(name)} · <FactValue name={name} value={value} />
     </>
   );
 }

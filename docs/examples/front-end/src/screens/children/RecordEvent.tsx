@@ -22,7 +22,15 @@ export function RecordEvent(): ReactElement {
     }
     const uiSchema = { details: { "ui:options": { folded: ["contingency", "timescale", "attended"] } } };
     return (
-      <Form name={kind} schema={EVENTS[kind] ?? {}} uiSchema={uiSchema} button="Record it" cancel={to} save={save} />
+      <Form
+        name={kind}
+        schema={EVENTS[kind] ?? {}}
+        uiSchema={uiSchema}
+        button="Record it"
+        cancel={to}
+        asksIfUnusual
+        save={save}
+      />
     );
   }
 

@@ -31,6 +31,7 @@ export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactEle
   const { case: child, timeline, stage, stageSince, picture, planLabel, waitingFor } = overview;
   const care = timeline.timesInCare.at(-1);
   const episode = care?.episodes.at(-1);
+  const home = care?.placements.at(-1);
   const lastReview = overview.lastReviewOn ?? care?.reviews.at(-1);
   const { nextReviewDueOn, earlierReviewDueOn } = overview;
   const reviewDueOn = earlierReviewDueOn ?? nextReviewDueOn;
@@ -64,6 +65,7 @@ export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactEle
     [
       "Placement",
       label("ssda903_placement", episode?.placement),
+      home && !home.endedOn && `Since ${day(home.startedOn)}`,
       !care?.endedOn &&
         (!timeline.keptHere ? (
           "Moves are recorded in your case system"
