@@ -44,7 +44,8 @@ impl Driver {
     pub(super) async fn give_access(&self, child: Child) -> Outcome {
         for person in self.world.staff() {
             let grant = json!({ "person": person.subject(), "reason": "Works with the child." });
-            self.server.post(Head, &(self.path(child) + "/access"), grant).send().await?;
+            // Access for another child's worker would open nothing, and is refused.
+            self.server.post(Head, &(self.path(child) + "/access"), grant).allowing(&[422]).await?;
         }
         Ok(())
     }

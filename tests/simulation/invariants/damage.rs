@@ -88,9 +88,11 @@ impl Trial<'_> {
                 Mistake::Missing(at) => {
                     (paths[*at].clone(), withdrawal.clone(), json!({ "withdrawnOn": null }))
                 }
-                Mistake::Repeated(event) => {
-                    (self.enter(&case, event.clone()).await?, json!({}), withdrawal.clone())
-                }
+                Mistake::Repeated(event) => match self.enter(&case, event.clone()).await {
+                    // Its day cannot be true.
+                    Err(fault) if fault.detail.contains("got 422") => continue,
+                    path => (path?, json!({}), withdrawal.clone()),
+                },
                 Mistake::Closure => {
                     self.close_and_reopen(&case).await?;
                     continue;

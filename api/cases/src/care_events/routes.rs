@@ -250,7 +250,8 @@ async fn update_care_event(
     let own = vocabulary.clone();
     let edit: Edit = Arc::new(move |event| merge(event, body.clone(), &own));
     // The transaction reports an invalid change, after it has checked the version.
-    let (unusual, doubts, asked) = match edit(&mut draft) {
+    let given = draft.uncorrected().unwrap_or_else(|| draft.clone());
+    let (unusual, doubts, asked) = match edit(&mut draft).map(|()| draft.note_uncorrected(&given)) {
         Ok(()) => Box::pin(unusual::check(&context, &draft, ask)).await,
         Err(_) => (Vec::new(), None, Ok(())),
     };
