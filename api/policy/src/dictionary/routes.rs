@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api_macros::{dto, op};
+use permanence_core::contract::fact::OF_THE_OCCASION;
 use permanence_core::contract::origin;
 use permanence_core::contract::source::places;
-use permanence_core::facts::FactDefinition;
+use permanence_core::facts::{FactDefinition, FactType};
 use permanence_core::labels::{self, Labels};
 use permanence_core::rulebook::Policy;
 use permanence_core::scope::Scoped;
@@ -111,7 +112,8 @@ pub struct FactDescription {
     #[rule(len(1, 80))]
     #[schema(example = "adoptive_placement")]
     pub scope: String,
-    /// Whether to offer it for `putCaseFact`: a clause reads it, and no record, request or other fact gives it.
+    /// Whether to offer it for `putCaseFact`: a clause reads it, and no record, request or other fact gives it. It is false for
+    /// the entry of a checklist, which a step names when it is needed, and for the time or meeting that a question is about.
     pub is_for_staff: bool,
 }
 
@@ -202,7 +204,9 @@ impl FactDescription {
     fn of(policy: &Policy, name: &FactName, fact: &FactDefinition, clauses: Vec<String>) -> Self {
         let dictionary = policy.dictionary();
         Self {
-            is_for_staff: !clauses.is_empty() && origin(policy, name).is_by_hand(),
+            is_for_staff: !clauses.is_empty()
+                && origin(policy, name).is_by_hand()
+                && is_about_child(policy, name, fact),
             name: name.camel(),
             label: dictionary.label(name),
             meaning: fact.means.clone(),
@@ -212,4 +216,18 @@ impl FactDescription {
             scope: dictionary.scope(Scoped::Facts, name.as_str()).unwrap_or_default().code(),
         }
     }
+}
+
+/// Whether a fact says something about the child that staff can answer by itself.
+fn is_about_child(policy: &Policy, name: &FactName, fact: &FactDefinition) -> bool {
+    use Capability::{Quorum, Reports, Sittings};
+    const OF_THE_QUESTION: [&str; 6] = ["asked_at", "by", "month", "period", "review_on", "year"];
+    let is_read = |by: &Capability| policy.capability_reads(*by, name);
+    let (of_panel, of_child): (Vec<Capability>, Vec<Capability>) = Capability::ALL
+        .into_iter()
+        .filter(is_read)
+        .partition(|it| matches!(it, Quorum | Reports | Sittings));
+    (of_panel.is_empty() || !of_child.is_empty())
+        && fact.kind != FactType::Answer
+        && !OF_THE_OCCASION.iter().chain(&OF_THE_QUESTION).any(|it| name == it)
 }

@@ -372,6 +372,9 @@ on_both_databases!(
         for name in ["daysThatCount29", "lastStatutoryReviewOn", "stepsTrackedFrom", "freeSlots"] {
             assert!(!offered.contains(&name.to_owned()), "{name}");
         }
+        for name in ["askedAt", "month", "year", "meetingOn"] {
+            assert!(!offered.contains(&name.to_owned()), "{name}");
+        }
         assert!(offered.len() * 4 < facts.len(), "{offered:?}");
     }
 
