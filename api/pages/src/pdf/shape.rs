@@ -105,6 +105,9 @@ pub(super) fn printable(text: &str) -> String {
         // The tick and the cross of telephones, which only coloured fonts have.
         '✅' => Some('✔'),
         '❌' => Some('✘'),
+        // The tick and the arrow of Word's symbol fonts.
+        '\u{F0FC}' => Some('✔'),
+        '\u{F0E0}' => Some('→'),
         c => Some(c),
     };
     text.chars().filter_map(shown).collect()

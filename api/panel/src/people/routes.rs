@@ -2,6 +2,8 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::if_unusual::IfUnusual;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::identifier::{owned_id, spellings};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::{Members, cleared};
@@ -22,7 +24,7 @@ use super::record::{Person, PersonFilter, PersonKind};
 use super::routes_duplicate::naming_other;
 use super::service::{NewPerson, PersonChanges};
 use super::views::{is_manager_of, is_own, manages_people, shown, view};
-use super::{authority, service};
+use super::{authority, service, unusual};
 
 pub use super::views::PersonView;
 
@@ -102,6 +104,10 @@ pub struct PersonCreate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false. `putExternalPerson` ignores it.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl PersonCreate {
@@ -174,6 +180,10 @@ pub struct PersonUpdate {
     #[rule(items(0, 20), nested)]
     #[schema(example = json!(null))]
     pub covers: Option<Vec<LeaveCover>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = json!(null))]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for PersonUpdate {
@@ -230,14 +240,18 @@ async fn create_person(
     key: Idempotency,
     body: Json<PersonCreate>,
 ) -> Reply<Created<PersonView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let context = who.context()?;
     let council = context.caller.council.clone();
     body.cleared()?;
     let new = new_person(body.0)?;
     check_authority(&context, &authority::set_by(&new))?;
+    let unusual = Box::pin(unusual::of_new(&context, &new)).await?;
+    ask.check(&unusual)?;
     let answer = move |person: &Person| {
+        let findings = unusual.iter().filter_map(RecordWarning::finding).collect();
         let location = format!("/v1/councils/{council}/people/{}", person.id);
-        Ok(Created::new(PersonView::from(person), location, person.version))
+        Ok(Created::new(PersonView { findings, ..person.into() }, location, person.version))
     };
     let (reference, (once, created)) = (new.reference.clone(), once(&key, &context.caller, answer));
     created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
@@ -291,6 +305,7 @@ async fn update_person(
     version: IfMatch,
     body: Changes<PersonUpdate>,
 ) -> Reply<Tagged<PersonView>> {
+    let ask = IfUnusual::sent(body.refuse_if_unusual);
     let (context, id) = (who.context()?, path.person_id.into());
     let body = body.0;
     let mut changes = PersonChanges {
@@ -338,10 +353,13 @@ async fn update_person(
         let changed = authority::changed_by(&changes, &person, &context.caller);
         check_authority(&context, &changed)?;
     }
-    let reference = changes.reference.clone().flatten();
-    let sends_cover = cover.is_sent();
+    let unusual =
+        unusual::of_team(&context, changes.team.as_ref().and_then(Option::as_ref)).await?;
+    ask.check(&unusual)?;
+    let (reference, sends_cover) = (changes.reference.clone().flatten(), cover.is_sent());
     let updated = service::update(&context, id, admits(version), changes, cover).await;
     let person = naming_other(&context, reference, updated).await?;
-    let findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
+    let mut findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
+    findings.extend(unusual.iter().filter_map(RecordWarning::finding));
     Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))
 }
