@@ -43,7 +43,7 @@ fn extracted(text: &str) -> String {
 #[test]
 fn names_and_common_signs_have_a_font() {
     let signs = "✓✔✅✗✘❌☐☑☒ ←↑→↓↔⇒➔➢ £€¥₹₦₺ ≤≥≠≈−±×÷√∞½⅓²° •◦▪■●○★⚠☎① “”‘’–—…™©§†";
-    for text in NAMES.into_iter().chain([signs]) {
+    for text in NAMES.into_iter().chain([signs, "\u{F0B7} A bullet from Word"]) {
         assert_eq!(pdf_file(&everywhere(text)).unwrap().unprintable, 0, "{text}");
     }
 }

@@ -49,7 +49,7 @@ impl Works for EveryMonth {
         let period = context
             .period()
             .or_else(|| crate::calendar::Period::new(*events.iter().min()?, *events.iter().max()?));
-        let without: Vec<String> = period
+        let without: Vec<NaiveDate> = period
             .map(|period| period.months())
             .unwrap_or_default()
             .into_iter()
@@ -57,12 +57,15 @@ impl Works for EveryMonth {
             .filter(|(year, month)| {
                 !events.iter().any(|day| day.year() == *year && day.month() == *month)
             })
-            .map(|(year, month)| format!("{year:04}-{month:02}"))
+            .filter_map(|(year, month)| NaiveDate::from_ymd_opt(year, month, 1))
             .collect();
-        give(answer, &self.returns, without.clone());
+        let written = |format: &str| -> Vec<String> {
+            without.iter().map(|month| month.format(format).to_string()).collect()
+        };
+        give(answer, &self.returns, written("%Y-%m"));
         if let (false, Some(flag)) = (without.is_empty(), &self.flag) {
             let finding = context.finding(rule, flag, Effect::Flag, |label| {
-                format!("{label}: {}.", without.join(", "))
+                format!("{label}: {}.", written("%B %Y").join(", "))
             });
             answer.findings.push(finding);
         }

@@ -26,6 +26,10 @@ pub fn booking_facts(policy: &Policy, question: &Question) -> Option<Value> {
     let mut booking = Verdict::of(policy, BOOKING, question);
     booking.follow_answers(policy, BOOKING, question);
     let mut needs: Vec<&Need> = route.needs.iter().chain(&booking.needs).collect();
+    // A paper is sent after the booking, and no answer takes its place.
+    let papers = policy.dictionary().vocabulary().lists().get("documents");
+    let is_paper = |name: &str| papers.is_some_and(|it| it.codes.keys().any(|code| *code == *name));
+    needs.retain(|it| it.is_required || !is_paper(it.fact.as_str()));
     needs.sort_by_key(|it| !it.is_required);
     let names = distinct(needs.iter().map(|it| &it.fact));
     let first = |name| needs.iter().copied().find(|it| it.fact == name);

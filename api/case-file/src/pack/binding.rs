@@ -141,8 +141,9 @@ pub(super) async fn as_zip(
     let mut zip = Writing(ZipWriter::new(scratch(context)?), turn);
     let mut rows = vec![agenda_entry().row("agenda.pdf".to_owned())];
     zip = add(zip, "agenda.pdf".to_owned(), agenda).await?;
-    for (item, folder) in items.iter().zip(1..) {
-        let name = format!("{folder:02}/00-summary.pdf");
+    for item in &items {
+        let folder = &item.folder;
+        let name = format!("{folder}/00-summary.pdf");
         rows.push(item.entry().row(name.clone()));
         zip = add(zip, name, item.summary.clone()).await?;
         for (paper, place) in item.papers.iter().zip(1..) {
@@ -150,7 +151,7 @@ pub(super) async fn as_zip(
                 Ok((file, name)) => fetched(context, file).await?.map(|file| (file, name)),
                 Err(gap) => Err(gap.clone()),
             };
-            let start = format!("{folder:02}/{place:02}");
+            let start = format!("{folder}/{place:02}");
             match file {
                 Ok((file, name)) => {
                     let name = format!("{start}-{name}");

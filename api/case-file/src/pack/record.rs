@@ -16,6 +16,8 @@ pub(super) struct Contents {
 /// A child on the agenda.
 pub(super) struct PackItem {
     pub case_id: CaseId,
+    /// Its folder in a zip file: the number on the agenda, and among siblings also their order.
+    pub folder: String,
     /// Number on the agenda, name and reference.
     pub title: String,
     pub summary: Document,

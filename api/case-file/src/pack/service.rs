@@ -58,6 +58,7 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
         let title = format!("{}. {} ({})", entry.number, case.full_name(), case.reference);
         items.push(PackItem {
             case_id: case.id,
+            folder: folder(entry, &entries),
             summary: summary.page(policy, &title, entry),
             title,
             papers: papers(reader, policy, &judged, (&entries, &mut printed)).await?,
@@ -69,6 +70,14 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
         agenda: agenda(context, &sitting, &entries, lists::is_complete(context, id).await?)?,
         items,
     })
+}
+
+fn folder(entry: &AgendaItem, entries: &[AgendaItem]) -> String {
+    let together = entries.iter().filter(|it| it.number == entry.number).collect_vec();
+    match together.iter().position(|it| it.listed.booking.id == entry.listed.booking.id) {
+        Some(place) if together.len() > 1 => format!("{:02}-{}", entry.number, place + 1),
+        _ => format!("{:02}", entry.number),
+    }
 }
 
 async fn front(

@@ -102,6 +102,8 @@ pub(super) fn printable(text: &str) -> String {
         '\u{AD}' | '\u{34F}' | '\u{61C}' | '\u{200B}' | '\u{200E}' | '\u{200F}' => None,
         '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}' => None,
         '\u{FFFE}' | '\u{FFFF}' => None,
+        // The bullets of Word's lists, which only its own symbol fonts have.
+        '\u{F076}' | '\u{F0A7}' | '\u{F0B7}' | '\u{F0D8}' => Some('•'),
         // The tick and the cross of telephones, which only coloured fonts have.
         '✅' => Some('✔'),
         '❌' => Some('✘'),

@@ -95,6 +95,8 @@ async fn it_asks_for_the_session_if_several_hear_the_request() {
     assert!(items(&schema["required"]).any(|it| it == "session"));
     let other = form(&day, &case, &sitting, MATCH).await;
     assert_eq!(other["schema"]["properties"].get("session"), None);
+    // The papers that the policy lists with a booking are not questions.
+    assert_eq!(other["schema"]["properties"].get("facts"), None);
 
     // A client that names no session gets the one with room.
     let free = day.get(SocialWorker, &format!("/next-free-sitting?requestType={kind}")).ok().await;

@@ -63,7 +63,7 @@ with_poppler!(
             (b"Plain words.", "This paper is not a PDF file"),
             (WITH_PASSWORD, "This paper is encrypted"),
             (WITHOUT_PASSWORD, "Protected from changes"),
-            (&whole[..whole.len() / 2], "This paper is damaged"),
+            (&[&whole[..whole.len() / 2], b"\n%%EOF\n"].concat(), "This paper is damaged"),
             (&paper("Ends early", "/Rotate(no)/CropBox[1 1 1 1]/Annots 9 0 R"), "Ends early"),
             (&whole, "The last paper"),
         ];
@@ -95,6 +95,22 @@ with_poppler!(
         }
         assert!(pages(named("01/07-not-included.pdf"))[0].contains(link));
         assert!(pages(named("contents.pdf"))[0].contains("01/01-child_chronology-v1.txt"));
+    }
+
+    async fn the_folders_of_the_zip_file_have_the_numbers_of_the_agenda(database: &TestDatabase) {
+        let app = TestApp::with(database.clone(), councils(), NOW, &[]).await;
+        let derby = Derby::of(&app);
+        let sitting = derby.sitting("2026-03-25").await;
+        let (wren, clerk) = (derby.child("Wren", &sitting).await, app.client("derby", READER));
+        let lark =
+            clerk.booking(&clerk.case("CH-Lark").id().await, &sitting, "permanent_fostering_match");
+        lark.set("withBookingId", &wren.booking).create().await;
+        derby.child("Ash", &sitting).await;
+
+        let zip = derby.zip(READER, &sitting).await;
+
+        let folders = zip.iter().filter_map(|(name, _)| name.strip_suffix("/00-summary.pdf"));
+        assert_eq!(folders.collect::<Vec<_>>(), ["01-1", "01-2", "02"]);
     }
 
     async fn pages_and_answers_survive_and_scripts_and_attachments_do_not(database: &TestDatabase) {
