@@ -1,6 +1,7 @@
 //! Permanence panels: sittings, bookings, papers, attendance, legal advice, decisions, follow-ups and members.
 
 pub mod attendance;
+mod before_birth;
 pub mod bookings;
 pub mod calendars;
 pub mod decisions;
@@ -23,5 +24,6 @@ pub(crate) mod refusal;
 pub mod sittings;
 pub mod tasks;
 pub mod trackers;
+pub mod unusual;
 pub(crate) mod views;
 pub mod wording;

@@ -66,8 +66,10 @@ pub mod task {
     pub const APPOINT_CHAIR: &str = "appoint_chair";
     /// A case still names the staff of carers whom the child has left. Reports do not count it.
     pub const CHECK_CARERS_STAFF: &str = "check_carers_staff";
+    /// A booking lacks papers that another post than the social worker's provides.
+    pub const PROVIDE_PAPERS: &str = "provide_papers";
     /// The tasks that pass from one post to the next. Each post gets its own.
-    pub const FOR_EACH_POST: &[&str] = &[APPROVE_PAPER, SIGN_REPORT];
+    pub const FOR_EACH_POST: &[&str] = &[APPROVE_PAPER, PROVIDE_PAPERS, SIGN_REPORT];
     /// The chair has a draft of the minutes. Reports do not count it.
     pub const APPROVE_MINUTES: &str = "approve_minutes";
     /// The child's social worker has left, or a task waits for one.
@@ -96,8 +98,11 @@ pub mod task {
     pub const ITEM_TAKEN_OFF: &str = "item_taken_off";
     /// The notice that an item is heard earlier, and its papers stay due on the day that was given.
     pub const DEADLINE_KEPT: &str = "papers_deadline_kept";
+    /// A case was removed from the list of a coming sitting, and its manager can still ask for it to be kept.
+    pub const OFF_AGENDA: &str = "check_case_off_agenda";
     /// The actions that only chase a next step. Reports do not count them.
-    pub const CHASING: [&str; 9] = [
+    pub const CHASING: [&str; 10] = [
+        OFF_AGENDA,
         NOT_REACHED,
         FIND_SITTING,
         BOOK_AGAIN,

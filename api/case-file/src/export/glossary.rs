@@ -148,6 +148,7 @@ pub(super) const TECHNICAL: &[&str] = &[
     "correctedFrom", "filesDecision", "hasRefusedRow", "keepsOutcome",
     "restrictions",
     "siblingCarers",
+    "unreadable",
     "accepted", "because", "byClause", "certainty", "clauses", "complete", "completeKinds", "completedByRecord", "createdAt", "dueKey",
     "edition", "effect", "error", "factsKnownTo", "file", "fileType", "followsWorker", "knownTo", "line", "mentionOn", "merge",
     "minutesRequired", "missingFields", "missingRecipients", "occasionOn", "operation",

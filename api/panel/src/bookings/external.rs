@@ -35,7 +35,7 @@ pub(super) async fn put(
     with: &SentWith,
 ) -> Result<Judged, ServiceError> {
     let existing = async || visible(context, key).await;
-    let update = async |booking, admits| update(context, key, booking, admits, &new).await;
+    let update = async |booking, admits| update(context, key, booking, admits, (&new, with)).await;
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
         create(context, NewBooking { external_refs, ..new.clone() }, (with, async |_| Ok(())), once)
@@ -49,7 +49,7 @@ async fn update(
     key: &ExternalRef,
     booking: Booking,
     admits: Admits,
-    new: &NewBooking,
+    (new, with): (&NewBooking, &SentWith),
 ) -> Result<Judged, ServiceError> {
     for (pointer, is_same) in [
         ("/caseId", booking.case_id == new.case_id),
@@ -80,7 +80,7 @@ async fn update(
         return Err(ServiceError::conflict_at("/sittingId", "not_movable", message));
     }
     let reason = format!("Changed in {}.", key.system);
-    move_to(context, booking.id, admits, new.place.clone(), reason).await
+    move_to(context, booking.id, admits, (new.place.clone(), with.if_unusual), reason).await
 }
 
 /// A hidden booking counts as unknown, so that both get the same response.

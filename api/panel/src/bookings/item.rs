@@ -162,7 +162,8 @@ impl Item {
                     && other.session == self.booking.session
                     && !other.is_heard_with(&self.booking)
             })
-            .chain(std::iter::once(&self.booking))
+            // A removed booking has given up its slot.
+            .chain(Some(&self.booking).filter(|it| it.status != BookingStatus::RemovedFromList))
             .filter_map(|booking| {
                 let start = booking.slot_starts_at?;
                 Some(record([

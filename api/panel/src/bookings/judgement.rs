@@ -20,6 +20,7 @@ use crate::papers::record::{Paper, text_version};
 use crate::posts::record::OnBehalf;
 use crate::posts::record::post_warning;
 use crate::sittings::deadlines::in_date_order;
+use crate::unusual::Unusual;
 
 /// What the policy is asked about an item.
 pub(super) const CAPABILITIES: [Capability; 4] =
@@ -49,6 +50,8 @@ pub struct Judgement {
     pub carers_left_on: Option<NaiveDate>,
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
+    /// What is unusual about the request that has just changed the item.
+    pub(crate) warnings: Vec<Unusual>,
     papers: Vec<Paper>,
     /// Each paper that awaits an approval, with the post that has to give it.
     pub(crate) awaited_approvals: Vec<(Code, Code)>,
@@ -215,6 +218,7 @@ impl Item {
             paperwork,
             booking,
             routing,
+            warnings: Vec::new(),
             papers: self.papers.clone(),
             question: context.council.ask(as_of, facts.into_facts()).question,
         })

@@ -57,6 +57,23 @@ pub(super) async fn booked_siblings(
     context: &CouncilContext,
     child: &Child,
 ) -> Result<Option<Vec<CaseId>>, ServiceError> {
+    siblings_among(context, child, None).await
+}
+
+/// Whether the records that the caller sees link a child with another one.
+pub(super) async fn is_sibling(
+    context: &CouncilContext,
+    child: &Child,
+    other: CaseId,
+) -> Result<bool, ServiceError> {
+    Ok(siblings_among(context, child, Some(other)).await?.is_some_and(|it| it.contains(&other)))
+}
+
+async fn siblings_among(
+    context: &CouncilContext,
+    child: &Child,
+    only: Option<CaseId>,
+) -> Result<Option<Vec<CaseId>>, ServiceError> {
     let (today, seal) = (context.services.today(), context.work().seal().await?);
     if seal.up_to(child.case.id).is_some() {
         return Ok(None);
@@ -64,7 +81,11 @@ pub(super) async fn booked_siblings(
     let own = child.case.id;
     let read = context.work().list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
-        let listed = BookingFilter { status: vec![BookingStatus::Listed], ..Default::default() };
+        let listed = BookingFilter {
+            case_id: only,
+            status: vec![BookingStatus::Listed],
+            ..Default::default()
+        };
         let listed = booking_list(conn, council, scope, &listed, None, ALL_ROWS).await?;
         let earlier = BookingFilter { case_id: Some(own), ..Default::default() };
         let earlier = booking_list(conn, council, scope, &earlier, None, ALL_ROWS).await?;

@@ -23,7 +23,7 @@ use super::continuation::Carried;
 use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
 use super::service::{Judged, admit, judged, load};
-use super::terms;
+use super::{terms, warnings};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::of_booking_in_txn;
 use crate::follow_ups::record::Plan;
@@ -36,6 +36,7 @@ use crate::sittings::places::{
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::waiting::fill_places_in_txn;
+use crate::unusual::IfUnusual;
 
 /// Why the tasks of a booking at its earlier place are cancelled.
 pub(super) const MOVED: &str = "booking_moved";
@@ -156,10 +157,11 @@ pub async fn move_to(
     context: &CouncilContext,
     id: BookingId,
     admits: Admits,
-    to: Place,
+    (to, if_unusual): (Place, IfUnusual),
     reason: String,
 ) -> Result<Judged, ServiceError> {
-    let attempt = async || move_once(context, id, &admits, to.clone(), reason.clone()).await;
+    let attempt =
+        async || move_once(context, id, &admits, (to.clone(), if_unusual), reason.clone()).await;
     retry_lost_place(&to, attempt).await
 }
 
@@ -167,7 +169,7 @@ async fn move_once(
     context: &CouncilContext,
     id: BookingId,
     admits: &Admits,
-    mut to: Place,
+    (mut to, if_unusual): (Place, IfUnusual),
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
@@ -206,6 +208,9 @@ async fn move_once(
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried, None).await?;
     let asked = asked_for(policy, &admitted.judgement.booking);
+    let chosen = (before.sitting_id != to.sitting_id, to.slot_starts_at.is_some());
+    let warnings = Box::pin(warnings::of_place(context, &admitted.item, chosen, with)).await?;
+    if_unusual.check(&warnings)?;
     let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
     goal.status_reason = Some(reason.clone());
     let work = context.work();
@@ -235,7 +240,9 @@ async fn move_once(
         Ok(())
     })
     .await?;
-    judged(context, load(context, id).await?, None).await
+    let mut moved = judged(context, load(context, id).await?, None).await?;
+    moved.judgement.warnings = warnings;
+    Ok(moved)
 }
 
 /// The first of these bookings that is on the list of a sitting, and that the caller sees.

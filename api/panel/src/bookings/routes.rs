@@ -31,6 +31,7 @@ use crate::offers::bookings::{BookingOffers, checks_of_new};
 use crate::papers::kept::Kept;
 use crate::people::names::Names;
 use crate::sittings::places::Place;
+use crate::unusual::IfUnusual;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -145,12 +146,17 @@ pub struct BookingCreate {
     #[rule(items(0, 6))]
     #[schema(example = json!(null))]
     pub carers: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have `warnings`, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl BookingCreate {
     pub(super) fn sent_with(&self) -> Reply<service::SentWith> {
         let papers = codes("/papers", self.papers.as_deref().unwrap_or_default())?;
-        Ok(service::SentWith { same_carers: self.same_carers, papers })
+        let if_unusual = IfUnusual::sent(self.refuse_if_unusual);
+        Ok(service::SentWith { same_carers: self.same_carers, papers, if_unusual })
     }
 }
 
@@ -180,6 +186,10 @@ pub struct Relocation {
     #[rule(len(1, 2000))]
     #[schema(example = "The carers asked for more time.")]
     pub reason: String,
+    /// Whether to refuse the request if it would have `warnings`, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// List bookings
@@ -364,7 +374,7 @@ async fn move_booking(
         with: body.with_booking_id.map(Into::into),
     };
     let (context, id) = (who.context()?, path.booking_id.into());
-    let sitting = to.sitting_id;
+    let (sitting, to) = (to.sitting_id, (to, IfUnusual::sent(body.refuse_if_unusual)));
     match moves::move_to(&context, id, admits(version), to, body.0.reason).await {
         Ok(judged) => BookingView::tagged(&context, &judged).await,
         Err(error @ ServiceError::Conflict(_)) => {

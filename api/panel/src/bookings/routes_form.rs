@@ -1,5 +1,6 @@
 //! The form with which one child is booked. Permission: `panel.book`, within the caller's scope.
 
+use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::{dto, op};
 use permanence_cases::facts::child::{Child, child_load};
@@ -64,6 +65,9 @@ pub struct BookingForm {
     /// The sitting for that decision; null without one, or if no sitting can take it.
     #[schema(example = json!(null))]
     pub offered_sitting: Option<OfferedSitting>,
+    /// Today's date on the server.
+    #[schema(example = "2026-03-02")]
+    pub as_of: NaiveDate,
 }
 
 /// Get the form of a booking
@@ -108,6 +112,7 @@ async fn get_booking_form(
             carers_by_default,
             urgent_decision,
             offered_sitting,
+            as_of: today,
         }),
     ))
 }

@@ -34,6 +34,7 @@ use super::judgement::{CAPABILITIES, Judgement};
 use super::record::ABOUT;
 use super::record::{Booking, BookingStatus};
 use super::store::booking_create_in_txn;
+use super::warnings;
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::add_in_txn;
@@ -45,6 +46,7 @@ use crate::sittings::places::{
     Place, join_in_txn, load_for_place, place, retry_lost_place, take_place_in_txn,
 };
 use crate::sittings::record::Sitting;
+use crate::unusual::IfUnusual;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewBooking {
@@ -68,6 +70,7 @@ pub(super) struct SentWith {
     pub(super) same_carers: Option<bool>,
     /// The types of the papers that are handed in with it.
     pub(super) papers: Vec<Code>,
+    pub(super) if_unusual: IfUnusual,
 }
 
 #[derive(Debug, Clone)]
@@ -115,8 +118,15 @@ async fn create_once(
     let (work, today) = (context.work(), context.services.today());
     // Errors are returned only after the idempotency check: a repeated request must get its first response, even if the
     // slot has been taken since.
-    let sibling = new.place.with;
-    let planned = plan(context, new, with, work.now).await;
+    let (sibling, has_time) = (new.place.with, new.place.slot_starts_at.is_some());
+    let planned = async {
+        let (mut judged, due, asked) = plan(context, new, with, work.now).await?;
+        let warnings = warnings::of_place(context, &judged.item, (true, has_time), sibling);
+        judged.judgement.warnings = Box::pin(warnings).await?;
+        with.if_unusual.check(&judged.judgement.warnings)?;
+        Ok::<_, ServiceError>((judged, due, asked))
+    };
+    let planned = planned.await;
     if let Ok((Judged { item, .. }, due, _)) = &planned
         && (item.sitting.held_on <= today || due.removes())
     {

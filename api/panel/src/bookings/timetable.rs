@@ -13,6 +13,7 @@ use super::moves::MOVED;
 use super::record::Booking;
 use super::service::{admit, load, unknown_booking_at};
 use super::store::booking_list_of_sitting;
+use super::warnings::of_slot;
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::of_booking_in_txn;
 use crate::follow_ups::record::Plan;
@@ -20,6 +21,7 @@ use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::unusual::{IfUnusual, Unusual};
 
 pub(crate) struct Slot {
     pub(crate) booking_id: BookingId,
@@ -32,8 +34,8 @@ pub(crate) async fn set(
     context: &CouncilContext,
     id: SittingId,
     admits: &Admits,
-    slots: Vec<Slot>,
-) -> Result<(), ServiceError> {
+    (slots, if_unusual): (Vec<Slot>, IfUnusual),
+) -> Result<Vec<Unusual>, ServiceError> {
     let mut sitting = current(Some(get(context, id).await?), admits)?;
     sitting.takes_bookings(context.services.today())?;
     sitting.know_parts_of_day(context.policy(sitting.held_on)?);
@@ -63,6 +65,7 @@ pub(crate) async fn set(
         place(&sitting, slot, &item.booking, &mut after)
             .map_err(|it| it.below(&format!("/entries/{index}")))?;
     }
+    let mut warnings = Vec::new();
     let mut asked: Vec<(BookingId, Vec<Draft>)> = Vec::new();
     for (index, item) in items.into_iter().enumerate() {
         let is_moved = |it: &&Booking| it.id == item.booking.id && !before.contains(it);
@@ -72,6 +75,10 @@ pub(crate) async fn set(
             let pointer = format!("/entries/{index}/slotStartTime");
             return Err(ServiceError::conflict_at(pointer, SLOT_TAKEN, message));
         }
+        for mut warning in of_slot(context, (moved, &sitting), &after).await? {
+            warning.pointer.insert_str(0, &format!("/entries/{index}"));
+            warnings.push(warning);
+        }
         let others = after.iter().filter(|it| it.id != moved.id).cloned().collect();
         let carried = Carried { papers: item.papers, advice: item.advice };
         let judged =
@@ -80,6 +87,7 @@ pub(crate) async fn set(
         let judged = judged.map_err(|it| it.below(&format!("/entries/{index}")))?;
         asked.push((moved.id, asked_for(judged.item.edition(context)?, &judged.judgement.booking)));
     }
+    if_unusual.check(&warnings)?;
     let work = context.work();
     work.write(async move |unit| {
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
@@ -111,7 +119,8 @@ pub(crate) async fn set(
         }
         Ok(())
     })
-    .await
+    .await?;
+    Ok(warnings)
 }
 
 /// Gives the slot to the bookings of an item. Without an end, it keeps its length.

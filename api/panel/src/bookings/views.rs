@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Finding;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_http::fixed_fields;
@@ -20,7 +21,7 @@ use super::lists::DatedBooking;
 use super::moves::Target;
 use super::service::Judged;
 use super::views_checklist::{ChecklistEntryView, paper_forms};
-use super::views_forms::of_booking;
+use super::views_forms::{keeping_form, of_booking};
 use super::views_summary::{BookingSummary, operations};
 use crate::decisions::views_urgent::UrgentDecisionBrief;
 use crate::follow_ups::views::FollowUpView;
@@ -31,6 +32,7 @@ use crate::offers::tasks::TaskOffers;
 use crate::offers::views::OperationForm;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
+use crate::unusual::Unusual;
 use crate::views::NamedDayView;
 
 /// The sitting to which a deferred booking should move.
@@ -139,7 +141,8 @@ pub struct BookingView {
     #[rule(items(0, 200))]
     #[schema(example = json!(["approved", "deferred"]))]
     pub offered_outcomes: Option<Vec<String>>,
-    /// The forms for legal advice and for a recommendation, if the booking offers them. Only in a response that has `outcomes`.
+    /// The forms for legal advice, a recommendation and `overridePaperworkRemoval`, if the booking offers them. Only in a response
+    /// that has `outcomes`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[rule(items(0, 50))]
     pub forms: Option<Vec<OperationForm>>,
@@ -150,6 +153,11 @@ pub struct BookingView {
     /// The decision outside panel that the panel is asked to ratify; null if there is none.
     #[schema(example = json!(null))]
     pub urgent_decision: Option<UrgentDecisionBrief>,
+    /// What is unusual about the request that made, moved or put back the booking; absent if nothing is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 1000))]
+    #[schema(example = json!([]))]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 impl BookingView {
@@ -201,6 +209,7 @@ impl BookingView {
             outcomes: None,
             offered_outcomes: None,
             forms: None,
+            warnings: Unusual::views(&judgement.warnings),
             carers_left_on: judgement.carers_left_on,
             urgent_decision: item
                 .urgent_decision(&context.caller)
@@ -251,8 +260,10 @@ impl BookingView {
             fixed_fields::mark(&mut outcome.schema);
         }
         let view = Self::checked(context, judged).await?;
+        let mut forms = of_booking(context, &view, &outcomes)?;
+        forms.extend(Box::pin(keeping_form(context, &view, &judged.item)).await?);
         let view = Self {
-            forms: Some(of_booking(context, &view, &outcomes)?),
+            forms: Some(forms),
             outcomes: Some(outcomes),
             offered_outcomes: Some(offered),
             ..view

@@ -1,16 +1,22 @@
-//! The forms that a booking offers beside those of its papers and outcomes: for legal advice, and for a recommendation.
+//! The forms that a booking offers beside those of its papers and outcomes: for legal advice, for a recommendation, and to put it
+//! back on the agenda.
 
 use itertools::Itertools as _;
+use permanence_core::Code;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::rulebook::Policy;
+use permanence_service::codes::label;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value, json};
 
+use super::item::Item;
 use super::views::BookingView;
-use crate::offers::schemas::{day, listed, object, text, tick};
+use crate::offers::bookings::keepers;
+use crate::offers::schemas::{day, listed, object, text, tick, with};
 use crate::offers::views::{OperationForm, form};
 
+const KEEPS: &str = "overridePaperworkRemoval";
 const ADVISES: &str = "recordLegalAdvice";
 const RECOMMENDS: &str = "recordRecommendation";
 
@@ -40,6 +46,33 @@ pub(super) fn of_booking(
     let recommended =
         offers(RECOMMENDS).then(|| form(RECOMMENDS, recommendation(context, policy, outcomes)));
     Ok(advice.into_iter().chain(recommended).collect())
+}
+
+/// It has only the posts that the policy accepts, and for which the caller may act.
+pub(super) async fn keeping_form(
+    context: &CouncilContext,
+    view: &BookingView,
+    item: &Item,
+) -> Result<Option<OperationForm>, ServiceError> {
+    if !view.booking.operations.offers(KEEPS, context.caller.rights) {
+        return Ok(None);
+    }
+    let (policy, (asking, agreeing)) = (item.edition(context)?, keepers(context, item).await?);
+    let choice = |posts: Vec<Code>| {
+        // Several codes can name one post.
+        let posts = posts.into_iter().unique_by(|it| label(policy, it.as_str())).collect_vec();
+        let field = policy.dictionary().choice(&posts);
+        match posts.as_slice() {
+            [only] => with(field, "default", only.as_str()),
+            _ => field,
+        }
+    };
+    let fields = [
+        ("requestedBy", "Who asked for it?", choice(asking)),
+        ("decidedBy", "In which post was it agreed?", choice(agreeing)),
+        ("reason", "Reason", text(2000)),
+    ];
+    Ok(Some(form(KEEPS, object(fields, &["requestedBy", "decidedBy", "reason"]))))
 }
 
 fn legal_advice(policy: &Policy) -> Value {

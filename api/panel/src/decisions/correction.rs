@@ -25,6 +25,7 @@ use super::recorder::recorder;
 use super::service::{self, Decided, NewDecision, add_follow_ups_in_txn, create_in_txn};
 use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdrawn};
 use super::{recommendation, urgent};
+use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
 use crate::follow_ups::corrections::{due_after, hand_over_in_txn, unfile_for_carers_in_txn};
@@ -117,6 +118,9 @@ async fn plan(
     let below = |error: ServiceError| error.below("/decision");
     if is_history(old) {
         let mut decision = history::corrected(context, old, new).map_err(below)?;
+        if decision.decided_on != old.decided_on {
+            refuse_before_pregnancy(&case, "/decision/decidedOn", decision.decided_on)?;
+        }
         check_authority(context, &decision, &case, true).await?;
         decision.details.recorded_by = Some(recorder(context).await?);
         return Ok(Replacement {

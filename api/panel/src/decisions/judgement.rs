@@ -66,6 +66,7 @@ pub(crate) async fn judge_item(
     let decided_on = new.decided_on.unwrap_or(usual);
     not_before_sitting(decided_on, item.sitting.held_on, today)?;
     check(context, new, decided_on)?;
+    refuse_early_actions(new, item.sitting.held_on)?;
     item.booking.after(BookingMove::Decide)?;
     let policy = context.policy(decided_on)?;
     let file = Hearing::file_of(context, &item, false).await?;
@@ -131,6 +132,18 @@ pub(super) fn check(
         known_code(policy, "roles", &format!("/memberViews/{index}/role"), &view.role)?;
     }
     read_sent("/facts", &new.facts, policy.dictionary()).map(drop)
+}
+
+/// An action can be due before a later decision on the panel's recommendation, but not before the panel has sat.
+pub(super) fn refuse_early_actions(
+    new: &NewDecision,
+    held_on: NaiveDate,
+) -> Result<(), ServiceError> {
+    let early = new.actions.iter().position(|it| it.due_on.is_some_and(|day| day < held_on));
+    let Some(index) = early else { return Ok(()) };
+    let message =
+        "The action cannot be due before the sitting that set it. Check the day and the year.";
+    Err(ServiceError::invalid(format!("/actions/{index}/dueOn"), "out_of_order", message))
 }
 
 /// Every decision needs reasons. The error cites the clauses that say so too.

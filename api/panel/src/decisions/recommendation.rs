@@ -14,7 +14,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
 use super::hearing::Hearing;
-use super::judgement::{MEMBERS, Planned, check, judge, not_before_sitting};
+use super::judgement::{MEMBERS, Planned, check, judge, not_before_sitting, refuse_early_actions};
 use super::outcomes::{outcomes_of, require_among};
 use super::preparation::{carers_of, decision, tasks_of};
 use super::ratification::RatificationState;
@@ -152,6 +152,7 @@ async fn plan(
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
     not_before_sitting(on, item.sitting.held_on, today)?;
     check(context, new, on)?;
+    refuse_early_actions(new, item.sitting.held_on)?;
     takes_recommendation(&item.booking)?;
     let file = Hearing::file_of(context, &item, false).await?;
     let hearing = Hearing::of(&item, &file);

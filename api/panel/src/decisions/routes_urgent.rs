@@ -24,6 +24,7 @@ use crate::bookings::routes_form::child_and_request;
 use crate::offers::decisions::Origin;
 use crate::offers::views_urgent;
 use crate::posts::service::sent_or_own;
+use crate::unusual::IfUnusual;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_urgent_decision_form).add(record_urgent_decision).add(ratify_urgent_decision);
@@ -83,6 +84,10 @@ pub struct UrgentDecisionRecord {
     #[rule(items(0, 6))]
     #[schema(example = json!(null))]
     pub carers: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have the finding `before_birth`, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// The panel's decision that ratifies or refuses an urgent decision.
@@ -139,6 +144,7 @@ impl UrgentDecisionRecord {
                 carers: self.carers,
             },
             decided_by,
+            if_unusual: IfUnusual::sent(self.refuse_if_unusual),
         })
     }
 }

@@ -29,6 +29,7 @@ use super::ratification::{asked_for, at_next_sitting};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom};
+use crate::before_birth::{self, refuse_before_pregnancy};
 use crate::bookings::carers::Request;
 use crate::bookings::record::about_in;
 use crate::follow_ups::creation::arising;
@@ -37,6 +38,7 @@ use crate::posts::record::NOT_HELD;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 use crate::trackers::joining::Following;
+use crate::unusual::{IfUnusual, Unusual};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewUrgentDecision {
@@ -50,6 +52,7 @@ pub struct NewUrgentDecision {
     pub reason: Option<String>,
     /// The decision; its `decided_by` is the role above.
     pub decision: NewDecision,
+    pub if_unusual: IfUnusual,
 }
 
 /// Records a decision made outside panel.
@@ -125,6 +128,7 @@ pub(super) async fn corrected(
         decided_by,
         reason: details.reason,
         decision: new,
+        if_unusual: IfUnusual::Warn,
     };
     let earlier = NewUrgentDecision {
         decided_by: Code::new(&old.decided_by).map_err(|_| corrupt())?,
@@ -208,6 +212,7 @@ async fn plan_with(
     let decided_on: NaiveDate = new.decision.decided_on.unwrap_or(today);
     not_ahead(decided_on, today)?;
     refuse_after_closure(&child.case, "/decidedOn", Some(decided_on))?;
+    refuse_before_pregnancy(&child.case, "/decidedOn", decided_on)?;
     let policy = context.policy(decided_on)?;
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/decidedBy", &new.decided_by)?;
@@ -237,8 +242,12 @@ async fn plan_with(
             Code::new("awaits_panel").ok().map(|code| Finding::new(code, Effect::Flag, message));
         decided.details.needs_panel = true;
     }
+    let unborn = before_birth::warning(&child.case, "/decidedOn", "decision", decided_on);
+    new.if_unusual.check(unborn.as_slice())?;
+    let unborn = unborn.and_then(Unusual::into_finding);
+    let own = warning.iter().chain(&unborn);
     let findings: Vec<_> =
-        judged.answer.findings.iter().chain(&outcomes.findings).chain(&warning).collect();
+        judged.answer.findings.iter().chain(&outcomes.findings).chain(own).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     let mut drafts = tasks_of(context, &new, &decided, without, with).await?;
     drafts.extend(action.map(|it| it.with(|it| it.request_type = Some(new.request_type.clone()))));

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::MINUTES;
-use permanence_core::contract::code::task::SUBMIT_PAPERS;
+use permanence_core::contract::code::task::{PROVIDE_PAPERS, SUBMIT_PAPERS};
 use permanence_core::tasks::of_task::{overdue, reminder};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, FollowUpId};
@@ -69,7 +69,7 @@ pub(super) async fn notify(
 /// Papers have their own reminders, and the action for the next period reminds of a duty. Mail reminds of a task about access
 /// directly. The work for one child does not know whether the sitting has a task for the minutes.
 fn is_chased(task: &Task, about: &FollowUpFilter) -> bool {
-    let is_left_out = task.code == *SUBMIT_PAPERS
+    let is_left_out = [SUBMIT_PAPERS, PROVIDE_PAPERS].contains(&task.code.as_str())
         || matches!(task.cause(), Cause::Period(_))
         || ABOUT_ACCESS.contains(&task.code.as_str())
         || (about.is_of_one_child() && task.code == *MINUTES);

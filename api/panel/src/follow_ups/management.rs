@@ -4,7 +4,9 @@ use chrono::NaiveDate;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::contract::code::RATIFY;
-use permanence_core::contract::code::task::{APPROVE_PAPER, SIGN_REPORT, SUBMIT_PAPERS};
+use permanence_core::contract::code::task::{
+    APPROVE_PAPER, PROVIDE_PAPERS, SIGN_REPORT, SUBMIT_PAPERS,
+};
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::Escalation;
 use permanence_core::tasks::of_task::notice;
@@ -44,7 +46,8 @@ fn has_date_of_policy(one: &Task) -> bool {
     let details = &one.details;
     one.due_on.is_some()
         && (!one.clauses.is_empty()
-            || [SUBMIT_PAPERS, APPROVE_PAPER, SIGN_REPORT].contains(&one.code.as_str()))
+            || [SUBMIT_PAPERS, PROVIDE_PAPERS, APPROVE_PAPER, SIGN_REPORT]
+                .contains(&one.code.as_str()))
         && details.set_by_panel != Some(true)
         && details.due_set_by.is_none()
 }

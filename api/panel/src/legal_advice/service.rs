@@ -14,6 +14,7 @@ use permanence_store::{CaseScope, Conn};
 
 use super::record::{LegalAdvice, LegalAdviceDetails};
 use super::store::{legal_advice_list_of_booking, legal_advice_page_of_booking};
+use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::offers::takes_advice;
 use crate::bookings::record::Booking;
@@ -183,6 +184,10 @@ async fn plan(
         let message = "The date of the advice must not be in the future.";
         return Err(ServiceError::invalid("/givenOn", "in_the_future", message));
     }
+    if let Some(day) = new.given_on {
+        refuse_before_pregnancy(&item.child.case, "/givenOn", day)?;
+    }
+    check_confirmation(&new, today)?;
     let on_behalf =
         Posts::of(context, given_on).await?.on_behalf(&new.given_by, Some(&item.child.case));
     check_posts(on_behalf.as_slice(), "/givenBy")?;
@@ -201,6 +206,22 @@ async fn plan(
     item.advice.push(advice.clone());
     let judgement = item.judge(context, today).await?;
     Ok((advice, Judged { item, judgement }))
+}
+
+/// Advice without a date of its own may have been given earlier than it is recorded.
+fn check_confirmation(new: &NewAdvice, today: NaiveDate) -> Result<(), ServiceError> {
+    let (code, message) = match new.details.confirmed_on {
+        Some(day) if day > today => (
+            "in_the_future",
+            "This day has not come yet. Leave it out, and record the advice again once the lawyer has confirmed it.",
+        ),
+        Some(day) if Some(day) < new.given_on => (
+            "out_of_order",
+            "The lawyer cannot have confirmed the advice before it was given. Check both dates.",
+        ),
+        _ => return Ok(()),
+    };
+    Err(ServiceError::invalid("/confirmedOn", code, message))
 }
 
 audited!(LegalAdvice as LEGAL_ADVICE, case_id);

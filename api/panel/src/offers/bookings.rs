@@ -6,16 +6,17 @@ use chrono::NaiveDate;
 use permanence_core::contract::code::{PANEL, PANEL_CHAIR, TEAM_MANAGER};
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::AllowedOutcome;
-use permanence_core::panel::places::check_free;
 use permanence_core::{Answer, Code};
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, SittingId};
 
+use super::schemas::listed;
 use super::{Check, Checks, any_of};
 use crate::bookings::item::Item;
 use crate::bookings::lists::DatedBooking;
-use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
+use crate::bookings::put_back::returned;
+use crate::bookings::record::{Booking, recommendation_of};
 use crate::bookings::service::load_as_stored;
 use crate::bookings::store::booking_get;
 use crate::decisions::hearing::Hearing;
@@ -27,6 +28,9 @@ use crate::papers::service::{Keeping, judge_keeping, keeping_posts};
 use crate::posts::record::check_posts;
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_get;
+
+/// The reason in a request that is only tried.
+const ANY_REASON: &str = "Any reason.";
 
 /// The checks of some bookings.
 #[derive(Default)]
@@ -252,13 +256,9 @@ impl<'a> Deciding<'a> {
     }
 }
 
-/// Whether the item's place is still free, and the policy accepts a post of the caller as the one that keeps it.
+/// Whether the sitting still has a place for the item, and the policy accepts a post of the caller as the one that keeps it.
 async fn keeps(context: &CouncilContext, item: &Item) -> Check {
-    check_free(
-        &Booking { status: BookingStatus::Listed, ..item.booking.clone() },
-        &item.sitting,
-        &item.others,
-    )?;
+    returned(context, item)?;
     if !Posts::are_required(context) {
         return Ok(());
     }
@@ -271,7 +271,7 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
             continue;
         };
         let held = check_posts(posts.overriding(&decided_by, &item.child.case).as_slice(), "");
-        let keeping = Keeping { requested_by, decided_by, reason: "Any reason.".to_owned() };
+        let keeping = Keeping { requested_by, decided_by, reason: ANY_REASON.to_owned() };
         let allowed = match judge_keeping(context, item, &keeping).await {
             // The caller chooses the other fields.
             Err(ServiceError::Refused(faults))
@@ -284,4 +284,37 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
         tried.push(held.and(allowed));
     }
     any_of(tried)
+}
+
+/// The posts that may ask for a removed item to be kept, and those in whose name the caller may agree.
+pub(crate) async fn keepers(
+    context: &CouncilContext,
+    item: &Item,
+) -> Result<(Vec<Code>, Vec<Code>), ServiceError> {
+    let (roles, posts) =
+        (listed(item.edition(context)?, "roles"), keeping_posts(context, item).await?);
+    let accepts = async |requested_by: &Code, decided_by: &Code, pointer: &str| {
+        let (requested_by, decided_by) = (requested_by.clone(), decided_by.clone());
+        let keeping = Keeping { requested_by, decided_by, reason: ANY_REASON.to_owned() };
+        match judge_keeping(context, item, &keeping).await {
+            Err(ServiceError::Refused(faults) | ServiceError::Invalid(faults)) => {
+                Ok(faults.iter().all(|it| it.pointer != pointer))
+            }
+            other => other.map(|_| true),
+        }
+    };
+    let (mut asking, mut agreeing) = (Vec::new(), Vec::new());
+    let chair = item.chairing().or(Code::new(PANEL_CHAIR).ok());
+    for role in &roles {
+        if accepts(role, chair.as_ref().unwrap_or(role), "/requestedBy").await? {
+            asking.push(role.clone());
+        }
+    }
+    for role in &roles {
+        let is_held = check_posts(posts.overriding(role, &item.child.case).as_slice(), "").is_ok();
+        if is_held && accepts(asking.first().unwrap_or(role), role, "/decidedBy").await? {
+            agreeing.push(role.clone());
+        }
+    }
+    Ok((asking, agreeing))
 }

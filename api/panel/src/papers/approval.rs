@@ -1,6 +1,7 @@
 //! A request that only adds approvals to a paper changes that paper, so that the agenda and the pack have it once.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::PaperworkId;
 use serde_json::json;
@@ -30,7 +31,7 @@ pub(super) async fn approve(
     let mut paper = before.clone();
     paper
         .approvals
-        .extend(new.approvals.iter().filter(|it| !before.approvals.contains(it)).cloned());
+        .extend(new.approvals.iter().unique().filter(|it| !before.approvals.contains(it)).cloned());
     note_approvals(context, item, &mut paper, &before.approvals).await?;
     let former = before.read_details().map(|it| it.former_approvals).unwrap_or_default();
     let is_again =

@@ -3,6 +3,7 @@
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _, Write};
+use std::path::Path;
 
 use chrono::TimeDelta;
 use futures_util::{Stream, TryStreamExt as _, stream};
@@ -13,7 +14,8 @@ use permanence_store::ids::{FileId, PaperworkId};
 use permanence_store::{Conn, Store, StoreError, Tx};
 use sha2::{Digest as _, Sha256};
 
-use super::record::{FileType, PaperFile};
+use super::readability::{is_cut_off, unreadable};
+use super::record::{FileType, PaperFile, Unreadable};
 use super::store::paper_get;
 use super::store_files::{
     file_chunk_add_in_txn, file_chunk_get, file_upload_begin_in_txn, file_upload_list,
@@ -32,11 +34,12 @@ pub(super) struct Arrived {
     pub(super) file_type: FileType,
     pub(super) size: u64,
     pub(super) sha256: String,
+    pub(super) unreadable: Option<Unreadable>,
 }
 
 impl Arrived {
     /// Reads all of a file, and so blocks; `None` if no paper can have its type.
-    pub(super) fn examine(mut file: File) -> io::Result<Option<Self>> {
+    pub(super) fn examine(mut file: File, scratch: &Path) -> io::Result<Option<Self>> {
         let Some(file_type) = FileType::of(&mut file)? else { return Ok(None) };
         file.rewind()?;
         let mut digest = Sha256::new();
@@ -44,7 +47,13 @@ impl Arrived {
             digest.update(&piece);
         }
         let size = file.metadata()?.len();
-        Ok(Some(Self { file, file_type, size, sha256: hex::encode(digest.finalize()) }))
+        let unreadable = (file_type == FileType::Pdf).then(|| unreadable(&file, scratch)).flatten();
+        Ok(Some(Self { file, file_type, size, sha256: hex::encode(digest.finalize()), unreadable }))
+    }
+
+    /// Whether it is a PDF file that no program can open, because its end is missing.
+    pub(super) fn is_incomplete(&self) -> io::Result<bool> {
+        Ok(self.unreadable == Some(Unreadable::Damaged) && is_cut_off(&self.file)?)
     }
 
     /// Stores it as an open upload, which a paper has to take or [`discard`] has to remove.

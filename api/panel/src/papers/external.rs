@@ -5,6 +5,7 @@ use permanence_service::external::record::{
     ABSENT, ExternalRef, ReferredKind, refs_in, set_refs, with_ref,
 };
 use permanence_service::external::service::{claim_in_txn, find, newly_created};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, CouncilContext, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
@@ -13,6 +14,7 @@ use super::changed_text::{bookings_with, others_in_txn, withdraw_approvals_in_tx
 use super::record::{Paper, PaperDetails};
 use super::service::{Changed, DatedPaper, changeable, check, in_order, note_approvals, submit};
 use super::store::paper_get;
+use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::service::{Judged, get, load_as_stored};
 
 /// Returns the booking to which the paper with this id in another system belongs.
@@ -71,6 +73,9 @@ async fn update(
     let written_on = written_on.or(before.written_on());
     let received_at =
         in_order(written_on, new.received_at.unwrap_or(before.received_at), work.now)?;
+    if received_at != before.received_at {
+        refuse_before_pregnancy(&item.child.case, "/receivedAt", local_day(received_at))?;
+    }
     let mut paper = Paper {
         document: new.document,
         received_at,

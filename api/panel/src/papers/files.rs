@@ -73,6 +73,7 @@ pub(super) async fn upload(
         size: arrived.size,
         sha256: arrived.sha256.clone(),
         uploaded_at: context.services.now(),
+        unreadable: arrived.unreadable,
     };
     let (store, council, file_id) = (&context.services.store, &context.caller.council, file.id);
     let attached = match arrived.store(store, council, file_id, id).await {

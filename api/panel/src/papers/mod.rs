@@ -10,6 +10,7 @@ pub mod external;
 pub mod file_type;
 pub mod files;
 pub mod kept;
+mod readability;
 pub mod record;
 pub mod routes;
 pub mod routes_external;

@@ -82,6 +82,17 @@ pub struct PaperFile {
     pub size: u64,
     pub sha256: String,
     pub uploaded_at: DateTime<Utc>,
+    /// Why the pack cannot print this PDF file, if that was found when it arrived.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unreadable: Option<Unreadable>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Unreadable {
+    Encrypted,
+    Damaged,
+    TooLarge,
 }
 
 impl Paper {

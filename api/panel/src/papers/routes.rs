@@ -176,7 +176,7 @@ async fn withdraw_paper(
 ///
 /// Restores a booking that was removed from the agenda because of missing papers. The council's policy determines which
 /// roles may request and approve this; any other role returns 422 with the clause. A panel administrator records it for the
-/// post in `decidedBy`.
+/// post in `decidedBy`. If its slot has been given away, it joins its sibling or gets the next free one.
 ///
 /// Any other caller must hold the post in `decidedBy`, or be the head of service. If that post is the chair's,
 /// they must be the chair for this booking.

@@ -83,7 +83,7 @@ pub struct PaperFileQuery {
 ///
 /// A file can have up to 100 versions. A paper whose file is replaced keeps its time of receipt, and loses its approvals. You can
 /// safely repeat an upload that broke off. The server checks that the file's name and media type agree with its content. It
-/// does not scan for viruses, or check that the file can be opened.
+/// does not scan for viruses. It refuses a PDF file whose end is missing. If the pack cannot print a file, `whyNotInPack` says so.
 #[op(put "/v1/councils/{council}/papers/{paperId}/file", tag = "Panel", also(409, 503))]
 async fn upload_paper_file(
     who: Authz<scope::PanelBook>,
@@ -101,7 +101,8 @@ async fn upload_paper_file(
         JsonOrForm::Json(body) => off_worker(move || Sent::decoded(body, file)).await??,
         JsonOrForm::Form(mut form) => Sent::received(&mut form, file, limit).await?,
     };
-    let arrived = off_worker(move || sent.checked(limit)).await??;
+    let scratch = context.services.scratch.clone();
+    let arrived = off_worker(move || sent.checked(limit, &scratch)).await??;
     check_upload(&who, id).await?;
     let (paper, booking) = files::upload(&context, id, version.admits(), arrived).await?;
     let view = Tagged::new(PaperView::new(&paper, &booking), paper.version);
@@ -157,14 +158,14 @@ impl Sent {
         }
     }
 
-    fn checked(self, limit: u64) -> Reply<Arrived> {
+    fn checked(self, limit: u64, scratch: &std::path::Path) -> Reply<Arrived> {
         let Self { file, pointer, media_type, name } = self;
         match file.metadata().map_err(no_disk)?.len() {
             0 => return Err(invalid(pointer, "empty_file", "The file is empty.")),
             size => within(size, limit)?,
         }
         let types = "The file must be PDF, Word or OpenDocument text without macros or a password, PNG, JPEG, TIFF or plain text. Save text as UTF-8, not as UTF-16 (\"Unicode\").";
-        let arrived = Arrived::examine(file).map_err(no_disk)?;
+        let arrived = Arrived::examine(file, scratch).map_err(no_disk)?;
         let arrived = arrived.ok_or_else(|| invalid(pointer, "unsupported_file_type", types))?;
         let found = arrived.file_type;
         if !found.fits(media_type.as_deref(), name.as_deref()) {
@@ -175,6 +176,10 @@ impl Sent {
                 found.ending()
             );
             return Err(invalid(pointer, "wrong_file_type", &message));
+        }
+        if arrived.is_incomplete().map_err(no_disk)? {
+            let message = "The PDF file is damaged: its end is missing, and its pages cannot be read. Save or download it again, check that it opens, and send that file.";
+            return Err(invalid(pointer, "damaged_file", message));
         }
         Ok(arrived)
     }

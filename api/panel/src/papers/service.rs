@@ -4,6 +4,7 @@
 use std::slice::from_ref;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_core::contract::code::task::APPROVE_PAPER;
 use permanence_core::contract::{Papers, fact};
 use permanence_core::life_cycle::BookingMove;
@@ -24,13 +25,16 @@ use serde_json::json;
 
 use super::approval::approve;
 use super::record::{AFTER_DECISION, Paper, PaperDetails};
+use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::approvals::is_confirmed;
 use crate::bookings::due::{assess, complete_in_txn};
 use crate::bookings::item::Item;
 use crate::bookings::moves::change;
+use crate::bookings::put_back::returned;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, load, load_as_stored};
+use crate::bookings::warnings::of_return;
 use crate::follow_ups::record::{FollowUpState, Task};
 use crate::posts::record::OnBehalf;
 use crate::posts::record::check_posts;
@@ -224,6 +228,9 @@ pub(super) async fn plan(
         return Ok((paper, Changed { is_approval, ..Changed::assess(context, item).await? }));
     }
     let received_at = in_order(written_on, new.received_at.unwrap_or(now), now)?;
+    if let Some(at) = new.received_at {
+        refuse_before_pregnancy(&item.child.case, "/receivedAt", local_day(at))?;
+    }
     let (reference, link) = (new.reference, new.link);
     let mut details =
         json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
@@ -240,8 +247,8 @@ pub(super) async fn plan(
         document: new.document,
         received_at,
         submitted_by: new.submitted_by.map(String::from),
-        approvals: new.approvals,
-        contents: new.contents,
+        approvals: new.approvals.into_iter().unique().collect(),
+        contents: new.contents.into_iter().unique().collect(),
         details,
         version: 1,
         created_at: now,
@@ -356,14 +363,19 @@ pub async fn keep_on_list(
     let note = posts.overriding(&decided_by, &item.child.case);
     check_posts(note.as_slice(), "/decidedBy")?;
     let maintained = Maintained { requested_by, decided_by, on: today, edition };
-    change(context, item, admits, reason, move |booking| {
+    let (place, warning) = (returned(context, &item)?, of_return(context, &item).await?);
+    let kept = change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;
+        booking.session = place.session;
+        (booking.slot_starts_at, booking.slot_ends_at) = (place.slot_starts_at, place.slot_ends_at);
         booking.maintained_by_chair = true;
         booking.details.on_behalf = Vec::from_iter(note);
         booking.details.maintained = Some(maintained);
         Ok(())
-    })
-    .await
+    });
+    let mut kept = kept.await?;
+    kept.judgement.warnings.extend(warning);
+    Ok(kept)
 }
 
 /// Checks a request to keep an item against the policy, and returns the edition that allows it.

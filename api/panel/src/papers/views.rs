@@ -10,7 +10,7 @@ use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::{FileType, Paper, PaperFile};
+use super::record::{FileType, Paper, PaperFile, Unreadable};
 use super::service::changeable;
 use crate::bookings::record::Booking;
 use crate::posts::record::notes_in;
@@ -71,9 +71,13 @@ pub struct PaperView {
     pub written_on: Option<NaiveDate>,
     /// Whether it was added after the decision, so that the panel did not have it.
     pub after_decision: bool,
-    /// Whether the pack prints it: its latest file is a PDF file, or it is a record such as a form. A PDF file that is damaged or needs
-    /// a password is found only when the pack is made.
+    /// Whether the pack prints it: its latest file is a PDF file that can be read, or it is a record such as a form.
     pub in_pack: bool,
+    /// Why the pack does not print its latest file, in a few words for the user; absent if it does, or there is no file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(len(1, 100))]
+    #[schema(example = "not a PDF file")]
+    pub why_not_in_pack: Option<String>,
 }
 
 /// One version of the file of a paper.
@@ -132,9 +136,19 @@ impl PaperView {
             .of_case(paper.case_id),
             link: details.link,
             in_pack: paper.record().is_some()
-                || paper.file().is_some_and(|it| it.file_type == FileType::Pdf),
+                || details.files.last().is_some_and(|it| why_not_in_pack(it).is_none()),
+            why_not_in_pack: details.files.last().and_then(why_not_in_pack).map(String::from),
             after_decision: paper.is_after_decision(),
             files: details.files.into_iter().map(PaperFileView::from).collect(),
         }
+    }
+}
+
+fn why_not_in_pack(file: &PaperFile) -> Option<&'static str> {
+    match file.unreadable {
+        Some(Unreadable::Encrypted) => Some("it needs a password"),
+        Some(Unreadable::Damaged) => Some("its pages cannot be read"),
+        Some(Unreadable::TooLarge) => Some("too large or too complex"),
+        None => (file.file_type != FileType::Pdf).then_some("not a PDF file"),
     }
 }

@@ -20,6 +20,8 @@ use super::service::get;
 use super::store::sitting_lock_in_txn;
 use super::store_days::sitting_day_add_in_txn;
 use super::waiting::fill_places_in_txn;
+use super::warnings::of_day;
+use crate::unusual::{IfUnusual, Unusual};
 
 /// Changes to a sitting: `None` keeps a member, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -37,6 +39,7 @@ pub struct SittingChanges {
     pub location: Option<Option<String>>,
     pub cancelled: bool,
     pub reason: Option<String>,
+    pub if_unusual: IfUnusual,
 }
 
 /// Updates, moves or cancels a sitting.
@@ -53,7 +56,7 @@ pub async fn update(
     id: SittingId,
     admits: Admits,
     changes: SittingChanges,
-) -> Result<Sitting, ServiceError> {
+) -> Result<(Sitting, Vec<Unusual>), ServiceError> {
     let before = current(Some(get(context, id).await?), &admits)?;
     changeable(&before)?;
     let mut after = before.clone();
@@ -81,6 +84,9 @@ pub async fn update(
     }
     let cancelled = after.status == SittingStatus::Cancelled;
     let moved = after.held_on != before.held_on;
+    let warning = of_day("/heldOn", after.held_on, context.services.today());
+    let warnings = Vec::from_iter(warning.filter(|_| moved && !cancelled));
+    changes.if_unusual.check(&warnings)?;
     let due = match moved && !cancelled {
         true => due_days(context, &after).await?,
         false => Vec::new(),
@@ -112,7 +118,7 @@ pub async fn update(
         }
         // More time or a larger capacity has room for those who wait.
         fill_places_in_txn(unit, id).await?;
-        Ok(changed)
+        Ok((changed, warnings))
     })
     .await
 }

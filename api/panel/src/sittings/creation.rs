@@ -20,6 +20,8 @@ use super::findings::add_to_sittings;
 use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
+use super::warnings::of_day;
+use crate::unusual::{IfUnusual, Unusual};
 
 /// Maximum number of sittings that one request creates.
 const MAX_SITTINGS: usize = 120;
@@ -44,6 +46,7 @@ pub struct NewSittings {
     pub location: Option<String>,
     /// Reason for the date.
     pub reason: Option<String>,
+    pub if_unusual: IfUnusual,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,6 +66,7 @@ pub struct SittingsMade {
     pub skipped: Vec<NaiveDate>,
     /// Clauses that say when the panel sits.
     pub clauses: Vec<ClauseId>,
+    pub warnings: Vec<Unusual>,
 }
 
 /// What a request is to create.
@@ -92,6 +96,7 @@ pub async fn create(
     let work = context.work();
     let planned = plan(context, &new, work.now).await;
     let by_hand = matches!(new.days, Days::ByHand(_));
+    let (today, if_unusual) = (context.services.today(), new.if_unusual);
     work.create(once, async move |unit| {
         let Plan { panel, sits, sittings: planned, skipped, clauses } = planned?;
         sitting_days_lock_in_txn(unit.tx, unit.council, &panel).await?;
@@ -100,7 +105,13 @@ pub async fn create(
             let days: Vec<NaiveDate> = planned.iter().map(|(sitting, _)| sitting.held_on).collect();
             known = known_days(unit, &panel, &days).await?;
         }
-        let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped, clauses };
+        let mut outcome = SittingsMade {
+            made: Vec::new(),
+            known: Vec::new(),
+            skipped,
+            clauses,
+            warnings: Vec::new(),
+        };
         for (sitting, returned) in planned {
             if let Some(there) = known.remove(&sitting.held_on) {
                 outcome.known.push((sitting.held_on, there));
@@ -113,6 +124,13 @@ pub async fn create(
             sitting_day_add_in_txn(unit.tx, unit.council, &sitting).await?;
             outcome.made.push(returned);
         }
+        // Only the days that are new count, so a season can be sent again.
+        let (from, to) = if by_hand { ("/heldOn", "/heldOn") } else { ("/from", "/to") };
+        let first = outcome.made.first().filter(|it| it.held_on < today).map(|it| (from, it));
+        let last = outcome.made.last().filter(|it| it.held_on > today).map(|it| (to, it));
+        let ends = first.into_iter().chain(last);
+        outcome.warnings = ends.filter_map(|(at, it)| of_day(at, it.held_on, today)).collect();
+        if_unusual.check(&outcome.warnings)?;
         let changed = Changed { sits: Some(sits), before: &[], after: &outcome.made };
         follow_calendar_in_txn(unit, changed, None).await?;
         Ok(outcome)

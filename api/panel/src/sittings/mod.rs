@@ -27,3 +27,4 @@ pub(crate) mod views_creation;
 pub(crate) mod views_forms;
 pub(crate) mod views_sessions;
 pub mod waiting;
+mod warnings;

@@ -32,6 +32,7 @@ use crate::bookings::{agenda_page, lists};
 use crate::minutes::service::with_draft;
 use crate::offers::bookings::BookingOffers;
 use crate::people::names::Names;
+use crate::unusual::{IfUnusual, Unusual};
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -123,6 +124,10 @@ pub struct SittingCreate {
     #[rule(len(1, 2000))]
     #[schema(example = "Moved ahead of the holidays.")]
     pub reason: Option<String>,
+    /// Whether to refuse the request if it would have `warnings`, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl SittingCreate {
@@ -149,6 +154,7 @@ impl SittingCreate {
             chair_role: optional_code("/chairRole", self.chair_role.as_ref())?,
             location: self.location,
             reason: self.reason,
+            if_unusual: IfUnusual::sent(self.refuse_if_unusual),
         })
     }
 }
@@ -289,12 +295,13 @@ async fn get_agenda(
     who: Authz<scope::PanelRead>,
     path: Path<SittingPath>,
 ) -> Reply<Tagged<Agenda>> {
-    agenda(who.context()?, path.sitting_id).await
+    agenda(who.context()?, path.sitting_id, &[]).await
 }
 
 pub(super) async fn agenda(
     context: permanence_service::CouncilContext,
     id: Uuid,
+    warnings: &[Unusual],
 ) -> Reply<Tagged<Agenda>> {
     let (mut sitting, entries) = lists::agenda(&context, id.into()).await?;
     SittingTexts::of(&context).await?.limit_sitting(&mut sitting);
@@ -314,7 +321,7 @@ pub(super) async fn agenda(
         entries.iter().map(|it| (&it.listed.booking, sitting.held_on)),
     )
     .await?;
-    let entry = |item| AgendaEntry::new(&context, item, sitting.held_on, &offers);
+    let entry = |item| AgendaEntry::new(&context, item, &sitting, &offers);
     let view = SittingView::new(&sitting, &drafts, today);
     let agenda = Agenda {
         id: view.id,
@@ -323,6 +330,7 @@ pub(super) async fn agenda(
         entries: entries.iter().map(entry).collect(),
         removed: removed.iter().map(summary).collect(),
         complete: lists::is_complete(&context, sitting.id).await?,
+        warnings: Unusual::views(warnings),
     };
     Ok(Tagged::computed(agenda, sitting.version))
 }

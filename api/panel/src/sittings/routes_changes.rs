@@ -14,6 +14,7 @@ use super::routes::SittingPath;
 use super::views::SittingView;
 use super::views_sessions::{SessionInput, settings};
 use super::{changes, reinstatement};
+use crate::unusual::{IfUnusual, Unusual};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(update_sitting).add(reinstate_sitting);
@@ -64,6 +65,10 @@ pub struct SittingUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have `warnings`, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for SittingUpdate {
@@ -105,6 +110,7 @@ impl SittingUpdate {
             location: self.location.into_change(),
             cancelled: self.status.is_some(),
             reason: self.reason,
+            if_unusual: IfUnusual::sent(self.refuse_if_unusual),
         })
     }
 }
@@ -128,9 +134,10 @@ async fn update_sitting(
     let (context, id) = (who.context()?, path.sitting_id.into());
     let body = body.0;
     let changes = body.read()?;
-    let mut sitting = changes::update(&context, id, admits(version), changes).await?;
+    let (mut sitting, warnings) = changes::update(&context, id, admits(version), changes).await?;
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
-    Ok(Tagged::new(SittingView::checked(&context, &sitting).await?, sitting.version))
+    let view = SittingView::checked(&context, &sitting).await?;
+    Ok(Tagged::new(SittingView { warnings: Unusual::views(&warnings), ..view }, sitting.version))
 }
 
 /// Reinstate a sitting

@@ -11,6 +11,7 @@ use uuid::Uuid;
 use super::routes::{SittingPath, agenda};
 use super::views_agenda::Agenda;
 use crate::bookings::timetable::{self, Slot};
+use crate::unusual::IfUnusual;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(set_agenda_times);
@@ -22,6 +23,10 @@ pub struct AgendaTimes {
     /// The items, each with one of its bookings. Items that are not named keep their times.
     #[rule(items(1, 500), nested)]
     pub entries: Vec<AgendaTime>,
+    /// Whether to refuse the request if it would have `warnings`, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// The time of one item.
@@ -62,6 +67,7 @@ async fn set_agenda_times(
     };
     let slots = body.entries.iter().enumerate().map(slot).collect::<Reply<_>>()?;
     let context = who.context()?;
-    Box::pin(timetable::set(&context, path.sitting_id.into(), &admits(version), slots)).await?;
-    agenda(context, path.sitting_id).await
+    let (id, times) = (path.sitting_id.into(), (slots, IfUnusual::sent(body.refuse_if_unusual)));
+    let warnings = Box::pin(timetable::set(&context, id, &admits(version), times)).await?;
+    agenda(context, path.sitting_id, &warnings).await
 }

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Finding;
 use permanence_core::contract::NamedDay;
 use permanence_http::values::time_text;
@@ -105,6 +106,12 @@ pub struct SittingView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(sitting.version).into())]
     pub etag: String,
+    /// What is unusual about the day that `updateSitting` has set; absent if nothing is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 1000))]
+    #[schema(example = json!([]))]
+    #[value(None)]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 /// A sitting with its attendance.

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Code;
 use permanence_core::panel::RequestStanding;
 use permanence_http::values::{texts, time_text};
@@ -9,9 +10,11 @@ use permanence_http::{ETag, Operations};
 use permanence_service::CouncilContext;
 use uuid::Uuid;
 
+use super::record::Sitting;
 use super::views::SittingView;
 use crate::bookings::lists::AgendaItem;
 use crate::bookings::record::BookingStatus;
+use crate::bookings::terms::papers_due;
 use crate::bookings::views_summary::{BookingSummary, operations as booking_operations};
 use crate::decisions::views_urgent::UrgentDecisionBrief;
 use crate::offers::bookings::BookingOffers;
@@ -36,6 +39,11 @@ pub struct Agenda {
     pub removed: Vec<BookingSummary>,
     /// False if it leaves out a case that is hidden from the caller.
     pub complete: bool,
+    /// What is unusual about the times that `setAgendaTimes` has set; absent if nothing is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 1000))]
+    #[schema(example = json!([]))]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 /// A booking on the agenda.
@@ -130,6 +138,9 @@ pub struct AgendaEntry {
     /// The decision outside panel that the panel is asked to ratify; null if there is none.
     #[schema(example = json!(null))]
     pub urgent_decision: Option<UrgentDecisionBrief>,
+    /// The last day for its papers, which is later than the sitting's if that was brought forward; null if the panel has none.
+    #[schema(example = "2026-03-18")]
+    pub papers_due_on: Option<NaiveDate>,
 }
 
 /// A person who presents a case.
@@ -149,7 +160,7 @@ impl AgendaEntry {
     pub(crate) fn new(
         context: &CouncilContext,
         item: &AgendaItem,
-        held_on: NaiveDate,
+        sitting: &Sitting,
         offers: &BookingOffers,
     ) -> Self {
         let (listed, case) = (&item.listed, &item.case);
@@ -157,7 +168,8 @@ impl AgendaEntry {
         let decided = booking.status == BookingStatus::Decided;
         let presenter = |(role, name): (Code, _)| PresenterView { role: role.into(), name };
         let submitted = item.received.iter().filter(|paper| paper.record().is_none());
-        let mut operations = booking_operations(context, booking, Some(case), held_on, false);
+        let mut operations =
+            booking_operations(context, booking, Some(case), sitting.held_on, false);
         operations.require(offers.checks(booking.id));
         Self {
             number: item.number,
@@ -183,6 +195,7 @@ impl AgendaEntry {
             carers_left_on: item.carers_left_on,
             carers: item.carers.clone(),
             standing: item.standing,
+            papers_due_on: papers_due(context, booking, sitting).map(|it| it.on),
             urgent_decision: item.urgent.as_ref().map(|it| UrgentDecisionBrief::of(context, it)),
             etag: ETag::version(booking.version).into(),
             paper_details: submitted

@@ -2,12 +2,14 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_http::ETag;
 use uuid::Uuid;
 
 use super::creation::SittingsMade;
 use super::record::{Sitting, SittingStatus};
 use super::views::SittingView;
+use crate::unusual::Unusual;
 
 /// Result of a request to create sittings.
 #[dto(from(result: &SittingsMade, today: NaiveDate))]
@@ -41,6 +43,12 @@ pub struct SittingsMadeView {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-FREQUENCY-01"]))]
     pub clauses: Vec<String>,
+    /// What is unusual about the days; absent if nothing is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 1000))]
+    #[schema(example = json!([]))]
+    #[value(Unusual::views(&result.warnings))]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 /// The sitting that was already created for a date.

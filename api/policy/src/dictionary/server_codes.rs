@@ -84,6 +84,7 @@ const LISTS: &[List] = &[
             care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
             decided_outside_panel end_before_change end_does_not_fit episode_never_ended episode_out_of_date episodes_overlap
             booked_carers_left fact_not_accepted value_does_not_count
+            before_birth outside_session request_booked_twice sibling_off_agenda siblings_not_linked sitting_far_ahead sitting_in_past times_overlap
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
@@ -167,6 +168,7 @@ const LISTS: &[List] = &[
         codes: "already_decided already_exists already_pending already_used bad_cursor bad_name bad_query bad_request
             before_its_start before_start birth_differs booked_twice case_closed case_merged case_open chain_broken
             changed_since code conflict contradiction contradicts council_unavailable day_taken decided_since
+            damaged_file unusual
             derived_fact disclosure_not_allowed draft_too_large draft_too_slow duplicate_member edition_changes
             empty_file excluded forbidden given_twice has_left has_password host_not_allowed import_running
             in_the_future in_the_past in_use internal invalid invalid_draft invalid_template invalid_value

@@ -13,7 +13,7 @@ const DRIFT: &str = "trackers steps weekly exceptions exception_reports comparis
 // `panel` has four layers, and each has its own order.
 const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings papers legal_advice bookings \
     decisions letters minutes panel_file forms duties due_work calendars mail trackers";
-const PANEL_USE_CASES: &str = "refusal panel_file members people posts follow_ups duties sittings wording bookings due_work \
+const PANEL_USE_CASES: &str = "unusual before_birth refusal panel_file members people posts follow_ups duties sittings wording bookings due_work \
     attendance letters trackers decisions minutes legal_advice papers offers hearings forms calendars mail tasks";
 const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings forms hearings minutes tasks";
 const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance hearings letters decisions minutes \

@@ -1,5 +1,7 @@
 //! Asks the council's policy all that a child's tasks depend on, so that the kinds of task need no IO.
 
+use std::collections::BTreeMap;
+
 use chrono::{Days, NaiveDate};
 use permanence_cases::facts::child::Child;
 use permanence_cases::facts::sheet::Sheet;
@@ -16,7 +18,7 @@ use permanence_core::outcomes::allowed;
 use permanence_core::rulebook::{Creates, Policy, Rule, Step};
 use permanence_core::tasks::Returns;
 use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
-use permanence_core::{Capability, Code, Effect};
+use permanence_core::{Answer, Capability, Code, Effect};
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::case_people::is_same_post;
 use permanence_service::fact_sheet::FactSheet;
@@ -25,6 +27,7 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::BookingId;
+use serde::Deserialize as _;
 
 use super::file::ChildFile;
 use crate::bookings::item::Item;
@@ -66,6 +69,8 @@ pub(super) struct MissingPapers {
     pub(super) booking_id: BookingId,
     /// The entries of the checklist for which no paper has arrived.
     pub(super) documents: Vec<Code>,
+    /// The posts that the policy names as their authors, each with its entries.
+    pub(super) authors: BTreeMap<Code, Vec<Code>>,
     /// Each paper that awaits an approval, with the post that has to give it.
     pub(super) approvals: Vec<(Code, Code)>,
     /// The version of the text of those that await each post.
@@ -149,6 +154,7 @@ impl Answers {
             self.papers.push(MissingPapers {
                 booking_id,
                 documents,
+                authors: authors(item.edition(context)?, &said.paperwork),
                 approvals,
                 text_versions,
                 due_on: said.papers_due_on,
@@ -169,6 +175,15 @@ impl Answers {
         self.done_by_sibling.extend(done.map(|it| (it.code.clone(), local_day(at))));
         Ok(())
     }
+}
+
+fn authors(policy: &Policy, paperwork: &Answer) -> BTreeMap<Code, Vec<Code>> {
+    let of_rule = |rule: &Rule| {
+        let Mechanism::Checklist(list) = &rule.rule else { return None };
+        let result = paperwork.results.get(&list.returns.missing_by.as_ref()?.camel())?;
+        BTreeMap::<Code, Vec<Code>>::deserialize(result).ok()
+    };
+    policy.rules(Capability::Paperwork).filter_map(of_rule).flatten().collect()
 }
 
 /// Whether a booking of an open case waits for a sitting that is still to be held.

@@ -2,7 +2,9 @@
 
 mod approvals;
 mod following;
+mod missing;
 mod process;
+mod unreadable;
 mod uploads;
 
 use std::io::{Cursor, Read as _};
@@ -33,13 +35,14 @@ fn form(name: &str, media_type: &str, content: &[u8]) -> Form {
     Form::new().part("file", part.mime_str(media_type).expect("a type"))
 }
 
-/// A file of this size that begins as a PDF file does, and in which no two pieces are the same.
+/// A file of this size that begins and ends as a PDF file does, and in which no two pieces are the same.
 fn large(size: usize) -> Vec<u8> {
     let mut file = b"%PDF-1.7\n".repeat(size / 9 + 1);
     file.truncate(size);
     for (number, piece) in file.chunks_mut(1 << 16).enumerate() {
         piece[piece.len() - 1] = (number % 251) as u8;
     }
+    file[size - 7..size - 2].copy_from_slice(b"%%EOF");
     file
 }
 

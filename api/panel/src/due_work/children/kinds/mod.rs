@@ -10,6 +10,7 @@ mod emergency;
 mod handover;
 mod next_step;
 mod occasions;
+mod off_agenda;
 mod oversight;
 mod papers;
 mod recall;
@@ -30,6 +31,7 @@ pub(super) const KINDS: &[Kind] = &[
     decided_outside::KIND,
     carers_left::KIND,
     papers::KIND,
+    off_agenda::KIND,
     signatures::KIND,
     carers_staff::KIND,
     allocation::KIND,

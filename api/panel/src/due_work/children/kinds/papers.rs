@@ -1,12 +1,15 @@
-//! The tasks for what the papers of a booking lack: the social worker submits them, the holder of a post approves them, and the
-//! lawyer gives advice.
+//! The tasks for what the papers of a booking lack: the social worker or their author submits them, the holder of a post approves
+//! them, and the lawyer gives advice.
 
 use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::Output;
 use permanence_core::contract::code::SOCIAL_WORKER;
-use permanence_core::contract::code::task::{APPROVE_PAPER, GIVE_ADVICE, SUBMIT_PAPERS};
+use permanence_core::contract::code::task::{
+    APPROVE_PAPER, GIVE_ADVICE, PROVIDE_PAPERS, SUBMIT_PAPERS,
+};
 use permanence_core::tasks::{Closer, Returns};
+use permanence_service::case_people::is_same_post;
 use serde_json::json;
 
 use super::{ChildFile, Kind};
@@ -14,13 +17,21 @@ use crate::due_work::children::answers::MissingPapers;
 use crate::follow_ups::record::{FollowUpState, Task, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[SUBMIT_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
+pub(super) const KIND: Kind =
+    Kind { codes: &[SUBMIT_PAPERS, PROVIDE_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
     let mut all = Vec::new();
     for missing in &file.answers.papers {
-        let to_submit = (Output::MissingPapers.name(), missing.documents.iter().collect());
-        all.extend(task(file, missing, (SUBMIT_PAPERS, SOCIAL_WORKER), to_submit));
+        let author = |paper: &Code| {
+            let named = missing.authors.iter().find(|(_, papers)| papers.contains(paper));
+            named.map(|(post, _)| post.as_str()).filter(|it| !is_same_post(it, SOCIAL_WORKER))
+        };
+        for post in missing.documents.iter().map(author).unique() {
+            let own = missing.documents.iter().filter(|it| author(it) == post).collect();
+            let owner = post.map_or((SUBMIT_PAPERS, SOCIAL_WORKER), |it| (PROVIDE_PAPERS, it));
+            all.extend(task(file, missing, owner, (Output::MissingPapers.name(), own)));
+        }
         all.extend(advice(file, missing));
         for (post, text_version) in missing.text_versions.iter().unique() {
             let own = missing.approvals.iter().filter(|(_, it)| it == post);
