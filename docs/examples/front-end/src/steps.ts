@@ -62,6 +62,11 @@ export function isOpen({ status }: Api["FollowUpView"]): boolean {
   return status === "open" || status === "overdue";
 }
 
+/** The post that has a task. The role of a notice receives it, and the administrator sends it, unless it is about another task. */
+export function postOf({ kind, details, responsibleRole }: Api["FollowUpView"]): string | null {
+  return kind === "notice" && !details.followUpId ? "panel_administrator" : responsibleRole;
+}
+
 /** The task of an item that was decided without its form. */
 export const FILL_IN_ITEM_FORM = "fill_in_item_form";
 

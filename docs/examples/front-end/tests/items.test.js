@@ -145,10 +145,8 @@ describe("a panel that decides", async () => {
     await user.main.getByLabel("End").first().fill("14:00");
     await user.main.getByLabel("Start").nth(1).fill("13:40");
     await user.main.getByLabel("Start").nth(2).fill("15:00");
-    assert.match(
-      await user.doubts("Save the order and times"),
-      /Ash Example \(13:30 to 14:00\) overlaps with Wren Example and Lark Example \(13:40/,
-    );
+    await user.main.getByText("Permanent fostering match").first().waitFor();
+    assert.match(await refusal(user, "Save the order and times", /overlaps/), /overlaps another item/);
     await user.main.getByLabel("Minutes for each item").fill("20");
     await user.press("Fill in the times");
     await user.save("Save the order and times");
@@ -161,6 +159,7 @@ describe("a panel that decides", async () => {
     const row = user.main.getByRole("row", { name: children[0].name }).first();
     const links = row.getByRole("link", { name: /^Send a PDF file/ });
     const lacking = await links.count();
+    const { content: buffer } = await user.download("Agenda (PDF)");
     const file = user.page.getByLabel("File", { exact: true });
     await user.follow(links);
     await file.setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A paper.") });
@@ -168,7 +167,9 @@ describe("a panel that decides", async () => {
     await user.save("Replace the file");
     assert.match(await user.main.innerText(), /Not in the pack.*\(not a PDF file\)/s);
     await user.follow(/^Send a PDF file/);
-    await file.setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.4\n%%EOF\n") });
+    await file.setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer: buffer.subarray(0, 300) });
+    await refusal(user, "Replace the file", /The PDF file is damaged/);
+    await file.setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer });
     await user.save("Replace the file");
     await user.open(path);
     assert.equal(await links.count(), lacking - 1);
@@ -178,7 +179,7 @@ describe("a panel that decides", async () => {
   test("asks before it saves a second booking, a sitting in the past or a new team", async () => {
     const { children } = await prepareSitting(stage, MATCH, [["Wren"]]);
     const child = `/children/${children[0].caseId}`;
-    const twice = /Wren Example is already booked for this request on 24 March 2026/;
+    const twice = /The child is already booked for this request on 24 March 2026/;
     const bookings = async () => (await stage.call(ADMINISTRATOR, "GET", "/bookings")).items.length;
     const [later] = (await stage.call(ADMINISTRATOR, "GET", "/sittings?heldFrom=2026-04-14")).items;
     const user = await stage.signIn(ADMINISTRATOR, `${child}/book`);
@@ -189,7 +190,7 @@ describe("a panel that decides", async () => {
     await user.open(`/sittings/${later.id}/book`);
     await user.choose("What is the panel asked to consider?", "Permanent fostering match");
     await user.main.getByRole("checkbox", { name: "Wren" }).check();
-    assert.match(await user.doubts("Book them"), twice);
+    assert.match(await user.doubts("Book them"), new RegExp(`Wren Example .* ${twice.source}`));
     assert.equal(await bookings(), 1);
     await user.press("Save anyway");
     await user.main.getByText("Booked: 1 child.").waitFor();

@@ -218,13 +218,13 @@ async function visitPanel({ call, signIn, moveClock }) {
   await moveClock(listed.heldOn);
   const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
   await visit(chair, `${removed}/put-back`);
-  await chair.choose("Who asked for it?", "Team manager");
+  assert.doesNotMatch(await chair.main.locator("form").innerText(), /Social worker/);
   await chair.press("Put it back");
   await chair.main.getByRole("link", { name: /Choose the post of the person who agreed/ }).waitFor();
   await chair.choose("In which post was it agreed?", "Head of service specialist services");
   await chair.fillIn(TODAY);
   await chair.press("Put it back");
-  await chair.main.getByText("The booking is back on the agenda.").waitFor();
+  await chair.main.getByText(/^The booking is back on the agenda/).waitFor();
   await visit(chair, `/bookings/${listed.id}/decision`);
   await saveAll(chair, removed, { "/take-off": /off the agenda/ });
   await visit(chair, `${removed}/move`);

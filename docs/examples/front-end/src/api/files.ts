@@ -56,10 +56,10 @@ export function withQuery(
 }
 
 /** Adds a file to a paper. It uses XMLHttpRequest, because fetch does not report an upload's progress. */
-export async function upload(paper: Api["PaperView"], file: File, onProgress: (share: number) => void): Promise<void> {
+export async function upload(paper: Api["PaperView"], file: File, onProgress: (share: number) => void): Promise<Api["PaperView"]> {
   const form = new FormData();
   form.set("file", file);
-  await withToken(
+  const response = await withToken(
     (authorization) =>
       new Promise((resolve, reject) => {
         const request = new XMLHttpRequest();
@@ -71,4 +71,5 @@ export async function upload(paper: Api["PaperView"], file: File, onProgress: (s
         request.send(form);
       }),
   );
+  return response.json();
 }

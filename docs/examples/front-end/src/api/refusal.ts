@@ -49,3 +49,16 @@ export function partlySaved(messages: string[]): Refusal {
     errors: messages.map((message) => ({ in: "body", pointer: "", code: "invalid", message })),
   });
 }
+
+/** The warnings for which the server has refused a request with `refuseIfUnusual`; none if it has a real mistake. */
+export function warningsOf(failure: unknown): Api["FieldError"][] {
+  const errors = (failure instanceof Refusal && failure.problem.errors) || [];
+  return errors.every(({ code }) => code === "unusual") ? errors : [];
+}
+
+/** Such a refusal in a screen's own words, which can name the child. */
+export function unusual(messages: string[]): Refusal {
+  return new Refusal(422, {
+    errors: messages.map((message) => ({ in: "body", pointer: "", code: "unusual", message })),
+  });
+}

@@ -6,7 +6,7 @@ import { type Pages, usePages } from "../api/read";
 import type { operations } from "../api/schema";
 import type { Api } from "../api/types";
 import { day, nameOf, prose } from "../format";
-import { isOpen, pageOfChild, wayOfTask } from "../steps";
+import { isOpen, pageOfChild, postOf, wayOfTask } from "../steps";
 import { Table } from "./Table";
 import { WayLink } from "./WayLink";
 
@@ -32,7 +32,7 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
         Task: (task) => title(task, filter.mine ? task.followUp.assigneeName : null),
         ...(!filter.caseId && { Child: child }),
         ...(!filter.mine && {
-          For: ({ followUp }: Api["TaskView"]) => followUp.assigneeName ?? label("roles", followUp.responsibleRole),
+          For: ({ followUp }: Api["TaskView"]) => followUp.assigneeName ?? label("roles", postOf(followUp)),
         }),
         Due: due,
       }}

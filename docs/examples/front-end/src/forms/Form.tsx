@@ -2,7 +2,7 @@ import type { UiSchema } from "@rjsf/utils";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, type ReactNode, useRef, useState } from "react";
 import { Link, useLocation, useNavigate } from "react-router";
-import { Refusal } from "../api/refusal";
+import { Refusal, warningsOf } from "../api/refusal";
 import { announce } from "../components/Notice";
 import { RETURN, useOrigin } from "../components/place";
 import { joined } from "../format";
@@ -42,6 +42,8 @@ interface Props<Body> {
   cancel: string;
   /** What is unusual about the answers. The user must confirm it before they are saved. */
   doubts?(answers: Body): string[] | Promise<string[]>;
+  /** Adds `refuseIfUnusual` to the answers, so that the user confirms the server's warnings before they are saved. */
+  asksIfUnusual?: boolean;
   /** `before` has the stored values that the user saw when they began. */
   save(answers: Body, header: Guards, before: Body): Promise<Saved>;
   children?: ReactNode;
@@ -104,14 +106,20 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
         return stop([]);
       }
       const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
+      const request = props.asksIfUnusual ? { ...answers, refuseIfUnusual: !isConfirmed } : answers;
       // The server checks the answers against the type.
-      const saved = await props.save(answers as Body, header, draft.recorded as Body);
+      const saved = await props.save(request as Body, header, draft.recorded as Body);
       drafts.delete(address);
       const about = document.querySelector("main .govuk-caption-l")?.textContent;
       const record = [origin, props.cancel].includes(saved.to) ? undefined : saved.to;
       announce({ ...saved, fromRow: origin ? { about, record } : undefined });
       await navigate(origin ?? saved.to, { replace: true, state: RETURN });
     } catch (failure) {
+      const warnings = warningsOf(failure).map(({ message }) => message);
+      if (warnings.length > 0) {
+        setAsked({ answers, doubts: warnings });
+        return stop([]);
+      }
       await recover(failure);
       stop(errorsOf(failure, schema, within));
     }

@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useBooking, useRead } from "../../api/read";
+import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { CarersLeft } from "../../components/CarersLeft";
 import { Findings } from "../../components/Findings";
@@ -28,7 +29,10 @@ export function Booking(): ReactElement {
       siblingBookingIds.map((bookingId) => body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } }))),
     ),
   );
-  const whyNoDecision = notOffered.find(({ operation }) => operation === "recordDecision")?.reason;
+  const whyNot = (wanted: Api["Operation"]): string | undefined =>
+    notOffered.find(({ operation }) => operation === wanted)?.reason;
+  const whyNoDecision = whyNot("recordDecision");
+  const whyNotBack = booking.status === "removed_from_list" && can("panel.record") && whyNot("overridePaperworkRemoval");
   return (
     <Page title="Booking" heading={label("request_types", booking.requestType)} caption={nameOf(booking.child)}>
       {view.carersLeftOn && (
@@ -93,6 +97,7 @@ export function Booking(): ReactElement {
               <Link to="put-back">Put back on the agenda</Link>
             </li>
           )}
+          {whyNotBack && <li className="quiet">It cannot be put back: {prose(whyNotBack)}</li>}
           {can("actions.write") && !can("panel.decide") && !booking.decisionId && view.asOf <= view.heldOn && (
             <li>
               <Link to={`/children/${booking.caseId}/ask-chair`}>Ask the chair, for example to keep it on the agenda</Link>

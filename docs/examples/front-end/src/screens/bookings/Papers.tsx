@@ -57,9 +57,9 @@ export function NotInPack({ bookingId, papers }: { bookingId: string; papers: Ap
   return (
     <>
       <span className="late">Not in the pack</span>
-      {lacking.map(({ id, document, files, operations }) => (
+      {lacking.map(({ id, document, whyNotInPack, operations }) => (
         <span className="quiet" key={id}>
-          {paperName(document)} ({files.length > 0 ? "not a PDF file" : "no file"}){" "}
+          {paperName(document)} ({whyNotInPack ?? "no file"}){" "}
           {operations.includes("uploadPaperFile") && (
             <WayLink
               way={{ to: `/bookings/${bookingId}/paper/${id}`, name: "Send a PDF file", choice: "uploadPaperFile" }}

@@ -27,8 +27,11 @@ export function useUploads(): (id: string) => Upload {
     const isOtherType = file !== undefined && file.type !== "application/pdf";
 
     async function send(paper: Api["PaperView"]): Promise<{ message: string }[]> {
-      if (file) await upload(paper, file, (share) => setProgress({ id, share })).finally(() => setProgress(undefined));
-      return isOtherType ? [{ message: NOT_IN_PACK }] : [];
+      if (!file) return [];
+      const sent = upload(paper, file, (share) => setProgress({ id, share }));
+      const { whyNotInPack: why } = await sent.finally(() => setProgress(undefined));
+      if (!why) return [];
+      return [{ message: `The members will not find this file in the pack (${why}). Save it as a new PDF file without a password, and send that.` }];
     }
 
     return {

@@ -8,7 +8,6 @@ import { listOf, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, fieldsOf, mapFields, type Schema, without } from "../../forms/schema";
-import { bookedAlready } from "../bookings/bookedAlready";
 import { carersField } from "../bookings/carers";
 
 type Request = Api["BookingCreate"];
@@ -137,7 +136,7 @@ function Questions({ settled }: { settled: Settled }): ReactElement {
       uiSchema={{ "ui:options": { folded: ["requestedBy", "about", "waitIfFull"] } }}
       button="Book"
       cancel={`/children/${caseId}`}
-      doubts={() => bookedAlready([caseId], requestType, sittingId)}
+      asksIfUnusual
       save={save}
     />
   );

@@ -44,6 +44,7 @@ function Outcomes({ requestType }: { requestType: string }): ReactElement {
         <Form
           schema={outcomes.find(({ code }) => code === outcome)?.schema ?? {}}
           button="Record the decision"
+          asksIfUnusual
           cancel={to}
           save={save}
         />

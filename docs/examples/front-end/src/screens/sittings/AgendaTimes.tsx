@@ -1,8 +1,9 @@
 import type { WidgetProps } from "@rjsf/utils";
 import { type ReactElement, useState } from "react";
 import { api } from "../../api/client";
+import { label } from "../../api/council";
 import { useId } from "../../api/read";
-import { mistake } from "../../api/refusal";
+import { mistake, unusual, warningsOf } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { joined, nameOf } from "../../format";
 import { Field } from "../../forms/Field";
@@ -33,35 +34,29 @@ export function AgendaTimes(): ReactElement {
     slotStartTime: slotStartTime ?? undefined,
     slotEndTime: slotEndTime ?? undefined,
   }));
-  const options = { start: sitting.startTime, minutes: sitting.slotMinutes };
-
-  function doubts(answers: Api["AgendaTimes"]): string[] {
-    const fixed = entries.filter((entry) => together(entry)[0] === entry && !open.includes(entry));
-    const nameOfItem = (bookingId: string): string =>
-      entries
-        .filter((entry) => together(entry).some((it) => it.bookingId === bookingId))
-        .map(nameOf)
-        .join(" and ");
-    const slots = [...answers.entries, ...fixed]
-      .flatMap(({ bookingId, slotStartTime: start, slotEndTime: end }) =>
-        start ? [{ name: nameOfItem(bookingId), start, end }] : [],
-      )
-      .toSorted((one, other) => one.start.localeCompare(other.start));
-    const written = ({ name, start, end }: (typeof slots)[number]): string =>
-      `${name} (${joined([start, end], " to ")})`;
-    return slots.flatMap((slot, place) =>
-      slots
-        .slice(place + 1)
-        .filter(({ start }) => start === slot.start || start < (slot.end ?? ""))
-        .map((later) => `${written(slot)} overlaps with ${written(later)}.`),
-    );
-  }
+  const about = ({ bookingId, requestType, session, socialWorkerName }: Api["AgendaEntry"]): string[] => [
+    bookingId,
+    joined([
+      label("request_types", requestType),
+      session && `session: ${label("sessions", session)}`,
+      socialWorkerName && `social worker: ${socialWorkerName}`,
+    ]),
+  ];
+  const options = { start: sitting.startTime, minutes: sitting.slotMinutes, about: Object.fromEntries(open.map(about)) };
 
   async function save(body: Api["AgendaTimes"], header: Guards): Promise<Saved> {
     const blank = body.entries.findIndex(({ slotStartTime }) => !slotStartTime);
     if (blank >= 0)
       throw mistake(`/entries/${blank}/slotStartTime`, 'Give each item a time, or use "Fill in the times".');
-    await api.PUT("/sittings/{sittingId}/agenda/times", { params: { path: { sittingId }, header }, body });
+    try {
+      await api.PUT("/sittings/{sittingId}/agenda/times", { params: { path: { sittingId }, header }, body });
+    } catch (failure) {
+      const named = warningsOf(failure).map(({ pointer, message }) => {
+        const bookingId = body.entries[Number(pointer.split("/")[2])]?.bookingId;
+        return joined([new Map(items).get(bookingId ?? ""), message], ": ");
+      });
+      throw named.length > 0 ? unusual(named) : failure;
+    }
     return { to, message: "The agenda has its new order and times." };
   }
 
@@ -81,7 +76,7 @@ export function AgendaTimes(): ReactElement {
             etag={etag}
             button="Save the order and times"
             cancel={to}
-            doubts={doubts}
+            asksIfUnusual
             save={save}
           />
         </>
@@ -130,6 +125,7 @@ function Rows({ id, schema, value, options, onChange }: WidgetProps): ReactEleme
       {rows.map((row, place) => (
         <fieldset className="govuk-fieldset list-item" key={row.bookingId}>
           <legend className="govuk-fieldset__legend govuk-fieldset__legend--s">{nameAt(place)}</legend>
+          <p className="quiet">{options.about[row.bookingId ?? ""]}</p>
           <div className="inline slot">
             {(["slotStartTime", "slotEndTime"] as const).map((name) => (
               <Field

@@ -3,14 +3,13 @@ import type { ReactElement } from "react";
 import { all, api, body } from "../../api/client";
 import { can, choices, label, panelOf } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
-import { causeOf, mistake, partlySaved } from "../../api/refusal";
+import { causeOf, mistake, partlySaved, unusual, warningsOf } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { count, type Named, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, type Choices, object, oneOf } from "../../forms/schema";
-import { bookedAlready } from "../bookings/bookedAlready";
 import { takesCarers } from "../bookings/carers";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
@@ -20,6 +19,7 @@ type Child = Named & { caseId: string };
 interface Answers {
   children: string[];
   session?: string;
+  refuseIfUnusual: boolean;
 }
 
 export function BookSeveral(): ReactElement {
@@ -104,25 +104,30 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
     ["session", "children"],
   );
 
-  async function save({ children, session }: Answers, guards: Guards): Promise<Saved> {
+  async function save({ children, session, refuseIfUnusual }: Answers, guards: Guards): Promise<Saved> {
     const ticked = children.filter((caseId) => names.has(caseId));
     if (sessions.length > 1 && !session) throw mistake("/session", "Choose the session.");
     if (ticked.length === 0) throw mistake("/children", "Tick at least one child.");
     const refusals: string[] = [];
+    const questions: string[] = [];
     let hasCarers = false;
     for (const caseId of ticked) {
       const header = { "Idempotency-Key": `${guards["Idempotency-Key"]}-${caseId}` };
-      const request: Api["BookingCreate"] = { caseId, sittingId, requestType, session };
+      const request: Api["BookingCreate"] = { caseId, sittingId, requestType, session, refuseIfUnusual };
       try {
         const { booking } = await body(api.POST("/bookings", { params: { header }, body: request }));
         hasCarers ||= takesCarers(booking);
       } catch (failure) {
+        const warnings = warningsOf(failure).map(({ message }) => message);
         refusals.push(`${names.get(caseId)} is not booked. ${causeOf(failure)}`);
+        if (warnings.length > 0) questions.push(`${names.get(caseId)} is not booked yet. ${warnings.join(" ")}`);
       }
     }
     const booked = `Booked: ${count(ticked.length - refusals.length, "child", "children")}.`;
     if (refusals.length === 0) return { to: `/sittings/${sittingId}${hasCarers ? "/carers" : ""}`, message: booked };
     await reads.invalidateQueries({ queryKey: ["agenda"] });
+    if (questions.length === refusals.length)
+      throw unusual(questions.length < ticked.length ? [booked, ...questions] : questions);
     const messages = [booked, ...refusals, "If a booking needs more answers, book it from the child's page."];
     if (hasCarers) messages.push('Then choose "Check the carers" on the sitting\'s page.');
     throw partlySaved(messages);
@@ -135,13 +140,7 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
       schema={schema}
       button="Book them"
       cancel={`/sittings/${sittingId}`}
-      doubts={({ children }) =>
-        bookedAlready(
-          children.filter((caseId) => names.has(caseId)),
-          requestType,
-          sittingId,
-        )
-      }
+      asksIfUnusual
       save={save}
     />
   );

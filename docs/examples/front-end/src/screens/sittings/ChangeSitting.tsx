@@ -7,7 +7,6 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, longText, object } from "../../forms/schema";
 import { ARRANGEMENTS } from "./arrangements";
-import { pastDay } from "./pastDay";
 import { SittingPage } from "./SittingPage";
 
 const WAYS: Choices = [
@@ -55,7 +54,7 @@ export function ChangeSitting(): ReactElement {
                 etag={etag}
                 button="Save the sitting"
                 cancel={to}
-                doubts={({ heldOn }) => (heldOn === sitting.heldOn ? [] : pastDay(heldOn))}
+                asksIfUnusual
                 save={change}
               />
             )

@@ -8,7 +8,6 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, object, oneOf } from "../../forms/schema";
 import { ARRANGEMENTS } from "./arrangements";
-import { pastDay } from "./pastDay";
 
 const WAYS: Choices = [
   ["one", "One sitting"],
@@ -51,7 +50,7 @@ export function ScheduleSittings(): ReactElement {
             schema={way === "one" ? ONE : PERIOD}
             button="Schedule"
             cancel="/sittings"
-            doubts={({ heldOn, from }) => pastDay(heldOn ?? from)}
+            asksIfUnusual
             save={save}
           />
         )}

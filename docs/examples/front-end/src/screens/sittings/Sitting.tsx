@@ -55,7 +55,7 @@ export function Sitting(): ReactElement {
             ["Status", <Tag key="status" status={sitting.status} />],
             ["Time", joined([sitting.startTime, sitting.endTime], " to ")],
             ["Place", sitting.location],
-            ["Papers due", papersDue(sitting.dates)],
+            ["Papers due", joined([papersDue(sitting.dates), ...keptDeadlines(sitting, entries)], "\n")],
             ["Note", sitting.reason],
             [
               "To read",
@@ -141,6 +141,15 @@ export function Sitting(): ReactElement {
       <h2>Letters and other open tasks</h2>
       <TaskRows filter={{ sittingId: id }} empty="The sitting has no open tasks." />
     </Page>
+  );
+}
+
+/** A child keeps the deadline that was given if the sitting, or their booking, is brought forward. */
+function keptDeadlines({ dates }: Api["SittingView"], entries: Api["AgendaEntry"][]): string[] {
+  const own = dates.find(({ name }) => name.startsWith("paperworkDue"))?.on;
+  const later = entries.filter(({ papersDueOn }) => own && papersDueOn && papersDueOn > own);
+  return [...Map.groupBy(later, ({ papersDueOn }) => papersDueOn)].map(
+    ([on, children]) => `${day(on)} for ${listOf(children.map(nameOf))}, who had been given a later day`,
   );
 }
 

@@ -14,7 +14,7 @@ import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
 import { day, joined, listOf, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, wayOfTask } from "../../steps";
+import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, postOf, wayOfTask } from "../../steps";
 import { paperName, ToApprove } from "../bookings/Papers";
 import { documentName, DownloadToFile, whoseFile } from "../filing/documents";
 import { ReportRows, useReports } from "../week/Reports";
@@ -58,9 +58,9 @@ export function Task(): ReactElement {
             "For",
             facts.assigneeName ??
               (isToDo && caseId ? (
-                <Holders key="for" caseId={caseId} post={facts.responsibleRole} />
+                <Holders key="for" caseId={caseId} post={postOf(task.followUp)} />
               ) : (
-                label("roles", facts.responsibleRole)
+                label("roles", postOf(task.followUp))
               )),
           ],
           ["Papers to send", isToDo && missingDocuments.map(paperName).join("\n")],
