@@ -115,7 +115,8 @@ const GROUPS: &[Group] = &[
         name: "Sittings",
         about: "The days of a panel, their agendas, and who attended.",
         operations: "createSitting listSittings getSitting updateSitting reinstateSitting listSittingChanges
-            getAgenda setAgendaTimes getAgendaPage getSittingPack recordAttendance getHearing recordAttendanceAtItem",
+            getAgenda setAgendaTimes getAgendaPage getSittingPack recordAttendance getHearing recordAttendanceAtItem
+            sendApologies withdrawApologies",
     },
     Group {
         name: "Bookings",

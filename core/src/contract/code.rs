@@ -64,6 +64,10 @@ pub mod task {
     pub const GIVE_ADVICE: &str = "record_legal_advice";
     /// A panel sits, and has no appointed chair. Reports do not count it.
     pub const APPOINT_CHAIR: &str = "appoint_chair";
+    /// A member has sent their apologies for a sitting. Reports do not count it.
+    pub const AGREE_APOLOGIES: &str = "agree_apologies";
+    /// A member has taken back apologies that the attendance had. Reports do not count it.
+    pub const CHECK_ATTENDANCE: &str = "check_attendance";
     /// A case still names the staff of carers whom the child has left. Reports do not count it.
     pub const CHECK_CARERS_STAFF: &str = "check_carers_staff";
     /// The tasks that pass from one post to the next. Each post gets its own.

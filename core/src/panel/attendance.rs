@@ -1,6 +1,6 @@
 //! The attendance of one person at a sitting.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -91,6 +91,28 @@ pub struct Apology {
     /// The council's id for the person.
     pub person_ref: Option<String>,
     pub reason: Option<String>,
+}
+
+/// The apologies that a member has sent themselves. They are in the attendance only once their task is completed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SentApologies {
+    /// The day of the sitting when they were sent.
+    pub held_on: NaiveDate,
+    pub reason: Option<String>,
+    pub substitute: Option<Substitute>,
+    /// The day on which the member took them back.
+    pub withdrawn_on: Option<NaiveDate>,
+}
+
+/// The person whom a member proposes in their place for one sitting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Substitute {
+    /// The council's id for the person.
+    pub person_ref: String,
+    /// The post that they would fill.
+    pub substitute_for: Code,
 }
 
 impl<I: Ids> Attendance<I> {

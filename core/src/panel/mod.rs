@@ -20,7 +20,9 @@ mod standing;
 mod task;
 mod task_details;
 
-pub use attendance::{Absence, Apology, Attendance, AttendanceDetails, Capacity, Interest};
+pub use attendance::{
+    Absence, Apology, Attendance, AttendanceDetails, Capacity, Interest, SentApologies, Substitute,
+};
 pub use booking::{ABOUT, Booking, BookingStatus, WAITING, about_in};
 pub use booking_details::{Adjournment, BookingDetails, Maintained, SiblingCarers, Target};
 pub use carer::{Carer, are_same_carers};

@@ -5,7 +5,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Map, Value, value};
 
 use super::members::{Members, stored, stored_with};
-use super::{FollowUpKind, OnBehalf};
+use super::{FollowUpKind, OnBehalf, SentApologies};
 use crate::code::Code;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
@@ -85,8 +85,10 @@ pub struct TaskDetails<I: Ids> {
     pub reopened_on: Option<NaiveDate>,
     /// Why they did.
     pub reopened_because: Option<String>,
-    /// User who asked for it, if it is an action on its own.
+    /// User who asked for it, if it is an action on its own or answers their apologies.
     pub asked_by: Option<String>,
+    /// The apologies that it answers.
+    pub apologies: Option<SentApologies>,
     /// The due date that was asked for, if another user has set a later one or none.
     pub put_off_from: Option<NaiveDate>,
     /// Why they did, if they said.
@@ -242,6 +244,7 @@ impl<I: Ids> From<Map<String, Value>> for TaskDetails<I> {
             reopened_on: all.take("reopenedOn"),
             reopened_because: all.take("reopenedBecause"),
             asked_by: all.take("askedBy"),
+            apologies: all.take("apologies"),
             put_off_from: all.take("putOffFrom"),
             put_off_because: all.take("putOffBecause"),
             cancelled_by: all.take("cancelledBy"),

@@ -21,6 +21,7 @@ use crate::sittings::views::SittingDetail;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_attendance);
+    super::routes_apologies::configure(routes);
 }
 
 /// Attendance at a sitting: the complete list, which replaces the previous one.
@@ -66,6 +67,10 @@ pub struct AttendanceRecord {
     /// Whether to refuse the list with 409 if a recorded decision would lose its quorum. Default: false.
     #[schema(example = false)]
     pub keep_quorum: Option<bool>,
+    /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
+    /// code `has_warning` for each. Default: false.
+    #[schema(example = json!(null))]
+    pub stop_on_warnings: Option<bool>,
 }
 
 /// A person at a sitting.
@@ -154,6 +159,7 @@ impl AttendanceRecord {
             guest_names: self.present.iter().map(|it| it.guest_name.clone()).collect(),
             apology_names: self.apologies.iter().map(|it| it.name.clone()).collect(),
             keeps_quorum: self.keep_quorum.unwrap_or_default(),
+            stops_on_warnings: self.stop_on_warnings.unwrap_or_default(),
         };
         let mut list = self.read()?;
         ticked::add(context, sitting_id, &ticked, (&mut list, &mut with)).await?;
@@ -205,6 +211,9 @@ impl AttendanceRecord {
 /// If a person stood down for a booking that has moved to another sitting, that stays on the list. To undo it, send the interest
 /// with `standsDown: false`.
 ///
+/// A person cannot be present for the whole sitting and among the apologies. `warnings` names each new entry that is unusual: a
+/// person who is listed twice, is unknown or has left, or whose roles may not open the papers of a coming sitting.
+///
 /// A correction also changes the `quorum` of decisions that are already recorded. If the panel was not quorate for one of them,
 /// its chair gets the task `confirm_decision`. If someone arrives or leaves during the sitting, use `recordAttendanceAtItem`.
 ///
@@ -224,7 +233,8 @@ async fn record_attendance(
 ) -> Reply<About<Tagged<SittingDetail>>> {
     let context = who.context()?;
     let list = body.0.list(&context, path.sitting_id.into()).await?;
-    let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
+    let (attended, warnings) =
+        service::record(&context, path.sitting_id.into(), admits(version), list).await?;
     follow_records(&context, attended.sitting.id).await;
-    SittingDetail::tagged(&context, &attended).await
+    SittingDetail::with_warnings(&context, &attended, warnings).await
 }

@@ -4,7 +4,7 @@ use permanence_core::Capability;
 use permanence_core::contract::Quorum;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::rights::{Right, Role, reach};
-use permanence_service::{CouncilContext, Fault, ServiceError, Subject};
+use permanence_service::{CouncilContext, Fault, ServiceError, Subject, Unit};
 use permanence_store::ids::BookingId;
 use permanence_store::{Conn, StoreError};
 
@@ -14,6 +14,7 @@ use super::quorum::quorum_facts;
 use super::record::Attendance;
 use super::service::{Attended, of_booking};
 use super::store::attendance_replace_in_txn;
+use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::sittings::record::{Sitting, SittingStatus};
@@ -54,33 +55,41 @@ pub(crate) async fn save(
         let message = "With this attendance, a decision that is already recorded was made without a quorum. Its chair would have to confirm or withdraw it.";
         return Err(ServiceError::conflict_at("/keepQuorum", "not_quorate", message));
     }
-    let (work, id) = (context.work(), after.id);
-    let (sitting, attendance, bookings) = work
-        .write(async move |unit| {
-            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
-            let bookings = booking_list_of_sitting(unit.tx, unit.council, id).await?;
-            let changed = unit.update(after, why.clone()).await?;
-            attendance_replace_in_txn(unit.tx, unit.council, id, &attendance).await?;
-            let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
-            for booking in
-                bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id))
-            {
-                let document = of_booking(id, booking.id, &attendance);
-                let subject = Subject {
-                    kind: "attendance",
-                    id: booking.id.untyped(),
-                    version: changed.version,
-                    case_id: Some(booking.case_id),
-                };
-                unit.audit_as(subject, &document, why.clone())?;
-            }
-            for decision in decisions {
-                correct_in_txn(unit, decision, why.clone()).await?;
-            }
-            Ok((changed, attendance, bookings))
-        })
-        .await?;
+    let write = context.work().write(async move |unit| {
+        let (sitting, bookings) = store_in_txn(unit, after, &attendance, why.clone()).await?;
+        for decision in decisions {
+            correct_in_txn(unit, decision, why.clone()).await?;
+        }
+        Ok((sitting, attendance, bookings))
+    });
+    let (sitting, attendance, bookings) = write.await?;
     Attended::new(context, sitting, attendance, &bookings).await
+}
+
+/// Stores a sitting with its list, and an audit event for each child. Returns the sitting and its bookings.
+pub(super) async fn store_in_txn(
+    unit: &mut Unit<'_>,
+    after: Sitting,
+    attendance: &[Attendance],
+    why: Option<String>,
+) -> Result<(Sitting, Vec<Booking>), ServiceError> {
+    let id = after.id;
+    sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+    let bookings = booking_list_of_sitting(unit.tx, unit.council, id).await?;
+    let changed = unit.update(after, why.clone()).await?;
+    attendance_replace_in_txn(unit.tx, unit.council, id, attendance).await?;
+    let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
+    for booking in bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id)) {
+        let document = of_booking(id, booking.id, attendance);
+        let subject = Subject {
+            kind: "attendance",
+            id: booking.id.untyped(),
+            version: changed.version,
+            case_id: Some(booking.case_id),
+        };
+        unit.audit_as(subject, &document, why.clone())?;
+    }
+    Ok((changed, bookings))
 }
 
 /// An error if callers give themselves a seat afterwards, and would read more with it.

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::contract::fact;
 use permanence_core::panel::AttendanceDetails;
 use permanence_core::rejection::with_choices;
@@ -20,11 +21,13 @@ use super::saving::{admit, late_seat, save};
 use super::scope::Visible;
 use super::store::attendance_list_of_sitting;
 use super::typed_names::{guests_without_child, name_apologies, name_guest};
+use super::warnings::{present_and_absent, warnings};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
 use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_get, panel_member_list};
+use crate::members::warnings::stop_on;
 use crate::people::names::attendee_names;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
@@ -81,6 +84,7 @@ pub(crate) struct SentWith {
     pub(crate) apology_names: Vec<Option<String>>,
     /// Whether to refuse a list with which a recorded decision loses its quorum.
     pub(crate) keeps_quorum: bool,
+    pub(crate) stops_on_warnings: bool,
 }
 
 /// A sitting with its attendance and the policy's answers on the quorum.
@@ -125,7 +129,7 @@ pub(crate) async fn record(
     id: SittingId,
     admits: Admits,
     (list, with): (AttendanceList, SentWith),
-) -> Result<Attended, ServiceError> {
+) -> Result<(Attended, Vec<RecordWarning>), ServiceError> {
     let before = current(Some(sitting(context, id).await?), &admits)?;
     takes_attendance(&before)?;
     check(context, &before, &list)?;
@@ -155,12 +159,16 @@ pub(crate) async fn record(
         let mut faults = unknown_bookings(&attendance, &visible);
         faults.extend(guests_without_child(context.policy(before.held_on)?, &attendance));
         faults.extend(members(conn, council, &before, &mut attendance).await?);
+        let (old, new) = ((&before, stored.as_slice()), (&after, attendance.as_slice()));
+        faults.extend(present_and_absent(old, new));
+        let warnings = Box::pin(warnings(conn, context, old, new)).await?;
         visible.keep_hidden(&stored, &mut attendance)?;
         faults.extend(late_seat(conn, context, &before, &stored, &attendance).await?);
-        if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
+        if faults.is_empty() { Ok(warnings) } else { Err(ServiceError::Invalid(faults)) }
     };
-    context.services.store.read(complete).await?;
-    save(context, after, attendance, list.reason, with.keeps_quorum).await
+    let warnings = context.services.store.read(complete).await?;
+    stop_on(&warnings, with.stops_on_warnings)?;
+    Ok((save(context, after, attendance, list.reason, with.keeps_quorum).await?, warnings))
 }
 
 /// An error for each booking that a person refers to and that is neither on the sitting nor on its stored list.
@@ -211,7 +219,7 @@ async fn members(
                         panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS)
                             .await?;
                     if all.iter().any(|it| it.person_ref == entry.person_ref) {
-                        let message = "`personRef` and `memberId` name two different members. Send only one of them.";
+                        let message = "This entry names two different members. Choose the person only once: as a member, or as one of the staff.";
                         faults.push(Fault::new(
                             format!("/present/{index}/personRef"),
                             "invalid_value",
@@ -267,6 +275,14 @@ fn check(
     }
     for (index, (session, chair)) in list.session_chairs.iter().enumerate() {
         known_code(policy, "roles", &format!("/sessionChairs/{index}/chair"), chair)?;
+        if list.session_chairs.iter().take(index).any(|it| it.0 == *session && it.1 != *chair) {
+            let message = "This session has two chairs in the list. Remove one of them.";
+            return Err(ServiceError::invalid(
+                format!("/sessionChairs/{index}/session"),
+                "repeated",
+                message,
+            ));
+        }
         if !sitting.sessions.iter().any(|own| own.session == *session) {
             let pointer = format!("/sessionChairs/{index}/session");
             return Err(ServiceError::invalid(

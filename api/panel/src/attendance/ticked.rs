@@ -40,6 +40,10 @@ pub(super) async fn add(
                 return Err(ServiceError::invalid(pointer, "not_both", message));
             }
             let (role, person_ref) = (member.role.clone(), member.person_ref.clone());
+            let is_same = |it: &Apology| it.role == role && it.person_ref == person_ref;
+            if person_ref.is_some() && list.apologies.iter().any(is_same) {
+                continue;
+            }
             list.apologies.push(Apology { role, person_ref, reason: None });
             with.apology_names.push(Some(member.name.clone()));
         }

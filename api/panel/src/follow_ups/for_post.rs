@@ -12,7 +12,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::completion::Completion;
 use super::owner::Owner;
-use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUpKind, Task};
+use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUpKind, Task, apologies_of};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::service::Posts;
 
@@ -55,7 +55,7 @@ pub(super) fn right_to_change(task: &Task) -> Right {
 }
 
 /// Checks that the caller may change a task, and returns its case.
-pub(super) async fn check_change(
+pub(crate) async fn check_change(
     context: &CouncilContext,
     task: &Task,
 ) -> Result<Option<Case>, ServiceError> {
@@ -110,6 +110,13 @@ pub(crate) fn may_change(
     let CouncilContext { services, caller, .. } = context;
     if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
         return Err(lacks(Right::AccessManage));
+    }
+    // Agreeing gives a substitute the papers.
+    let records_attendance = caller.rights.has(Right::PanelManage)
+        && (!caller.rights.manages_only_as_chair() || caller.access.chairs(task.sitting_id));
+    if apologies_of(task).is_some() && !records_attendance {
+        let message = "Only a person who records this sitting's attendance can answer apologies. Ask the panel administrator.";
+        return Err(ServiceError::invalid("", "not_allowed", message));
     }
     let chairs =
         |case: &Case| caller.access.chairing.as_ref().is_some_and(|it| it.has_case(case.id));

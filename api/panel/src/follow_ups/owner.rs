@@ -155,6 +155,19 @@ impl<'a> Owner<'a> {
         let (posts, now) =
             (context.services.chair_posts(&context.caller.council), context.services.now());
         let cases = file.case_ids().to_vec();
+        let mut excluded = Vec::new();
+        for (id, guard) in
+            file.guards.iter().filter(|_| self.me.roles.contains(Role::HeadOfService.as_str()))
+        {
+            for person in guard.current().filter(|it| it.excluded).map(|it| &it.person) {
+                let record = file.person(person);
+                let is_recorded =
+                    record.is_some_and(|it| it.roles.iter().any(|it| *it == *PANEL_ADMINISTRATOR));
+                if !record.is_some_and(|it| it.has_left(self.today)) {
+                    excluded.push((*id, person.clone(), is_recorded));
+                }
+            }
+        }
         let read = context.work().list(async move |conn, caller| {
             let chaired =
                 business(conn, &caller.council, &posts, Wanted::Cases(&cases), now).await?;
@@ -164,6 +177,15 @@ impl<'a> Owner<'a> {
                 accounts.heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));
                 if roles.iter().any(|it| !reach(*it, Right::PanelDecide).is_none()) {
                     accounts.chairs.insert(person);
+                }
+            }
+            for (id, person, is_recorded) in excluded {
+                if is_recorded
+                    || roles_used(conn, &caller.council, &person)
+                        .await?
+                        .contains(&Role::PanelAdministrator)
+                {
+                    accounts.without_administrator.insert(id);
                 }
             }
             if is_administrator {
@@ -179,7 +201,20 @@ impl<'a> Owner<'a> {
 
 impl List<'_> {
     pub(super) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
-        self.has_by_post(task, case) || (self.is_administrator() && self.is_stranded(task, case))
+        self.has_by_post(task, case)
+            || (self.is_administrator() && self.is_stranded(task, case))
+            || self.replaces_administrator(task)
+    }
+
+    /// The head of service has the administrator's tasks about a child from whom an administrator is excluded. No record shows
+    /// whether another one works today.
+    fn replaces_administrator(&self, task: &Task) -> bool {
+        let is_to_send =
+            task.kind == FollowUpKind::Notice && !ABOUT_TASKS.contains(&task.code.as_str());
+        task.case_id.is_some_and(|id| self.staff.accounts.without_administrator.contains(&id))
+            && self.me.roles.contains(Role::HeadOfService.as_str())
+            && task.assignee_id.is_none()
+            && (is_to_send || posts_of(task).any(|it| it == *PANEL_ADMINISTRATOR))
     }
 
     /// Whether a task is the person's by its assignment or its post.

@@ -3,8 +3,9 @@
 use chrono::{DateTime, Days, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
-use permanence_core::contract::code::task::{APPROVE_MINUTES, GIVE_ACCESS};
+use permanence_core::contract::code::task::{AGREE_APOLOGIES, APPROVE_MINUTES, GIVE_ACCESS};
 use permanence_core::contract::code::{MINUTES, SOCIAL_WORKER};
+use permanence_core::panel::SentApologies;
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
 pub(crate) use permanence_core::tasks::of_task::{OVERDUE, REMINDER};
 use permanence_service::fact_sheet::local_day;
@@ -166,6 +167,16 @@ pub(crate) fn joined(mut earlier: Vec<Code>, more: &[Code]) -> Vec<Code> {
 
 pub(crate) fn is_for_worker(task: &Task) -> bool {
     task.responsible_role.as_ref().is_some_and(|role| *role == *SOCIAL_WORKER)
+}
+
+/// The apologies that a task answers. A policy can give its own tasks details of that name.
+pub(crate) fn apologies_of(task: &Task) -> Option<&SentApologies> {
+    task.details.apologies.as_ref().filter(|_| task.code == *AGREE_APOLOGIES)
+}
+
+/// Whether a task answers this person's own apologies, which they may read whatever their scope.
+pub(crate) fn is_apology_of(task: &Task, person: &str) -> bool {
+    apologies_of(task).is_some() && task.details.asked_by.as_deref() == Some(person)
 }
 
 /// Notes on a new task without a date when a message mentions it.

@@ -1,5 +1,6 @@
 //! Opening a follow-up again that was completed or dropped by mistake. The mistake stays in the history, with the reason.
 
+use chrono::NaiveDate;
 use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, RATIFY};
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::fact_sheet::local_day;
@@ -12,7 +13,7 @@ use super::engine::add_in_txn;
 use super::for_post::check_change;
 use super::judgement::load_any;
 use super::minutes_steps::{Progress, Step};
-use super::record::{FollowUpState, Task};
+use super::record::{FollowUpState, Task, apologies_of};
 use super::service::{Draft, Origin};
 use super::stand_ins::LetterActions;
 use crate::decisions::store::decision_get;
@@ -35,18 +36,26 @@ pub async fn reopen(
     let letters = LetterActions::of(context.policy(today)?);
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        reopenable(&follow_up)?;
-        apply_move(&mut follow_up, FollowUpMove::Reopen)?;
-        follow_up.forget_completion();
-        (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
-        (follow_up.details.reopened_on, follow_up.details.marks.corrected_from) =
-            (Some(today), None);
-        follow_up.details.reopened_because = Some(reason.clone());
+        open_again(&mut follow_up, &reason, today)?;
         letters.follow_in_txn(unit, &follow_up).await?;
         sends_again_in_txn(unit, &follow_up).await?;
         store_change_in_txn(unit, follow_up, Some(reason)).await
     })
     .await
+}
+
+pub(crate) fn open_again(
+    follow_up: &mut Task,
+    reason: &str,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    reopenable(follow_up)?;
+    apply_move(follow_up, FollowUpMove::Reopen)?;
+    follow_up.forget_completion();
+    (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
+    (follow_up.details.reopened_on, follow_up.details.marks.corrected_from) = (Some(today), None);
+    follow_up.details.reopened_because = Some(reason.to_owned());
+    Ok(())
 }
 
 /// The withdrawal of a decision cancels only its open tasks, so one that was dropped before would come back.
@@ -67,6 +76,9 @@ pub(crate) async fn refuse_if_withdrawn(
 }
 
 pub(super) fn reopenable(follow_up: &Task) -> Result<(), ServiceError> {
+    if apologies_of(follow_up).is_some_and(|it| it.withdrawn_on.is_some()) {
+        return Err(ServiceError::Conflict("The member has taken these apologies back.".into()));
+    }
     if follow_up.status == FollowUpState::Cancelled && follow_up.details.cancelled_by.is_none() {
         let reason = "The records show that this is no longer needed, so the server cancelled it.";
         return Err(ServiceError::Conflict(reason.into()));

@@ -16,6 +16,7 @@ use super::record::Task;
 use super::reopening::reopen;
 use super::service;
 use super::views::FollowUpView;
+use crate::attendance::apologies;
 use crate::letters::issuing::{self, LetterDraft as Draft};
 use crate::offers::tasks::TaskOffers;
 use crate::people::names::Names;
@@ -120,7 +121,7 @@ async fn approve_minutes(
 /// with the reason. A task that the server cancelled returns 409: it comes back by itself if the records need it again.
 ///
 /// A notice is complete once the mail server has accepted it for all recipients. If you reopen it, the server sends it again,
-/// at most once a day.
+/// at most once a day. If you reopen `agree_apologies`, the apologies and the substitute leave the attendance.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/reopening", tag = "Panel", also(409))]
 async fn reopen_follow_up(
     who: Authz<scope::ActionsWrite>,
@@ -130,7 +131,12 @@ async fn reopen_follow_up(
 ) -> Reply<Tagged<FollowUpView>> {
     let context = who.context()?;
     let id = path.follow_up_id.into();
-    shown(&context, &reopen(&context, id, admits(version), body.0.reason).await?).await
+    let (admits, reason) = (admits(version), body.0.reason);
+    let task = match Box::pin(apologies::undo_agreement(&context, id, &admits, &reason)).await? {
+        Some(task) => task,
+        None => reopen(&context, id, admits, reason).await?,
+    };
+    shown(&context, &task).await
 }
 
 /// Draft a letter

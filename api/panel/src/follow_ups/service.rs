@@ -12,7 +12,7 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use serde_json::{Map, Value, json};
 
 use super::of_council::{PostHolder, is_of_council};
-use super::record::{FollowUpFilter, FollowUpKind, Task, TaskDetails, Wanted};
+use super::record::{FollowUpFilter, FollowUpKind, Task, TaskDetails, Wanted, is_apology_of};
 use super::store::{follow_up_get, follow_up_get_within};
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
@@ -146,7 +146,7 @@ pub(crate) async fn get(context: &CouncilContext, id: FollowUpId) -> Result<Task
     load().await
 }
 
-/// Looks for a task that was not found in the caller's scope among the council's tasks for their posts.
+/// Looks for a task that was not found in the caller's scope among their own apologies, and the council's tasks for their posts.
 pub(super) async fn or_by_post(
     context: &CouncilContext,
     id: FollowUpId,
@@ -156,8 +156,13 @@ pub(super) async fn or_by_post(
         return in_scope;
     }
     let found = context.read(async |conn, council| follow_up_get(conn, council, id).await).await?;
-    match found.filter(is_of_council) {
-        Some(task) if Box::pin(PostHolder::load(context)).await?.has(&task) => Ok(task),
+    match found {
+        Some(task) if is_apology_of(&task, &context.caller.actor.id) => Ok(task),
+        Some(task)
+            if is_of_council(&task) && Box::pin(PostHolder::load(context)).await?.has(&task) =>
+        {
+            Ok(task)
+        }
         _ => in_scope,
     }
 }

@@ -8,7 +8,7 @@ use permanence_service::access::chairs::Chairs;
 use permanence_service::access::readers::{Access, Ways};
 use permanence_service::case_people::needs_naming;
 use permanence_service::rights::{Right, Role, reach};
-use permanence_store::ids::PersonId;
+use permanence_store::ids::{CaseId, PersonId};
 
 use super::minutes_steps::Step;
 use super::record::Task;
@@ -27,6 +27,8 @@ pub(crate) struct Accounts {
     pub(super) business: Chairs,
     /// The recorded people and the social workers who have never worked here.
     pub(super) missing: BTreeSet<String>,
+    /// The cases from which a panel administrator is excluded. They are read only for a head of service.
+    pub(super) without_administrator: BTreeSet<CaseId>,
     /// All recorded people.
     pub(super) people: Vec<Candidate>,
 }

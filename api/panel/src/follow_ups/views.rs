@@ -109,6 +109,7 @@ pub struct FollowUpView {
     #[value(None)]
     pub not_offered: Option<NotOffered>,
     /// Warnings about the person to whom the request gave the task. Only in the response to that request, and only if there are any.
+    /// In `getTask`, also those about apologies that the caller can agree.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[rule(items(0, 5))]
     #[value(None)]

@@ -4,3 +4,4 @@ pub mod record;
 pub mod routes;
 pub mod service;
 pub mod store;
+pub(crate) mod warnings;

@@ -41,6 +41,14 @@ impl PanelMember {
     pub fn includes(&self, day: NaiveDate) -> bool {
         self.from_on <= day && self.to_on.is_none_or(|last| day <= last)
     }
+
+    /// Whether another appointment is to the same post on some of the same days.
+    pub(super) fn shares_post_with(&self, other: &Self) -> bool {
+        self.id != other.id
+            && (&self.panel, &self.role, &self.substitute_for)
+                == (&other.panel, &other.role, &other.substitute_for)
+            && (self.includes(other.from_on) || other.includes(self.from_on))
+    }
 }
 
 impl From<&PanelMember> for Term {

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Code;
 use permanence_core::Finding;
 use permanence_core::identifier::owned_id;
@@ -21,6 +22,7 @@ use uuid::Uuid;
 use super::record::{MemberFilter, PanelMember};
 use super::service;
 use super::service::{Appointment, MemberChange};
+use super::warnings::{on_term, stop_on};
 use crate::duties::findings::on_members;
 
 pub fn configure(routes: &mut Routes) {
@@ -88,6 +90,10 @@ pub struct MemberAppoint {
     /// Day on which the person qualified, for a quorum that asks for years of experience. Give a later day to leave out a career break.
     #[schema(example = "2015-07-01")]
     pub qualified_on: Option<NaiveDate>,
+    /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
+    /// code `has_warning` for each. Default: false.
+    #[schema(example = json!(null))]
+    pub stop_on_warnings: Option<bool>,
 }
 
 /// Changes to a term of office.
@@ -121,6 +127,10 @@ pub struct MemberUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
+    /// code `has_warning` for each. Default: false.
+    #[schema(example = json!(null))]
+    pub stop_on_warnings: Option<bool>,
 }
 
 impl Clearable for MemberUpdate {
@@ -186,6 +196,17 @@ pub struct MemberView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(member.version).into())]
     pub etag: String,
+    /// What is unusual about a new or changed appointment. Only in the response to that request, and only if there is anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 5))]
+    #[value(None)]
+    pub warnings: Option<Vec<RecordWarning>>,
+}
+
+impl MemberView {
+    fn warning(self, all: Vec<RecordWarning>) -> Self {
+        Self { warnings: Some(all).filter(|all| !all.is_empty()), ..self }
+    }
 }
 
 /// List panel members
@@ -219,6 +240,9 @@ async fn list_members(
 ///
 /// `independent` applies only to this panel. `qualifiedOn` applies to all the person's appointments, and experience counts up
 /// to the day of the sitting. A chair cannot appoint themselves, or a chair.
+///
+/// An appointment gives no role. `warnings` says if the person is unknown, has left or is not known to have a panel role, if a
+/// member of that name has the post, or if the term has ended or begins in more than a year.
 #[op(post "/v1/councils/{council}/members", tag = "Panel", also(409, 503))]
 async fn appoint_member(
     who: Authz<scope::PanelManage>,
@@ -249,13 +273,19 @@ async fn appoint_member(
     let planned: Vec<PanelMember> =
         service::plan(&context, new.clone(), context.work().now).into_iter().collect();
     let findings = on_members(&context, &planned).await?.concat();
+    let warnings = match planned.first() {
+        Some(term) => on_term(&context, term, None).await?,
+        None => Vec::new(),
+    };
+    let confirmed = stop_on(&warnings, body.stop_on_warnings.unwrap_or_default());
     let council = context.caller.council.clone();
     let answer = move |member: &PanelMember| {
         let location = format!("/v1/councils/{council}/members/{}", member.id);
-        Ok(Created::new(MemberView::new(member, findings.clone()), location, member.version))
+        let view = MemberView::new(member, findings.clone()).warning(warnings.clone());
+        Ok(Created::new(view, location, member.version))
     };
     let (once, created) = once(&key, &context.caller, answer);
-    created(service::appoint(&context, new, once).await?)
+    created(service::appoint(&context, new, confirmed, once).await?)
 }
 
 /// Get a panel member
@@ -278,7 +308,8 @@ async fn get_member(
 /// changed; create a new appointment instead.
 ///
 /// If you correct `independent` or `qualifiedOn`, the quorum of a sitting changes at once. Recorded decisions keep their quorum
-/// until you record the attendance again.
+/// until you record the attendance again. `warnings` is as for `appointMember`, and also names a held sitting that the member
+/// attended and the term now leaves out.
 #[op(patch "/v1/councils/{council}/members/{memberId}", tag = "Panel", also(503))]
 async fn update_member(
     who: Authz<scope::PanelManage>,
@@ -306,9 +337,10 @@ async fn update_member(
         let field = own_appointment(&member, &change, &context.caller.actor.id);
         check_authority(&context, field.as_slice())?;
     }
-    let member = service::update(&context, id, admits(version), change).await?;
+    let stops = body.stop_on_warnings.unwrap_or_default();
+    let (member, warnings) = service::update(&context, id, admits(version), change, stops).await?;
     let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
-    Ok(Tagged::new(MemberView::new(&member, findings), member.version))
+    Ok(Tagged::new(MemberView::new(&member, findings).warning(warnings), member.version))
 }
 
 /// The field with which a change gives the caller an appointment, or makes theirs longer.

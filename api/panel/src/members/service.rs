@@ -1,6 +1,7 @@
 //! Panel members: who holds which post, and for which term.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rejection::with_choices;
@@ -12,6 +13,7 @@ use permanence_store::ids::PanelMemberId;
 
 use super::record::{MemberFilter, PanelMember};
 use super::store::{panel_member_get, panel_member_list, panel_member_list_of_person};
+use super::warnings::{on_term, stop_on};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Appointment {
@@ -47,7 +49,7 @@ pub struct MemberChange {
     pub qualified_on: Option<Option<NaiveDate>>,
 }
 
-/// Appoints a person to a post on a panel.
+/// Appoints a person to a post on a panel. `confirmed` is the refusal for its warnings, which comes after all others.
 ///
 /// # Errors
 /// [`ServiceError::Invalid`] if the council's policy does not have the panel or the post, or if the term ends before it
@@ -55,6 +57,7 @@ pub struct MemberChange {
 pub async fn appoint(
     context: &CouncilContext,
     new: Appointment,
+    confirmed: Result<(), ServiceError>,
     once: Idempotent<PanelMember>,
 ) -> Result<Creation<PanelMember>, ServiceError> {
     let work = context.work();
@@ -62,6 +65,7 @@ pub async fn appoint(
     work.create(once, async move |unit| {
         let member = planned?;
         refuse_second_term(unit, &member, None).await?;
+        confirmed?;
         unit.create(&member, None).await?;
         Ok(member)
     })
@@ -81,6 +85,7 @@ pub(super) fn plan(
     if let Some(role) = &new.substitute_for {
         faults.extend(no_post(panel, "/substituteFor", role));
     }
+    faults.extend(no_name(Some(&new.name)));
     faults.extend(ends_early(from_on, new.to_on));
     faults.extend(not_yet_qualified(context, new.qualified_on));
     if !faults.is_empty() {
@@ -114,6 +119,11 @@ fn no_post(panel: &Panel, pointer: &str, role: &Code) -> Option<Fault> {
     let posts = posts.chain((!has_chair).then_some(PANEL_CHAIR));
     let message = with_choices("The panel does not have this post.", posts);
     (!there).then(|| Fault::new(pointer, "unknown_code", message))
+}
+
+fn no_name(name: Option<&String>) -> Option<Fault> {
+    let is_blank = name.is_some_and(|it| it.trim().is_empty());
+    is_blank.then(|| Fault::new("/name", "required", "Give the member's name."))
 }
 
 fn ends_early(from_on: NaiveDate, to_on: Option<NaiveDate>) -> Option<Fault> {
@@ -157,12 +167,17 @@ pub async fn update(
     id: PanelMemberId,
     admits: Admits,
     change: MemberChange,
-) -> Result<PanelMember, ServiceError> {
-    if let Some(fault) = not_yet_qualified(context, change.qualified_on.flatten()) {
+    stops_on_warnings: bool,
+) -> Result<(PanelMember, Vec<RecordWarning>), ServiceError> {
+    let fault = not_yet_qualified(context, change.qualified_on.flatten());
+    if let Some(fault) = fault.or_else(|| no_name(change.name.as_ref())) {
         return Err(ServiceError::Invalid(vec![fault]));
     }
-    let work = context.work();
-    work.write(async move |unit| {
+    let stored = get(context, id).await?;
+    let warnings =
+        on_term(context, &changed(stored.clone(), change.clone()), Some(&stored)).await?;
+    let confirmed = stop_on(&warnings, stops_on_warnings);
+    let write = context.work().write(async move |unit| {
         let before = current(panel_member_get(unit.tx, unit.council, id).await?, &admits)?;
         let after = changed(before.clone(), change);
         if let Some(fault) = ends_early(after.from_on, after.to_on) {
@@ -172,9 +187,10 @@ pub async fn update(
             return Ok(before);
         }
         refuse_second_term(unit, &after, Some(&before)).await?;
+        confirmed?;
         unit.update(after, None).await
-    })
-    .await
+    });
+    Ok((write.await?, warnings))
 }
 
 /// Refuses a term on whose days the person has that post already. Terms that overlapped `before` can still be corrected.
@@ -195,10 +211,7 @@ async fn refuse_second_term(
 }
 
 fn repeats(term: &PanelMember, other: &PanelMember) -> bool {
-    term.id != other.id
-        && (&term.person_ref, &term.panel, &term.role, &term.substitute_for)
-            == (&other.person_ref, &other.panel, &other.role, &other.substitute_for)
-        && (term.includes(other.from_on) || other.includes(term.from_on))
+    term.person_ref == other.person_ref && term.shares_post_with(other)
 }
 
 fn changed(member: PanelMember, change: MemberChange) -> PanelMember {

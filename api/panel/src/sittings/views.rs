@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::Finding;
 use permanence_core::contract::NamedDay;
 use permanence_http::values::time_text;
@@ -17,6 +18,7 @@ use super::record::{Sitting, SittingStatus};
 use super::reinstatement::{can_return, reinstatable};
 use super::views_forms::of_sitting;
 use super::views_sessions::SessionView;
+use crate::attendance::apologies;
 use crate::attendance::earlier::stood_down_before;
 use crate::attendance::quorum::ItemQuorum;
 use crate::attendance::record::Attendance;
@@ -91,7 +93,7 @@ pub struct SittingView {
     #[rule(items(0, 200))]
     #[value(stored_list(sitting, "findings"))]
     pub findings: Vec<Finding>,
-    /// Operations that the caller may call next.
+    /// Operations that the caller may call next. Only `getSitting` has `sendApologies` and `withdrawApologies`.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateSitting", "recordAttendance"]))]
     #[value(operations(sitting, drafts.contains(&sitting.id), today))]
@@ -143,6 +145,10 @@ pub struct SittingDetail {
     #[rule(items(0, 1000))]
     #[schema(example = json!([]))]
     pub stood_down_before: Vec<StoodDownView>,
+    /// What is unusual about the list. Only in the response to `recordAttendance`, and only if there is anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 1200))]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 /// The quorum for one booking.
@@ -198,6 +204,14 @@ impl SittingDetail {
         context: &CouncilContext,
         attended: &attendance::Attended,
     ) -> Reply<About<Tagged<Self>>> {
+        Self::with_warnings(context, attended, Vec::new()).await
+    }
+
+    pub(crate) async fn with_warnings(
+        context: &CouncilContext,
+        attended: &attendance::Attended,
+        warnings: Vec<RecordWarning>,
+    ) -> Reply<About<Tagged<Self>>> {
         let visible = &attended.visible;
         let entries =
             attended.attendance.iter().filter_map(|entry| entry.limited_to(|id| visible.has(id)));
@@ -206,12 +220,16 @@ impl SittingDetail {
         let earlier = Box::pin(stood_down_before(context, attended)).await?;
         let named = named.chain(earlier.iter().map(|it| it.booking_id));
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
-        let sitting = SittingView::checked(context, &attended.sitting).await?;
+        let mut sitting = SittingView::checked(context, &attended.sitting).await?;
+        for name in Box::pin(apologies::offered(context, attended)).await? {
+            sitting.operations.add(name, Right::PanelRead);
+        }
         let apologies = attended.sitting.apologies().into_iter().enumerate();
         let mut detail = Self {
             id: sitting.id,
             etag: sitting.etag.clone(),
             forms: Vec::new(),
+            warnings: Some(warnings).filter(|all| !all.is_empty()),
             stood_down_before: earlier.iter().map(StoodDownView::new).collect(),
             not_offered: sitting.operations.not_offered(),
             sitting,

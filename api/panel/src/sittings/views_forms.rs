@@ -137,9 +137,11 @@ fn attendance(
     });
     let choice = |it: &PanelMember| json!({ "const": it.id, "title": format!("{}, {}", it.name, label(policy, it.role.as_str())) });
     let has_apologised = |member: &&PanelMember| {
-        view.apologies
-            .iter()
-            .any(|it| member.role == *it.role && it.name.as_ref() == Some(&member.name))
+        let mut of_post = view.apologies.iter().filter(|it| member.role == *it.role);
+        of_post.any(|it| {
+            it.name.as_ref() == Some(&member.name)
+                || (it.person_ref.is_some() && it.person_ref == member.person_ref)
+        })
     };
     let away = members.clone().filter(|it| !has_apologised(it)).map(choice).collect_vec();
     let away = members_to_tick(&away, &[])

@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::Code;
 use permanence_core::contract::code::OTHER_ACTION;
+use permanence_core::contract::code::task::AGREE_APOLOGIES;
 use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -17,6 +18,7 @@ use uuid::Uuid;
 use super::service;
 use super::service::{ListedTask, Narrowing};
 use super::views::TaskView;
+use crate::attendance::apologies;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding};
@@ -88,7 +90,7 @@ pub struct ListTasks {
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub filing: bool,
-    /// Only the tasks that the caller asked for with `createAction`. Send `status` too, for those that were done or dropped.
+    /// Only the tasks that the caller asked for with `createAction` or `sendApologies`. Send `status` too, for those that were done or dropped.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub asked: bool,
@@ -133,7 +135,9 @@ async fn list_tasks(
         }
     }
     if query.asked && code.is_empty() {
-        code.extend(Code::new(OTHER_ACTION).ok());
+        code.extend(
+            [OTHER_ACTION, AGREE_APOLOGIES].into_iter().filter_map(|it| Code::new(it).ok()),
+        );
     }
     let completes_all = context.caller.rights.has(Right::ActionsWrite);
     let owner = match query.mine || !completes_all {
@@ -215,5 +219,6 @@ async fn get_task(
         (view.follow_up.operations, view.follow_up.not_offered) =
             (checked.operations, checked.not_offered);
     }
+    view.follow_up.warnings = Box::pin(apologies::warnings(&context, &task.follow_up)).await?;
     Ok(Tagged::computed(view, task.follow_up.version))
 }

@@ -13,6 +13,7 @@ use permanence_service::{CouncilContext, Idempotent, ServiceError};
 use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
 
+use crate::attendance::apologies;
 use crate::follow_ups::completion::{self, Completion};
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::judgement::load_any;
@@ -89,7 +90,7 @@ pub struct Evidence {
 /// minutes go to the chair, the chair approves them, or they are distributed.
 ///
 /// Completing `approve_paper` approves its papers. The task's version changes with their text, so send as `If-Match` the one from
-/// before the approver read them.
+/// before the approver read them. Completing `agree_apologies` needs `panel.manage`, and records the apologies and the substitute.
 ///
 /// Completion after the due date is accepted and reported as late. The response is 422 with the clause if the policy forbids the
 /// completion: for example, a letter lacks required content, or the chair has not approved the minutes.
@@ -126,6 +127,9 @@ async fn complete_task(
     }
     let done = Completion { on: body.completed_on, note: body.note, details };
     if let Some(task) = Box::pin(take_step(&context, &task, &admits, (&done, &sent_to))).await? {
+        return shown(&context, &task).await;
+    }
+    if let Some(task) = Box::pin(apologies::agree(&context, &task, &admits, &done)).await? {
         return shown(&context, &task).await;
     }
     let approvals = approvals_of(&context, &task).await?;

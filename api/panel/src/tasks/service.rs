@@ -20,6 +20,7 @@ use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     ABOUT_ACCESS, FollowUpFilter, FollowUpKind, FollowUpStanding, OVERDUE, TASKS, Task,
+    is_apology_of,
 };
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{
@@ -202,7 +203,7 @@ fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
 /// The next follow-ups. Each piece of work is there once.
 async fn next_batch(
     context: &CouncilContext,
-    Selection { kinds, filter, managed, merges, holder, .. }: Selection,
+    Selection { kinds, filter, managed, merges, holder, narrowing }: Selection,
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
@@ -229,6 +230,7 @@ async fn next_batch(
                 all.extend(without_case.into_iter().filter(|it| {
                     chairing.as_ref().is_some_and(|own| own.has(it.sitting_id))
                         || holder.is_some_and(|me| me.has(it))
+                        || narrowing.asked_by.as_ref().is_some_and(|me| is_apology_of(it, me))
                 }));
             }
         }

@@ -3,7 +3,9 @@
 use std::collections::HashMap;
 
 use chrono::{Datelike as _, NaiveDate};
-use permanence_core::contract::code::task::{APPOINT_CHAIR, APPROVE_MINUTES, FOR_EACH_POST};
+use permanence_core::contract::code::task::{
+    AGREE_APOLOGIES, APPOINT_CHAIR, APPROVE_MINUTES, CHECK_ATTENDANCE, FOR_EACH_POST,
+};
 use permanence_core::contract::code::{MINUTES, OTHER_ACTION, RATIFY};
 use permanence_core::rulebook::Policy;
 use permanence_service::codes::{in_sentence, label};
@@ -19,7 +21,7 @@ use crate::follow_ups::filing::files_decision;
 use crate::follow_ups::instruction::instruction;
 use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::record::{
-    Cause, ESCALATED, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task,
+    Cause, ESCALATED, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task, apologies_of,
 };
 use crate::follow_ups::store::follow_up_list_by_ids;
 use crate::mail::{CASE_HIDDEN, CORRECT_ADDRESS};
@@ -33,7 +35,7 @@ pub struct Titles<'a> {
     policy: &'a Policy,
     today: NaiveDate,
     records: Records,
-    /// The people whose email address is to be corrected.
+    /// The people whose email address is to be corrected, and those whom apologies name.
     people: Names,
 }
 
@@ -55,8 +57,7 @@ impl<'a> Titles<'a> {
         let today = context.services.today();
         let records = Records::load(context, tasks).await?;
         let all = tasks.iter().chain(records.chased.values());
-        let keys: Vec<String> =
-            all.filter(|it| it.code == *CORRECT_ADDRESS).filter_map(subject).collect();
+        let keys: Vec<String> = all.flat_map(people_of).collect();
         let people = match keys.is_empty() {
             true => Names::default(),
             false => {
@@ -141,6 +142,15 @@ impl<'a> Titles<'a> {
             code if FOR_EACH_POST.contains(&code) => Some(format!("as {}", self.role(task)?)),
             APPOINT_CHAIR | CASE_HIDDEN => Some(self.name(subject(task)?)),
             RESTORE_SYNC => Some(subject(task)?.replace('_', " ")),
+            AGREE_APOLOGIES | CHECK_ATTENDANCE => {
+                let people = people_of(task);
+                let mut names = people.iter().map(|it| self.people.by_reference(it));
+                let member = names.next()??;
+                Some(match names.next().flatten() {
+                    Some(other) => format!("from {member}, with {other} as substitute"),
+                    None => format!("from {member}"),
+                })
+            }
             CORRECT_ADDRESS => {
                 let key = subject(task)?;
                 let by_id = || self.people.person(key.parse::<uuid::Uuid>().ok()?.into());
@@ -223,5 +233,15 @@ fn subject(task: &Task) -> Option<String> {
     match task.cause() {
         Cause::Subject(subject) => Some(subject),
         _ => None,
+    }
+}
+
+/// The people whom the title of a task names. A member comes before their substitute.
+fn people_of(task: &Task) -> Vec<String> {
+    let substitute = apologies_of(task).and_then(|it| Some(it.substitute.clone()?.person_ref));
+    match task.code.as_str() {
+        CORRECT_ADDRESS | CHECK_ATTENDANCE => Vec::from_iter(task.details.subject.clone()),
+        AGREE_APOLOGIES => task.details.asked_by.clone().into_iter().chain(substitute).collect(),
+        _ => Vec::new(),
     }
 }

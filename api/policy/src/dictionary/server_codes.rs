@@ -88,6 +88,7 @@ const LISTS: &[List] = &[
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
             next_episode_missing not_in_office person_unknown
+            already_attends has_left listed_twice no_panel_role roles_unknown sitting_moved term_omits_sitting unusual_term
             placement_order_without_plan placement_unknown
             plan_day_unknown plan_outside_care plan_past_its_date post_not_held postponed_request_overdue record_after_end_of_care
             reopened_without_care repeated_moves review_after_end_of_care review_outside_care reviews_within_a_week
@@ -168,7 +169,7 @@ const LISTS: &[List] = &[
             before_its_start before_start birth_differs booked_twice case_closed case_merged case_open chain_broken
             changed_since code conflict contradiction contradicts council_unavailable day_taken decided_since
             derived_fact disclosure_not_allowed draft_too_large draft_too_slow duplicate_member edition_changes
-            empty_file excluded forbidden given_twice has_left has_password host_not_allowed import_running
+            empty_file excluded forbidden given_twice has_left has_password has_warning host_not_allowed import_running
             in_the_future in_the_past in_use internal invalid invalid_draft invalid_template invalid_value
             key_reused kind_differs later_change later_import later_merge later_record length malformed_body method_not_allowed
             missing missing_member missing_parameter no_change no_sitting_in_period no_such_finding not_a_name not_acceptable

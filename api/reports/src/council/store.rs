@@ -3,6 +3,7 @@
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
+use permanence_core::contract::code::task::{AGREE_APOLOGIES, CHECK_ATTENDANCE};
 use permanence_core::contract::code::task::{APPOINT_CHAIR, CHECK_CARERS_STAFF, GIVE_ADVICE};
 use permanence_core::contract::code::task::{
     APPROVE_MINUTES, CHASING, CHECK_BOOKING, FOR_EACH_POST, SUBMIT_PAPERS,
@@ -77,6 +78,7 @@ pub async fn report_action_list(
                 CHECK_CARERS_STAFF
             ]))
             .filter(follow_ups::code.ne_all(FOR_EACH_POST))
+            .filter(follow_ups::code.ne_all([AGREE_APOLOGIES, CHECK_ATTENDANCE]))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
             .filter(follow_ups::code.ne_all(ABOUT_RESTRICTIONS))
             .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::RESTORE_SYNC))

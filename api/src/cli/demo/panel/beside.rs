@@ -51,8 +51,21 @@ impl Panel<'_> {
                 json!({ "role": term["role"], "name": "Kit Harrow", "personRef": "sw-105" });
             self.body("appointMember", other);
         }
+        self.apologies().await?;
         self.calendar_feeds().await?;
         self.external(case).await
+    }
+
+    /// A sitting for which the user can send apologies, and one for which they have.
+    async fn apologies(&self) -> Result<(), Failure> {
+        if let Some(sitting) = self.sitting(112).await? {
+            self.own("sendApologies", "sittingId", at(&sitting, "/id"));
+        }
+        if let Some(sitting) = self.sitting(126).await? {
+            self.post(&format!("/sittings/{}/apologies", text(&sitting, "/id")), json!({})).await?;
+            self.own("withdrawApologies", "sittingId", at(&sitting, "/id"));
+        }
+        Ok(())
     }
 
     /// Registers addresses to which nothing is sent. The last one belongs to this machine, so each delivery to it fails without a

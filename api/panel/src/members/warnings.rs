@@ -1,0 +1,191 @@
+//! What is unusual about giving a person a seat, but can be meant.
+
+use chrono::{Months, NaiveDate};
+use permanence_cases::views_warnings::RecordWarning;
+use permanence_core::CouncilCode;
+use permanence_service::rights::{Right, Role, reach};
+use permanence_service::{CouncilContext, Fault, ServiceError};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
+
+use super::record::{MemberFilter, PanelMember};
+use super::store::{panel_member_list, panel_member_list_of_person};
+use crate::attendance::store::attendance_whole_sittings;
+use crate::people::record::{Person, PersonKind};
+use crate::people::store::person_find_by_reference;
+use crate::people::store_users::roles_used;
+use crate::sittings::record::SittingStatus;
+use crate::sittings::store::sitting_list_by_ids;
+
+pub(crate) const LISTED_TWICE: &str = "listed_twice";
+
+/// A first day that is further ahead is more likely a slip in the year.
+const USUAL_NOTICE: Months = Months::new(12);
+
+/// What the records show about a person who gets a seat. Only their token has their roles for certain.
+pub(crate) struct Seated {
+    record: Option<Person>,
+    pub(crate) terms: Vec<PanelMember>,
+    /// Those on their record, and those with which they have worked.
+    roles: Vec<Role>,
+}
+
+impl Seated {
+    pub(crate) async fn load(
+        conn: &mut Conn,
+        council: &CouncilCode,
+        person: &str,
+    ) -> Result<Self, StoreError> {
+        // Not every caller may learn a carer's name.
+        let record = person_find_by_reference(conn, council, person).await?;
+        let record = record.filter(|it| it.kind != PersonKind::Carer);
+        let mut roles = roles_used(conn, council, person).await?;
+        roles.extend(
+            record.iter().flat_map(|it| &it.roles).filter_map(|it| Role::parse(it.as_str())),
+        );
+        Ok(Self { record, terms: panel_member_list_of_person(conn, council, person).await?, roles })
+    }
+
+    /// For the beginning of a sentence.
+    pub(crate) fn name(&self) -> &str {
+        let recorded = self.record.as_ref().map(|it| &it.name);
+        recorded.or(self.terms.last().map(|it| &it.name)).map_or("A person whom you name", |it| it)
+    }
+
+    /// A warning if the person is unknown, or has left before a day.
+    pub(crate) fn absence(&self, day: NaiveDate) -> Option<RecordWarning> {
+        if self.record.is_none() && self.terms.is_empty() && self.roles.is_empty() {
+            let message = "A user id that you give belongs to no one who is in the list of staff or has worked here.";
+            return Some(warning(
+                "person_unknown",
+                message,
+                "Check the id, or add the person to the staff.",
+            ));
+        }
+        let last = self.record.as_ref().filter(|it| it.has_left(day))?.left_on?;
+        let message = format!(
+            "{} gets no papers after their last day, {}.",
+            self.name(),
+            last.format("%-d %B %Y")
+        );
+        Some(warning("has_left", &message, "Choose someone else, or correct their last day."))
+    }
+
+    /// The same, or a warning if they may be unable to read the papers.
+    pub(crate) fn warning(&self, day: NaiveDate) -> Option<RecordWarning> {
+        let reads = |role: &Role| {
+            let reach = reach(*role, Right::PanelRead);
+            reach.sittings || reach.council
+        };
+        let (code, cause) = match self.roles.is_empty() {
+            true => ("roles_unknown", "has not worked here yet, so their roles are not known"),
+            false => ("no_panel_role", "is not known to sign in as a panel member or a chair"),
+        };
+        let message =
+            format!("{} {cause}. Without a panel role they cannot read the papers.", self.name());
+        let next_step =
+            "Ask your IT service whether their account has the role of a panel member or a chair.";
+        let lacks_role = !self.roles.iter().any(reads);
+        self.absence(day).or_else(|| lacks_role.then(|| warning(code, &message, next_step)))
+    }
+}
+
+/// The warnings about an appointment, without those that it had `before`.
+pub(super) async fn on_term(
+    context: &CouncilContext,
+    term: &PanelMember,
+    before: Option<&PanelMember>,
+) -> Result<Vec<RecordWarning>, ServiceError> {
+    let today = context.services.today();
+    let is_over = term.to_on.is_some_and(|last| last < today);
+    let is_far = Some(term.from_on) > today.checked_add_months(USUAL_NOTICE);
+    let mut all = Vec::new();
+    if is_over && before.is_none() {
+        let message = "This term has ended already, so it gives no seat at a coming sitting.";
+        all.push(warning("unusual_term", message, "Check the last day."));
+    }
+    if is_far && before.is_none_or(|it| it.from_on != term.from_on) {
+        all.push(warning(
+            "unusual_term",
+            "This term begins in more than a year.",
+            "Check the first day.",
+        ));
+    }
+    let read = context.read(async |conn, council| {
+        let mut found = Vec::new();
+        let is_new = |_: &_| !is_over && before.is_none_or(|it| it.person_ref != term.person_ref);
+        if let Some(person) = term.person_ref.as_ref().filter(is_new) {
+            found.extend(
+                Seated::load(conn, council, person).await?.warning(term.from_on.max(today)),
+            );
+        }
+        found.extend(namesake(conn, council, term, before).await?);
+        if let Some(before) = before {
+            found.extend(omitted_sitting(conn, council, term, before).await?);
+        }
+        Ok(found)
+    });
+    all.extend(Box::pin(read).await?);
+    Ok(all)
+}
+
+/// Refuses a request that is not to be saved with warnings.
+pub(crate) fn stop_on(warnings: &[RecordWarning], stops: bool) -> Result<(), ServiceError> {
+    if !stops || warnings.is_empty() {
+        return Ok(());
+    }
+    let fault = |it: &RecordWarning| {
+        Fault::new("/stopOnWarnings", "has_warning", format!("{} {}", it.message, it.next_step))
+    };
+    Err(ServiceError::Invalid(warnings.iter().map(fault).collect()))
+}
+
+pub(crate) fn warning(code: &str, message: &str, next_step: &str) -> RecordWarning {
+    RecordWarning {
+        code: code.to_owned(),
+        message: message.to_owned(),
+        next_step: next_step.to_owned(),
+    }
+}
+
+/// Without both user ids, two appointments with one name can be of two people.
+async fn namesake(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    term: &PanelMember,
+    before: Option<&PanelMember>,
+) -> Result<Option<RecordWarning>, StoreError> {
+    let repeats = |own: &PanelMember, other: &PanelMember| {
+        own.shares_post_with(other)
+            && (own.person_ref.is_none() || other.person_ref.is_none())
+            && own.name.trim().to_lowercase() == other.name.trim().to_lowercase()
+    };
+    let others = panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS).await?;
+    let is_new =
+        |other: &PanelMember| repeats(term, other) && !before.is_some_and(|it| repeats(it, other));
+    let message = "A member with this name has this post on some of these days already.";
+    let next_step = "If it is the same person, change that appointment instead.";
+    Ok(others.iter().any(is_new).then(|| warning(LISTED_TWICE, message, next_step)))
+}
+
+/// A shorter term can take the quorum from a sitting that was held.
+async fn omitted_sitting(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    term: &PanelMember,
+    before: &PanelMember,
+) -> Result<Option<RecordWarning>, StoreError> {
+    let Some(person) = &before.person_ref else { return Ok(None) };
+    let ids = attendance_whole_sittings(conn, council, person).await?;
+    let mut attended = sitting_list_by_ids(conn, council, &ids).await?;
+    attended.retain(|it| it.panel == term.panel && it.status == SittingStatus::Held);
+    let days = attended.iter().map(|it| it.held_on);
+    let omitted = days.filter(|day| before.includes(*day) && !term.includes(*day)).max();
+    Ok(omitted.map(|day| {
+        let message = format!(
+            "{} attended the sitting of {}, which this term leaves out. They may no longer count for its quorum.",
+            term.name,
+            day.format("%-d %B %Y")
+        );
+        warning("term_omits_sitting", &message, "Check the first and the last day.")
+    }))
+}
