@@ -242,7 +242,7 @@ async fn list_members(
 /// to the day of the sitting. A chair cannot appoint themselves, or a chair.
 ///
 /// An appointment gives no role. `warnings` says if the person is unknown, has left or is not known to have a panel role, if a
-/// member of that name has the post, or if the term has ended or begins in more than a year.
+/// member of that name has the post, or if the term has ended, or begins in more than a year or on the day of a sitting.
 #[op(post "/v1/councils/{council}/members", tag = "Panel", also(409, 503))]
 async fn appoint_member(
     who: Authz<scope::PanelManage>,

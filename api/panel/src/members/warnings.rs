@@ -13,8 +13,8 @@ use crate::attendance::store::attendance_whole_sittings;
 use crate::people::record::{Person, PersonKind};
 use crate::people::store::person_find_by_reference;
 use crate::people::store_users::roles_used;
-use crate::sittings::record::SittingStatus;
-use crate::sittings::store::sitting_list_by_ids;
+use crate::sittings::record::{SittingFilter, SittingPage, SittingStatus};
+use crate::sittings::store::{sitting_list, sitting_list_by_ids};
 
 pub(crate) const LISTED_TWICE: &str = "listed_twice";
 
@@ -118,6 +118,9 @@ pub(super) async fn on_term(
                 Seated::load(conn, council, person).await?.warning(term.from_on.max(today)),
             );
         }
+        if today < term.from_on && before.is_none_or(|it| it.from_on != term.from_on) {
+            found.extend(first_sitting(conn, council, term).await?);
+        }
         found.extend(namesake(conn, council, term, before).await?);
         if let Some(before) = before {
             found.extend(omitted_sitting(conn, council, term, before).await?);
@@ -165,6 +168,23 @@ async fn namesake(
     let message = "A member with this name has this post on some of these days already.";
     let next_step = "If it is the same person, change that appointment instead.";
     Ok(others.iter().any(is_new).then(|| warning(LISTED_TWICE, message, next_step)))
+}
+
+/// A term gives no papers before its first day, so its holder could not prepare for a sitting on that day.
+async fn first_sitting(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    term: &PanelMember,
+) -> Result<Option<RecordWarning>, StoreError> {
+    let (day, panel) = (Some(term.from_on), Some(term.panel.clone()));
+    let filter =
+        SittingFilter { from: day, to: day, panel, status: vec![SittingStatus::Scheduled] };
+    let page = SittingPage { descending: false, after: None, limit: 1 };
+    let sits =
+        term.person_ref.is_some() && !sitting_list(conn, council, &filter, page).await?.is_empty();
+    let message = "This term begins on the day of a sitting, and gives no papers before that day.";
+    let next_step = "To let them read beforehand, put them on that sitting's attendance list, or begin the term earlier.";
+    Ok(sits.then(|| warning("unusual_term", message, next_step)))
 }
 
 /// A shorter term can take the quorum from a sitting that was held.

@@ -112,6 +112,8 @@ pub struct ListTasks {
 /// a responsible post, and tasks whose owner has left, is not staff, cannot open the case or cannot sign in. The server assumes
 /// that a person can sign in once they have opened a case, or if their record has a role such as `social_worker`.
 ///
+/// The head of service also gets the administrator's tasks about a child from whom an administrator is excluded.
+///
 /// Some posts, such as the supervising social worker, are not roles in a token. If the case names no one in such a post, the
 /// panel administrator gets that post's tasks, until a recorded holder of the post can sign in and see the case.
 #[op(get "/v1/councils/{council}/tasks", tag = "Panel")]

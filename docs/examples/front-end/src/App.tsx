@@ -60,10 +60,12 @@ import { Minutes } from "./screens/sittings/Minutes";
 import { MoveBookings } from "./screens/sittings/MoveBookings";
 import { ReinstateSitting } from "./screens/sittings/ReinstateSitting";
 import { ScheduleSittings } from "./screens/sittings/ScheduleSittings";
+import { SendApologies } from "./screens/sittings/SendApologies";
 import { SendBack } from "./screens/sittings/SendBack";
 import { SendMinutes } from "./screens/sittings/SendMinutes";
 import { Sitting } from "./screens/sittings/Sitting";
 import { Sittings } from "./screens/sittings/Sittings";
+import { WithdrawApologies } from "./screens/sittings/WithdrawApologies";
 import { WriteMinutes } from "./screens/sittings/WriteMinutes";
 import { Changes } from "./screens/week/Changes";
 import { Overview } from "./screens/week/Overview";
@@ -149,6 +151,8 @@ export default function App(): ReactElement {
           <Route path="sittings/:id/carers" element={<CheckCarers />} />
           <Route path="sittings/:id/times" element={<AgendaTimes />} />
           <Route path="sittings/:id/attendance" element={<Attendance />} />
+          <Route path="sittings/:id/apologies" element={<SendApologies />} />
+          <Route path="sittings/:id/apologies/withdraw" element={<WithdrawApologies />} />
           <Route path="sittings/:id/minutes" element={<Minutes />} />
           <Route path="sittings/:id/minutes/text" element={<WriteMinutes />} />
           <Route path="sittings/:id/minutes/approve" element={<ApproveMinutes />} />

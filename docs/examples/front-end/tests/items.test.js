@@ -84,6 +84,47 @@ describe("a panel that decides", async () => {
     await user.leave();
   });
 
+  test("asks the administrator about a member's apologies and substitute, and gives the member the answer", async () => {
+    const { path } = await prepareSitting(stage, MATCH, [["Ash"]]);
+    await stage.call(ADMINISTRATOR, "POST", "/people", { reference: "kit", name: "Kit Harrow", kind: "staff" });
+    const member = await stage.signIn("panel_member", path);
+    const user = await stage.signIn(ADMINISTRATOR, `${path}/attendance`);
+    const chairs = user.main.getByLabel(/^Chair/).locator("option");
+    assert.deepEqual(await chairs.allTextContents(), ["None chosen"]);
+    const first = user.main.getByRole("group", { name: "Members who are present" }).locator("label").first();
+    await first.click();
+    assert.deepEqual(await chairs.allTextContents(), ["None chosen", await first.innerText()]);
+    await user.follow("Cancel");
+
+    const send = async () => {
+      await member.follow("Send my apologies");
+      await member.choose("Substitute for this sitting", "Kit Harrow");
+      await member.save("Send to the administrator");
+      await user.open("/tasks");
+      await user.follow(/^Agree or refuse a member's apologies.*with Kit Harrow as substitute/);
+    };
+    await send();
+    await inspect(user.page, "a member's apologies", process.env.PICTURES && `${process.env.PICTURES}/apologies`);
+    await user.follow("Refuse");
+    await user.main.getByLabel("Why do you refuse?").fill("Kit is new.");
+    await user.save("Refuse");
+    await member.open("/asked");
+    assert.match(await member.main.innerText(), /Refused: Kit is new\./);
+    await member.open(path);
+    await send();
+    assert.match(await user.doubts("Agree"), /Kit Harrow has not worked here yet/);
+    await user.press("Save anyway");
+    await user.main.getByText("The apologies and the substitute are in the attendance.").waitFor();
+    await member.open(path);
+    assert.match(await member.main.innerText(), /Only substitutes.*Kit Harrow.*Your apologies\s+Agreed/s);
+    await inspect(member.page, "agreed apologies", process.env.PICTURES && `${process.env.PICTURES}/apologies-agreed`);
+    await member.follow("Take back my apologies");
+    await member.save("Take them back");
+    assert.doesNotMatch(await member.main.innerText(), /Kit Harrow/);
+    await member.leave();
+    await user.leave();
+  });
+
   test("keeps a colleague's notes until the user has seen them", async () => {
     const { children, path } = await begin(stage, [["Ash"]]);
     const { bookingId } = children[0];

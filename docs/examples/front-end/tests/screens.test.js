@@ -91,7 +91,16 @@ async function visitChildren({ call, signIn }) {
   await worker.leave();
 
   const user = await signIn(ADMINISTRATOR);
-  await visitAll(user, "", ["/tasks", "/asked", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
+  await visitAll(user, "", [
+    "/tasks",
+    "/asked",
+    "/all-tasks",
+    "/weekly-list",
+    "/overview",
+    "/changes",
+    "/reports",
+    "/nowhere",
+  ]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });
   await visit(user, report);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
@@ -154,7 +163,13 @@ async function visitPanel({ call, signIn, moveClock }) {
     "/members/new",
   ]);
   await user.main.getByLabel("Member of staff").selectOption({ index: 1 });
-  await save(user, /appointed/);
+  await user.fillIn(TODAY);
+  assert.match(await user.doubts("Appoint"), /Without a panel role they cannot read the papers/);
+  await user.press("Save anyway");
+  await user.main.getByText("The member is appointed.").waitFor();
+  const member = await signIn("panel_member");
+  await saveAll(member, `/sittings/${listed.sittingId}`, { "/apologies": /sent/, "/apologies/withdraw": /taken back/ });
+  await member.leave();
   await saveAll(user, "", { "/sittings/new": /1 sitting/, [`/members/${(await first("/members")).id}`]: /changed/ });
   await saveAll(user, `/bookings/${listed.id}`, { "/legal-advice": /recorded/, "/carers": /carers are saved/ });
   await visit(user, `/bookings/${listed.id}/papers`);

@@ -59,8 +59,7 @@ for (const policy of policies) {
         await box.check();
     }
     if (panel.chair.length === 0) {
-      const post = (await user.main.getByText(`${members[0].name}, `).first().innerText()).split(", ")[1];
-      await user.choose("Chair", post);
+      await user.choose("Chair", await user.main.getByText(`${members[0].name}, `).first().innerText());
     }
     await user.save("Save the attendance");
     await user.follow("Start with the first item");

@@ -42,8 +42,13 @@ interface Props<Body> {
   cancel: string;
   /** What is unusual about the answers. The user must confirm it before they are saved. */
   doubts?(answers: Body): string[] | Promise<string[]>;
-  /** `before` has the stored values that the user saw when they began. */
-  save(answers: Body, header: Guards, before: Body): Promise<Saved>;
+  /** The form to show, if some choices depend on other answers. */
+  shownFor?(values: Partial<Body>): Schema;
+  /**
+   * `before` has the stored values that the user saw when they began. Send `stopOnWarnings: !isConfirmed`, and the user is
+   * asked about the server's warnings too.
+   */
+  save(answers: Body, header: Guards, before: Body, isConfirmed: boolean): Promise<Saved>;
   children?: ReactNode;
 }
 
@@ -105,13 +110,18 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       }
       const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
       // The server checks the answers against the type.
-      const saved = await props.save(answers as Body, header, draft.recorded as Body);
+      const saved = await props.save(answers as Body, header, draft.recorded as Body, isConfirmed);
       drafts.delete(address);
       const about = document.querySelector("main .govuk-caption-l")?.textContent;
       const record = [origin, props.cancel].includes(saved.to) ? undefined : saved.to;
       announce({ ...saved, fromRow: origin ? { about, record } : undefined });
       await navigate(origin ?? saved.to, { replace: true, state: RETURN });
     } catch (failure) {
+      const causes = (failure instanceof Refusal && failure.problem.errors) || [];
+      if (causes[0]?.code === "has_warning") {
+        setAsked({ answers, doubts: causes.map(({ message }) => message) });
+        return stop([]);
+      }
       await recover(failure);
       stop(errorsOf(failure, schema, within));
     }
@@ -144,7 +154,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
         </section>
       )}
       <SchemaForm
-        schema={schema}
+        schema={props.shownFor?.(draft.values as Partial<Body>) ?? schema}
         uiSchema={props.uiSchema}
         values={draft.values}
         errors={errors}

@@ -32,6 +32,31 @@ async fn assert_approved_by_successor(day: &Derby, minutes: &str) {
 }
 
 on_both_databases!(
+    async fn the_head_of_service_sends_what_an_excluded_administrator_cannot(
+        database: &TestDatabase,
+    ) {
+        let [case, minutes] = drafted(database).await;
+        let day = Derby::on(database, "2026-03-27").await;
+        day.user("chair", Role::PanelChair)
+            .post(&format!("{minutes}/approval"), json!({}))
+            .ok()
+            .await;
+        let of_child = async || {
+            let own = tasks(&day.head, "minutes").await.into_iter();
+            own.filter(|it| it["kind"] == "distribution" && it["caseId"] == *case)
+                .collect::<Vec<_>>()
+        };
+        let exclusion = json!({ "person": "test-panel_administrator", "excluded": true, "reason": "A relative." });
+        day.head.post(&format!("/cases/{case}/access"), exclusion).success().await;
+        let sitting = tasks(&day.clerk, "minutes").await.remove(0);
+        day.clerk.post(&format!("/follow-ups/{}/completion", id(&sitting)), json!({})).ok().await;
+        let [task] = &of_child().await[..] else {
+            panic!("the head of service has not exactly this task")
+        };
+        day.head.post(&format!("/follow-ups/{}/completion", id(task)), json!({})).ok().await;
+        assert!(of_child().await.is_empty());
+    }
+
     async fn the_present_chair_approves_once_the_chair_has_left(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-01").await;
         appoint(&day, "chair", "2026-01-01", None).await;

@@ -1,5 +1,6 @@
 //! Access ends with its reason, a post decides what its holder may do, and nothing is shared or brought back on an assumption.
 
+mod apologies;
 mod asking;
 mod authority;
 mod chairs;
@@ -12,6 +13,7 @@ mod loans;
 mod posts;
 mod removals;
 mod restricted;
+mod seat_warnings;
 mod shared_texts;
 mod standing_down;
 mod terms;

@@ -95,7 +95,9 @@ export function Booking(): ReactElement {
           )}
           {can("actions.write") && !can("panel.decide") && !booking.decisionId && view.asOf <= view.heldOn && (
             <li>
-              <Link to={`/children/${booking.caseId}/ask-chair`}>Ask the chair, for example to keep it on the agenda</Link>
+              <Link to={`/children/${booking.caseId}/ask-chair`}>
+                Ask the chair, for example to keep it on the agenda
+              </Link>
             </li>
           )}
           {booking.operations.includes("moveBooking") && (

@@ -78,19 +78,19 @@ function Change({ section, entry }: { section: Section; entry: Api["TrackerEntry
 
   return (
     <>
-    {entry.decisions.length > 0 && (
-      <Summary rows={[["Decisions", entry.decisions.map(({ summary }) => summary).join("\n")]]} />
-    )}
-    <Form
-      name={entry.id}
-      schema={section.schema}
-      stored={stored}
-      etag={entry.etag}
-      within="/content"
-      button="Update the tracker"
-      cancel={to}
-      save={save}
-    />
+      {entry.decisions.length > 0 && (
+        <Summary rows={[["Decisions", entry.decisions.map(({ summary }) => summary).join("\n")]]} />
+      )}
+      <Form
+        name={entry.id}
+        schema={section.schema}
+        stored={stored}
+        etag={entry.etag}
+        within="/content"
+        button="Update the tracker"
+        cancel={to}
+        save={save}
+      />
     </>
   );
 }

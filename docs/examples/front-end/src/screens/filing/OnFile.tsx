@@ -9,7 +9,9 @@ import { documentName, isReplaced, readFiling, whoseFile } from "./documents";
 export function OnFile(): ReactNode {
   const { id: caseId, asOf, bookings, decisions, tasks } = useOverview();
   const isHeard = !!decisions?.length || bookings?.some(({ heldOn }) => heldOn && heldOn <= asOf);
-  const all = useRead("filed", async () => (tasks && isHeard ? readFiling({ caseId, status: ["open", "completed"] }) : []));
+  const all = useRead("filed", async () =>
+    tasks && isHeard ? readFiling({ caseId, status: ["open", "completed"] }) : [],
+  );
   const filed = all.filter(({ followUp }) => followUp.completedOn);
   if (filed.length === 0) return null;
   return (

@@ -26,7 +26,10 @@ export function useFiling(sittingId: string): FilingTask[] {
 export function isReplaced({ id, filing, followUp }: FilingTask, tasks: FilingTask[]): boolean {
   const isLater = (other: FilingTask): boolean =>
     filing.document === "decision"
-      ? !!followUp.completedOn && !!followUp.bookingId && other.followUp.bookingId === followUp.bookingId && other.id > id
+      ? !!followUp.completedOn &&
+        !!followUp.bookingId &&
+        other.followUp.bookingId === followUp.bookingId &&
+        other.id > id
       : (other.filing.revision ?? 0) > (filing.revision ?? Infinity);
   return tasks.some(
     (other) =>

@@ -18,18 +18,31 @@ export function AppointMember(): ReactElement {
     const schema = object<Api["MemberAppoint"]>(
       {
         role: oneOf("Post", posts),
-        personRef: oneOf("Member of staff", staff, "They can then sign in to read the panel's papers."),
+        personRef: oneOf(
+          "Member of staff",
+          staff,
+          "To read the papers, they also need a panel role, from your IT service.",
+        ),
         name: text("Name, if the person is not in that list"),
         ...TERM,
-        substituteFor: oneOf("Is a substitute for", posts),
+        substituteFor: oneOf(
+          "Is a standing substitute for",
+          posts,
+          "They get the papers of every sitting in their term. For one sitting, add them to its attendance instead.",
+        ),
       },
       ["role"],
     );
 
-    async function save(answers: Partial<Api["MemberAppoint"]>, header: Guards): Promise<Saved> {
+    async function save(
+      answers: Partial<Api["MemberAppoint"]>,
+      header: Guards,
+      _: unknown,
+      isConfirmed: boolean,
+    ): Promise<Saved> {
       const name = answers.name ?? staff.find(([userId]) => userId === answers.personRef)?.[1];
       if (!name) throw mistake("/personRef", "Choose a member of staff, or type a name below.");
-      const member = { ...answers, panel, name } as Api["MemberAppoint"];
+      const member = { ...answers, panel, name, stopOnWarnings: !isConfirmed } as Api["MemberAppoint"];
       const { findings } = await body(api.POST("/members", { params: { header }, body: member }));
       return { to: "/members", message: "The member is appointed.", warnings: findings };
     }

@@ -18,10 +18,13 @@ export function ChangeMember(): ReactElement {
   );
   const stored = answersOf(schema, member);
 
-  async function save(answers: Api["MemberUpdate"], header: Guards): Promise<Saved> {
+  async function save(answers: Api["MemberUpdate"], header: Guards, _: unknown, isConfirmed: boolean): Promise<Saved> {
     const clear = Object.keys(stored).filter((name) => !(name in answers));
     const { findings } = await body(
-      api.PATCH("/members/{memberId}", { params: { path, header }, body: { ...answers, clear } }),
+      api.PATCH("/members/{memberId}", {
+        params: { path, header },
+        body: { ...answers, clear, stopOnWarnings: !isConfirmed },
+      }),
     );
     return { to: "/members", message: "The appointment is changed.", warnings: findings };
   }

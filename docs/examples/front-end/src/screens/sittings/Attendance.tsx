@@ -9,11 +9,25 @@ import { Offered } from "../../components/Offered";
 import { joined, nameOf } from "../../format";
 import { FormErrors } from "../../forms/errors";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { choiceOf, type Choices, fieldsOf, formFor, mapFields, oneOf, type Schema, tick } from "../../forms/schema";
+import {
+  choiceOf,
+  type Choices,
+  fieldsOf,
+  formFor,
+  mapFields,
+  oneOf,
+  type Schema,
+  tick,
+  titleOf,
+} from "../../forms/schema";
 import { ObjectFieldTemplate } from "../../forms/templates";
+import { chairsAmong } from "./chairs";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
 
+type Answers = Api["AttendanceRecord"] & { losesQuorum?: boolean };
+
+const CHAIR_HINT = "Say who is present first. You can choose only one of them.";
 const HINT = "Without a child, this is in the minute of every child.";
 const UI = {
   "ui:order": [
@@ -78,6 +92,9 @@ export function Attendance(): ReactElement {
     .filter((id) => !new Map(children).has(id))
     .map((id): Choices[number] => [id, "a child who is off the agenda"]);
   const people = usePeople(detail);
+  const members = useRead("members", () =>
+    all((page) => api.GET("/members", { params: { query: { ...page, panel: sitting.panel } } })),
+  );
   const [isAsked, setAsked] = useState(false);
 
   // Staff choose a child or a colleague where the form asks for an id.
@@ -98,9 +115,15 @@ export function Attendance(): ReactElement {
     required: [...(form.required ?? []), "membersPresent"],
   };
 
-  async function save(answers: Api["AttendanceRecord"] & { losesQuorum?: boolean }, header: Guards): Promise<Saved> {
+  function withChairs(list: Partial<Answers>): Schema {
+    const chairs = chairsAmong(list, members, people);
+    return mapFields(schema, (field, name) => (name === "chair" ? oneOf(titleOf(field), chairs, CHAIR_HINT) : field));
+  }
+
+  async function save(answers: Answers, header: Guards, _: Answers, isConfirmed: boolean): Promise<Saved> {
     const { losesQuorum, ...list } = answers;
-    const request = { params: { path: { sittingId }, header }, body: { ...list, keepQuorum: !losesQuorum } };
+    const checks = { keepQuorum: !losesQuorum, stopOnWarnings: !isConfirmed };
+    const request = { params: { path: { sittingId }, header }, body: { ...list, ...checks } };
     const { quorum } = await body(api.PUT("/sittings/{sittingId}/attendance", request)).catch((failure: unknown) => {
       const cause = failure instanceof Refusal ? failure.problem.errors?.[0] : undefined;
       if (cause?.pointer !== "/keepQuorum") throw failure;
@@ -136,7 +159,15 @@ export function Attendance(): ReactElement {
             <p>If they attend, record their interest again, or they count for the child's quorum.</p>
           </div>
         )}
-        <Form schema={schema} uiSchema={UI} etag={etag} button="Save the attendance" cancel={to} save={save} />
+        <Form
+          schema={schema}
+          shownFor={withChairs}
+          uiSchema={UI}
+          etag={etag}
+          button="Save the attendance"
+          cancel={to}
+          save={save}
+        />
       </Offered>
     </SittingPage>
   );

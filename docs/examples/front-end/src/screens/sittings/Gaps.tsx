@@ -7,7 +7,9 @@ import { FILL_IN_ITEM_FORM } from "../../steps";
 /** What draft minutes still lack. */
 export function Gaps({ view: { entries, complete, minutes } }: { view: Api["MinutesView"] }): ReactNode {
   const query = { sittingId: minutes.sittingId, code: [FILL_IN_ITEM_FORM] };
-  const forms = useRead("missing forms", () => all((page) => api.GET("/tasks", { params: { query: { ...page, ...query } } })));
+  const forms = useRead("missing forms", () =>
+    all((page) => api.GET("/tasks", { params: { query: { ...page, ...query } } })),
+  );
   const unanswered = entries.filter(({ bookingId }) => forms.some(({ followUp }) => followUp.bookingId === bookingId));
   const undecided = entries.filter(
     ({ decision, recommendation, postponed }) => !decision && !recommendation && !postponed,

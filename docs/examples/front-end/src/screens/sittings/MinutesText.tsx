@@ -89,7 +89,11 @@ function rowsOf(result: Api["MinutesDecisionView"]): [string, ReactNode][] {
 }
 
 function Changed({ on }: { on: string }): ReactElement {
-  return <span className="late">On {day(on)}. These minutes have the earlier version, and the child's page the present one.</span>;
+  return (
+    <span className="late">
+      On {day(on)}. These minutes have the earlier version, and the child's page the present one.
+    </span>
+  );
 }
 
 function action(

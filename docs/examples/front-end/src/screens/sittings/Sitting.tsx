@@ -21,6 +21,7 @@ import { NotInPack, notInPack, outstanding, papersDue } from "../bookings/Papers
 import { takesCarers } from "../bookings/carers";
 import { Summaries } from "../children/Decisions";
 import { FilingLink } from "../filing/documents";
+import { OwnApologies } from "./OwnApologies";
 import { Waiting } from "./Waiting";
 
 const QUORUM: Record<string, string> = {
@@ -36,7 +37,7 @@ export function useAgenda(sittingId: string): Api["Agenda"] {
 export function Sitting(): ReactElement {
   const id = useId();
   const detail = useSitting(id);
-  const { sitting, attendance } = detail;
+  const { sitting } = detail;
   const isCancelled = sitting.status === "cancelled";
   const { entries } = useAgenda(id);
   const first = entries.find(
@@ -85,7 +86,7 @@ export function Sitting(): ReactElement {
           )}
           {sitting.operations.includes("recordAttendance") && (
             <li>
-              {attendance.length === 0 ? (
+              {lacksMembers(detail) ? (
                 <Button to="attendance" isMain={!first}>
                   Record attendance
                 </Button>
@@ -136,12 +137,20 @@ export function Sitting(): ReactElement {
         <>
           <Agenda sittingId={id} />
           <Attendance detail={detail} />
+          <OwnApologies detail={detail} />
         </>
       )}
       <h2>Letters and other open tasks</h2>
       <TaskRows filter={{ sittingId: id }} empty="The sitting has no open tasks." />
     </Page>
   );
+}
+
+/** Whether the list is still to be made. Substitutes can be on it before then, from their members' apologies. */
+function lacksMembers({ sitting, attendance }: Api["SittingDetail"]): boolean {
+  const isAgreed = ({ capacity, absent }: Api["AttendanceView"]): boolean =>
+    sitting.status === "scheduled" && (capacity === "substitute" || absent === true);
+  return attendance.every(isAgreed);
 }
 
 const seesAll = me.permissions.some(({ permission, cases }) => permission === "panel.read" && cases.includes("all"));
@@ -242,11 +251,9 @@ function decision(entry: Api["AgendaEntry"], ofSitting: Api["DecisionSummary"][]
   );
 }
 
-function Attendance({
-  detail: { id, attendance, apologies, quorum, bookingQuorum },
-}: {
-  detail: Api["SittingDetail"];
-}): ReactElement {
+function Attendance({ detail }: { detail: Api["SittingDetail"] }): ReactElement {
+  const { id, attendance, apologies, bookingQuorum } = detail;
+  const quorum = lacksMembers(detail) ? [] : detail.quorum;
   const present = attendance.filter(({ absent }) => !absent);
   const { entries } = useAgenda(id);
   const lineOf = ({ name, role, capacity }: Api["AttendanceView"]): string =>
@@ -266,6 +273,7 @@ function Attendance({
     <section>
       <h2>Attendance</h2>
       {present.length === 0 && <p>No attendance is recorded yet.</p>}
+      {present.length > 0 && lacksMembers(detail) && <p>Only substitutes are on the list so far.</p>}
       <Summary
         rows={[
           ...quorum.map(({ session, state }): [string, ReactNode] => [

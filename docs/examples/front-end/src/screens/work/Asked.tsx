@@ -11,8 +11,9 @@ import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
 import { day, nameOf, prose } from "../../format";
 import { pageOfChild } from "../../steps";
+import { answerToApologies, apologiesOf } from "./apologies";
 
-const STATUSES: Api["FollowUpStanding"][] = ["open", "completed", "cancelled"];
+export const STATUSES: Api["FollowUpStanding"][] = ["open", "completed", "cancelled"];
 
 /** The tasks that the user has asked for, the latest news first. */
 export function Asked(): ReactElement {
@@ -31,11 +32,14 @@ export function Asked(): ReactElement {
             Child: (task) => task.followUp.caseId && <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link>,
             For: ({ followUp }) => followUp.assigneeName ?? label("roles", followUp.responsibleRole),
             Due: ({ followUp }) => day(followUp.dueOn),
-            Answer: ({ followUp }) => (
-              <>
-                <Tag status={followUp.status} /> {answerOf(followUp)}
-              </>
-            ),
+            Answer: ({ followUp }) =>
+              apologiesOf(followUp) ? (
+                answerToApologies(followUp)
+              ) : (
+                <>
+                  <Tag status={followUp.status} /> {answerOf(followUp)}
+                </>
+              ),
           }}
         />
       </List>

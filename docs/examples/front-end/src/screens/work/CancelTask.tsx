@@ -7,11 +7,30 @@ import { Page } from "../../components/Page";
 import { joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { apologiesOf } from "./apologies";
 
-const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why is the task no longer needed?") }, ["reason"]);
+const DROPPING = {
+  title: "Drop this task",
+  about:
+    "Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue until a manager accepts the delay. You can reopen the task later, from the child's page or the list of dropped tasks.",
+  question: "Why is the task no longer needed?",
+  button: "Drop the task",
+  message: "The task is dropped.",
+};
+
+const REFUSING: typeof DROPPING = {
+  title: "Refuse the apologies",
+  about:
+    "The attendance does not change. The member sees your reason, and can send their apologies again with another substitute.",
+  question: "Why do you refuse?",
+  button: "Refuse",
+  message: "The apologies are refused.",
+};
 
 export function CancelTask(): ReactElement {
   const task = useTask();
+  const { title, about, question, button, message } = apologiesOf(task.followUp) ? REFUSING : DROPPING;
+  const schema = object<Api["ChangeReason"]>({ reason: longText(question) }, ["reason"]);
   const back = `/follow-ups/${task.id}`;
 
   async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
@@ -19,18 +38,14 @@ export function CancelTask(): ReactElement {
       params: { path: { followUpId: task.id }, header },
       body,
     });
-    return { to: "/tasks", message: "The task is dropped." };
+    return { to: "/tasks", message };
   }
 
   return (
-    <Page title="Drop this task" caption={joined([nameOf(task), prose(task.title)], " · ")} back={[back, "Task"]}>
+    <Page title={title} caption={joined([nameOf(task), prose(task.title)], " · ")} back={[back, "Task"]}>
       <Offered by={task.followUp} operation="cancelFollowUp">
-        <p className="narrow">
-          Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue
-          until a manager accepts the delay. You can reopen the task later, from the child's page or the list of dropped
-          tasks.
-        </p>
-        <Form schema={SCHEMA} etag={task.etag} button="Drop the task" cancel={back} save={save} />
+        <p className="narrow">{about}</p>
+        <Form schema={schema} etag={task.etag} button={button} cancel={back} save={save} />
       </Offered>
     </Page>
   );

@@ -25,8 +25,8 @@ export function Cover(): ReactElement {
   return (
     <Page title="Cover for leave">
       <p className="narrow">
-        From the first day to the last, a colleague gets the person's children, tasks and mail. A restricted case is not passed on:
-        ask the head of service to lend it.
+        From the first day to the last, a colleague gets the person's children, tasks and mail. A restricted case is not
+        passed on: ask the head of service to lend it.
       </p>
       <Choice
         title="Who is on leave?"

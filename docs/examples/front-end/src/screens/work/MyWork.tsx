@@ -141,7 +141,7 @@ function Tasks(): ReactElement {
       <TaskRows filter={{ mine: true }} empty="You have no tasks." />
       <p className="inline">
         <Link to="/all-tasks">See my colleagues' tasks too</Link>
-        {(can("actions.write") || hasChildren) && <Link to="/asked">See what I asked for, and the answers</Link>}
+        <Link to="/asked">See what I asked for, and the answers</Link>
       </p>
     </section>
   );

@@ -18,6 +18,8 @@ import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, wayOfTask } from "../../
 import { paperName, ToApprove } from "../bookings/Papers";
 import { documentName, DownloadToFile, whoseFile } from "../filing/documents";
 import { ReportRows, useReports } from "../week/Reports";
+import { AnswerApologies } from "./AnswerApologies";
+import { apologiesOf } from "./apologies";
 import { useCaseStaff } from "./assignees";
 import { ADDRESSEES, lackedBy, NO_ADDRESSEE, SentLetter } from "./letters";
 import { StaffName } from "./StaffName";
@@ -28,6 +30,7 @@ const RESTRICTION_TASKS = ["check_waiting_cases", "check_imported_restrictions"]
 
 export function Task(): ReactElement {
   const [task, origin] = [useTask(), useOrigin()];
+  if (apologiesOf(task.followUp)) return <AnswerApologies task={task} />;
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
   const { description, cancelledBy, cancelledBecause, letterId } = facts.details as Record<string, string | undefined>;
   const { askedBy, putOffFrom, putOffBecause, reopenedBecause } = facts.details as Record<string, string | undefined>;

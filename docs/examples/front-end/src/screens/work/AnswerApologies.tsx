@@ -1,0 +1,72 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { api } from "../../api/client";
+import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
+import { Page } from "../../components/Page";
+import { useOrigin } from "../../components/place";
+import { Summary } from "../../components/Summary";
+import { day, prose } from "../../format";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { longText, object } from "../../forms/schema";
+import { answerToApologies, apologiesOf } from "./apologies";
+
+const SCHEMA = object<Api["TaskCompletion"]>({ note: longText("Message for the member") });
+
+/** The page of a task about apologies, for the administrator and for the member who sent them. */
+export function AnswerApologies({ task }: { task: Api["TaskView"] }): ReactElement {
+  const { sittingId, createdAt, completedOn, operations, warnings } = task.followUp;
+  const { reason, substitute } = apologiesOf(task.followUp) ?? {};
+  const origin = useOrigin();
+
+  async function save(body: Api["TaskCompletion"], header: Guards): Promise<Saved> {
+    await api.POST("/follow-ups/{followUpId}/completion", { params: { path: { followUpId: task.id }, header }, body });
+    const message = substitute
+      ? "The apologies and the substitute are in the attendance."
+      : "The apologies are in the attendance.";
+    return { to: `/sittings/${sittingId}`, message };
+  }
+
+  return (
+    <Page title="Task" heading={prose(task.title)} back={["/tasks", "My work"]}>
+      <Summary
+        rows={[
+          [
+            "Panel",
+            <Link key="sitting" to={`/sittings/${sittingId}`}>
+              Sitting
+            </Link>,
+          ],
+          ["Sent on", day(createdAt)],
+          ["The member's message", reason],
+          ["Answer", answerToApologies(task.followUp)],
+        ]}
+      />
+      <div className="govuk-button-group">
+        <Button to="cancel" from={origin} when={operations.includes("cancelFollowUp")}>
+          Refuse
+        </Button>
+        <Button to="reopen" from={origin} when={operations.includes("reopenFollowUp")}>
+          {completedOn ? "Undo the agreement" : "Undo the refusal"}
+        </Button>
+      </div>
+      {operations.includes("completeTask") && (
+        <>
+          <h2>If you agree</h2>
+          <p className="narrow">
+            The apologies go into the attendance.
+            {substitute && " So does the substitute, who can then read the papers of this sitting, and of no other."}
+          </p>
+          <Form
+            schema={SCHEMA}
+            etag={task.etag}
+            button="Agree"
+            cancel="/tasks"
+            doubts={() => (warnings ?? []).map(({ message, nextStep }) => `${message} ${nextStep}`)}
+            save={save}
+          />
+        </>
+      )}
+    </Page>
+  );
+}
