@@ -160,7 +160,8 @@ const STEPS = {
       await user.follow(user.main.getByText(used("Appoint a member")));
       await pick(user, used("Post"), post);
       await pick(user, used("Member of staff"), person);
-      await user.save(used("Appoint"));
+      assert.match(await user.doubts(used("Appoint")), /their roles are not known/);
+      await user.press(used("Save anyway"));
       await user.main.getByRole("link", { name: person }).waitFor();
     }
   },

@@ -23,6 +23,7 @@ use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
 use crate::minutes::changes::follow_records;
 use crate::sittings::order::numbers;
+use crate::sittings::record::SittingStatus;
 
 /// One person in one post, with all their entries on the list. A member who is not on the list has none.
 pub(super) struct Attendee {
@@ -182,7 +183,15 @@ impl Room {
         let ahead = bookings.iter().filter(is_ahead).map(|it| it.id);
         let from_here: Vec<BookingId> = ahead.chain(self.item.iter().copied()).collect();
         // If no one is on the list yet, these people have been there from the start.
-        let is_first = self.attendees.iter().all(|it| !it.sits() || it.attending().count() == 0);
+        // A substitute can be on it beforehand, from a member's apologies.
+        let is_awaited = |it: &Attendee| {
+            item.sitting.status == SittingStatus::Scheduled
+                && it.model.capacity == Capacity::Substitute
+        };
+        let is_first = self
+            .attendees
+            .iter()
+            .all(|it| !it.sits() || it.attending().count() == 0 || is_awaited(it));
         let (offered, seen): (Vec<Uuid>, _) =
             (self.offered().map(|it| it.id).collect(), self.seen());
         let mut list = Vec::new();

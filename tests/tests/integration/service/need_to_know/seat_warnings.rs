@@ -29,7 +29,11 @@ on_both_databases!(
         day.clerk.person("worker", "Jo Marsh").set("roles", ["social_worker"]).create().await;
         day.clerk.person("leaver", "Sam Reed").set("leftOn", "2026-02-27").create().await;
         for person in ["member", "ended", "far", "incoming"] {
-            day.clerk.person(person, "Ellis Example").set("roles", ["panel_member"]).create().await;
+            day.clerk
+                .person(person, "Ellis Example")
+                .set("roles", ["head_of_service"])
+                .create()
+                .await;
         }
         for (person, more, expected) in [
             (Some("member"), json!({}), None),
@@ -85,7 +89,11 @@ on_both_databases!(
         let day = Derby::on(database, "2026-03-02").await;
         let path = format!("/sittings/{}/attendance", day.clerk.sitting("2026-03-25").id().await);
         for person in ["chair", "member"] {
-            day.clerk.person(person, "Ellis Example").set("roles", ["panel_member"]).create().await;
+            day.clerk
+                .person(person, "Ellis Example")
+                .set("roles", ["head_of_service"])
+                .create()
+                .await;
         }
         day.clerk.person("kit", "Kit Harrow").create().await;
         let mut list = attendance(&[]);
