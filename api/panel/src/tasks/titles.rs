@@ -240,7 +240,7 @@ fn subject(task: &Task) -> Option<String> {
 fn people_of(task: &Task) -> Vec<String> {
     let substitute = apologies_of(task).and_then(|it| Some(it.substitute.clone()?.person_ref));
     match task.code.as_str() {
-        CORRECT_ADDRESS | CHECK_ATTENDANCE => Vec::from_iter(task.details.subject.clone()),
+        CORRECT_ADDRESS | CHECK_ATTENDANCE => Vec::from_iter(subject(task)),
         AGREE_APOLOGIES => task.details.asked_by.clone().into_iter().chain(substitute).collect(),
         _ => Vec::new(),
     }
