@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::Code;
 use permanence_core::contract::code::OTHER_ACTION;
+use permanence_core::contract::code::task::AGREE_APOLOGIES;
 use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -17,6 +18,7 @@ use uuid::Uuid;
 use super::service;
 use super::service::{ListedTask, Narrowing};
 use super::views::TaskView;
+use crate::attendance::apologies;
 use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding};
@@ -88,7 +90,7 @@ pub struct ListTasks {
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub filing: bool,
-    /// Only the tasks that the caller asked for with `createAction`. Send `status` too, for those that were done or dropped.
+    /// Only the tasks that the caller asked for with `createAction` or `sendApologies`. Send `status` too, for those that were done or dropped.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub asked: bool,
@@ -109,6 +111,8 @@ pub struct ListTasks {
 /// With `mine`, a chair's task also goes to the post that chairs that sitting. The panel administrator also gets tasks without
 /// a responsible post, and tasks whose owner has left, is not staff, cannot open the case or cannot sign in. The server assumes
 /// that a person can sign in once they have opened a case, or if their record has a role such as `social_worker`.
+///
+/// The head of service also gets the administrator's tasks about a child from whom an administrator is excluded.
 ///
 /// Some posts, such as the supervising social worker, are not roles in a token. If the case names no one in such a post, the
 /// panel administrator gets that post's tasks, until a recorded holder of the post can sign in and see the case.
@@ -133,7 +137,9 @@ async fn list_tasks(
         }
     }
     if query.asked && code.is_empty() {
-        code.extend(Code::new(OTHER_ACTION).ok());
+        code.extend(
+            [OTHER_ACTION, AGREE_APOLOGIES].into_iter().filter_map(|it| Code::new(it).ok()),
+        );
     }
     let completes_all = context.caller.rights.has(Right::ActionsWrite);
     let owner = match query.mine || !completes_all {
@@ -215,5 +221,6 @@ async fn get_task(
         (view.follow_up.operations, view.follow_up.not_offered) =
             (checked.operations, checked.not_offered);
     }
+    view.follow_up.warnings = Box::pin(apologies::warnings(&context, &task.follow_up)).await?;
     Ok(Tagged::computed(view, task.follow_up.version))
 }

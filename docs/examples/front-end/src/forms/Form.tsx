@@ -42,6 +42,8 @@ interface Props<Body> {
   cancel: string;
   /** What is unusual about the answers. The user must confirm it before they are saved. */
   doubts?(answers: Body): string[] | Promise<string[]>;
+  /** The form to show, if some choices depend on other answers. */
+  shownFor?(values: Partial<Body>): Schema;
   /** Adds `refuseIfUnusual` to the answers, so that the user confirms the server's warnings before they are saved. */
   asksIfUnusual?: boolean;
   /** `before` has the stored values that the user saw when they began. */
@@ -152,7 +154,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
         </section>
       )}
       <SchemaForm
-        schema={schema}
+        schema={props.shownFor?.(draft.values as Partial<Body>) ?? schema}
         uiSchema={props.uiSchema}
         values={draft.values}
         errors={errors}
