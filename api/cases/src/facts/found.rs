@@ -221,11 +221,13 @@ impl Found {
     }
 
     pub(super) fn reports(&mut self, reports: Vec<Report>) {
-        for report in reports {
+        for report in reports.into_iter().filter(|it| it.withdrawal.is_none()) {
             let all = report.signatures.0.as_array().into_iter().flatten();
             let valid = all.filter(|it| it.get("setAside") != Some(&Value::Bool(true)));
             let signed_by: Vec<&Value> = valid.clone().filter_map(|it| it.get("role")).collect();
-            let moments = valid.filter_map(|it| it.get("signedAt")?.as_str()?.parse().ok());
+            let day_of = |it: &Value| it.get("signedAt")?.as_str()?.parse().ok().map(local_day);
+            let days: std::collections::BTreeMap<&str, _> =
+                valid.filter_map(|it| it.get("role")?.as_str().zip(day_of(it))).collect();
             let is_signed_off = report.status == "signed_off";
             let record = Record::new(RecordKind::ExceptionReport, report.as_of)
                 .with("code", report.code)
@@ -234,7 +236,8 @@ impl Found {
                 .with("approved_by", signed_by)
                 .with("id", report.id)
                 .with("awaits", report.sign_off.0.pointer("/missing/0").filter(|_| !is_signed_off))
-                .with("signed_off_on", moments.map(local_day).max().filter(|_| is_signed_off));
+                .with("signed_off_on", days.values().max().filter(|_| is_signed_off))
+                .with("signed", days.iter().collect::<Vec<_>>());
             self.record(report.case_id, None, report.updated_at, record);
         }
     }

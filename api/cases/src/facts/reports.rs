@@ -4,6 +4,7 @@ use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::record::{RecordKind, day};
+use serde::Deserialize as _;
 
 use super::child::Child;
 
@@ -23,6 +24,15 @@ pub struct CurrentReport {
 }
 
 impl Child {
+    /// The day on which a post signed a report.
+    #[must_use]
+    pub fn signed_on(&self, report_id: &str, post: &Code) -> Option<NaiveDate> {
+        let mut all = self.records_of(RecordKind::ExceptionReport).map(|it| &it.record);
+        let signed = all.find(|it| it.text("id") == Some(report_id))?.members.get("signed")?;
+        let signed = Vec::<(Code, NaiveDate)>::deserialize(signed).ok()?;
+        signed.into_iter().find(|(by, _)| by == post).map(|(_, on)| on)
+    }
+
     /// Oldest first.
     #[must_use]
     pub fn current_reports(&self, as_of: NaiveDate) -> Vec<CurrentReport> {

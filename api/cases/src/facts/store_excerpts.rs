@@ -77,6 +77,6 @@ excerpts! {
 
     Report in exception_reports {
         code: String, clauses: Document, as_of: NaiveDate, accepted_until: Option<NaiveDate>,
-        status: String, signatures: Document, id: AnyId, sign_off: Document,
+        status: String, signatures: Document, id: AnyId, sign_off: Document, withdrawal: Option<Document>,
     }
 }

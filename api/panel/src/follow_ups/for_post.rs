@@ -159,7 +159,7 @@ pub(crate) fn right_for_work(task: &Task) -> Option<Right> {
     Some(match task.details.operation.as_deref()? {
         "updateCase" => Right::CasesWrite,
         "recordLegalAdvice" => Right::LegalAdvice,
-        "signOffExceptionReport" => Right::ExceptionsWrite,
+        "createExceptionReport" | "signOffExceptionReport" => Right::ExceptionsWrite,
         "createBooking" | "withdrawBooking" | "submitPaperwork" => Right::PanelBook,
         "recordDecision" | "draftMinutes" | "approveSittingMinutes" | "distributeMinutes" => {
             Right::PanelRecord

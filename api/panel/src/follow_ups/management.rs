@@ -9,7 +9,7 @@ use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::Escalation;
 use permanence_core::tasks::of_task::notice;
 use permanence_service::codes::known_code;
-use permanence_service::rights::Role;
+use permanence_service::rights::{Right, Role};
 use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
@@ -18,7 +18,9 @@ use super::engine;
 use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own, note_delay};
+use super::plausibility::refuse_blank;
 use super::record::{ESCALATED, FollowUpKind, ON_MINUTES, Task};
+use super::requests::is_officers_request;
 use super::stand_ins::LetterActions;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
@@ -109,7 +111,6 @@ pub async fn update(
         }
         if let Some(named) = &assignee {
             if let Some((person, pointer)) = named
-                && is_own(&follow_up)
                 && follow_up.assignee_id != Some(person.id)
             {
                 at_work(person, today, pointer)?;
@@ -123,6 +124,10 @@ pub async fn update(
         if role.is_some() && role != follow_up.responsible_role {
             only_own(&follow_up, "/responsibleRole")?;
             follow_up.responsible_role = role;
+        }
+        if remind_on.flatten().is_some_and(|day| day < today && Some(day) != follow_up.remind_on) {
+            let message = "The day of the reminder has passed. Choose today or a later day.";
+            return Err(ServiceError::invalid("/remindOn", "in_the_past", message));
         }
         follow_up.remind_on = remind_on.unwrap_or(follow_up.remind_on);
         follow_up.set_due_on(due_on.unwrap_or(follow_up.due_on));
@@ -143,7 +148,14 @@ pub async fn cancel(
     reason: String,
 ) -> Result<Task, ServiceError> {
     let today = context.services.today();
-    check_closing(context, &load_any(context, id).await?, today).await?;
+    let found = load_any(context, id).await?;
+    if context.caller.rights.has(Right::ActionsWrite) {
+        check_closing(context, &found, today).await?;
+    } else if !is_officers_request(&context.caller, &found) {
+        let message = "You can take back only what you have asked for.";
+        return Err(ServiceError::invalid("", "post_not_held", message));
+    }
+    refuse_blank(&reason, "/reason", "Say why it is dropped.")?;
     let (work, letters) = (context.work(), LetterActions::of(context.policy(today)?));
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
@@ -178,6 +190,7 @@ pub async fn escalate(
         return Err(ServiceError::invalid("/to", "required", message));
     };
     known_code(context.policy(today)?, "roles", "/to", &to)?;
+    refuse_blank(&reason, "/reason", "Say why it is escalated.")?;
     let code = Code::new(ESCALATED).map_err(|_| ServiceError::NotFound)?;
     let work = context.work();
     work.write(async move |unit| {
@@ -186,6 +199,10 @@ pub async fn escalate(
         let by = unit.caller.actor.id.clone();
         let entry = Escalation { on: today, to: to.clone(), by, reason: reason.clone() };
         apply_move(&mut follow_up, FollowUpMove::Edit)?;
+        if follow_up.details.escalations.iter().flatten().any(|it| *it == entry) {
+            let message = "You have escalated it to this post today, for the same reason.";
+            return Err(ServiceError::invalid("/to", "repeated", message));
+        }
         follow_up.details.escalations.get_or_insert_default().push(entry);
         let why = Some(reason.clone());
         let follow_up = store_change_in_txn(unit, follow_up, why).await?;

@@ -15,6 +15,7 @@ use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
+use super::plausibility::refuse_blank;
 use super::record::{FollowUpKind, Task};
 use super::record::{TaskDetails, note_mention};
 use super::service::{Draft, Origin};
@@ -82,10 +83,7 @@ pub(super) fn at_work(
 
 /// Rejects a description of spaces.
 pub(super) fn described(text: &str) -> Result<(), ServiceError> {
-    if text.trim().is_empty() {
-        return Err(ServiceError::invalid("/description", "required", "Say what is to be done."));
-    }
-    Ok(())
+    refuse_blank(text, "/description", "Say what is to be done.")
 }
 
 impl OwnAction {

@@ -36,6 +36,9 @@ pub(crate) const ABOUT_TASKS: [&str; 3] = [OVERDUE, REMINDER, ESCALATED];
 /// The codes of the tasks to write, approve and distribute minutes.
 pub(crate) const ON_MINUTES: [&str; 2] = [MINUTES, APPROVE_MINUTES];
 
+/// The member of a task's details with the exception report that is to be signed or corrected.
+pub const REPORT_ID: &str = "exceptionReportId";
+
 /// A restricted case has a new reader.
 pub(crate) const CHECK_ACCESS: &str = "check_case_access";
 

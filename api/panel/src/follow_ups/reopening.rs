@@ -12,6 +12,7 @@ use super::engine::add_in_txn;
 use super::for_post::check_change;
 use super::judgement::load_any;
 use super::minutes_steps::{Progress, Step};
+use super::plausibility::refuse_blank;
 use super::record::{FollowUpState, Task};
 use super::service::{Draft, Origin};
 use super::stand_ins::LetterActions;
@@ -31,6 +32,7 @@ pub async fn reopen(
     let found = load_any(context, id).await?;
     check_change(context, &found).await?;
     refuse_if_withdrawn(context, &found).await?;
+    refuse_blank(&reason, "/reason", "Say why it is reopened.")?;
     let (work, today) = (context.work(), context.services.today());
     let letters = LetterActions::of(context.policy(today)?);
     work.write(async move |unit| {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::service::visible;
+use permanence_cases::views_warnings::RecordWarning;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, once};
@@ -13,15 +14,17 @@ use permanence_http::values::{Reason, optional_code};
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Patch, Path, Reply, Routes, Tagged,
 };
-use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::{Right, Role, Scope};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
 use uuid::Uuid;
 
 use super::assignees::warnings;
 use super::management;
 use super::management::FollowUpChanges;
 use super::own::{self, CreatedAction, OwnAction};
+use super::plausibility::{of_due_date, of_repeat};
 use super::routes::FollowUpPath;
 use super::routes::names;
 use super::routes::shown;
@@ -75,7 +78,7 @@ pub struct FollowUpUpdate {
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub assignee_ref: Patch<String>,
-    /// Date on which a notice reminds the person or the responsible role.
+    /// Date on which a notice reminds the person or the responsible role, not in the past.
     #[schema(example = "2026-03-27")]
     pub remind_on: Patch<NaiveDate>,
     /// Due date. One that the council's policy gives cannot be changed.
@@ -129,7 +132,7 @@ fn either<T>(by_id: Option<T>, by_reference: Option<T>) -> Reply<Option<T>> {
     Ok(by_id.or(by_reference))
 }
 
-/// The permission for actions, which a reviewing officer does not need to ask about their own children.
+/// The permission for actions, which a reviewing officer does not need to ask about their own children, or to take that back.
 struct Asks;
 
 impl Scope for Asks {
@@ -147,7 +150,8 @@ impl Scope for Asks {
 /// independent reviewing officer can ask without the permission, about a child whose case names them in that post.
 ///
 /// `listCaseStaff` returns the people to whom it can be given. If the assignee cannot see the child, the task is created with
-/// the warning `assignee_cannot_see_case`, which says who has it instead.
+/// the warning `assignee_cannot_see_case`, which says who has it instead. A due date in the past or over two years ahead gets
+/// `unusual_due_date`, and the same words as in an open action of the child get `task_repeated`.
 #[op(post "/v1/councils/{council}/actions", tag = "Panel", also(409))]
 async fn create_action(
     who: Authz<Asks>,
@@ -171,13 +175,8 @@ async fn create_action(
         assignee,
         due_on: body.due_on,
     };
-    let (case_id, mut found) = (body.case_id.map(Into::into), Vec::new());
-    if let Some(id) = case_id.filter(|_| new.assignee.is_some()) {
-        let case = visible(&context.services, &context.caller, vec![id]).await?.pop();
-        let draft = new.clone().into_follow_up(case.as_ref(), context.services.now());
-        found = Box::pin(warnings(&context, &draft.map_err(ServiceError::from)?, case.as_ref()))
-            .await?;
-    }
+    let case_id = body.case_id.map(Into::into);
+    let found = Box::pin(warnings_on_new(&context, case_id, &new)).await?;
     let (council, today) = (context.caller.council.clone(), context.services.today());
     let offers = Arc::new(TaskOffers::unread(&context));
     let answer = move |CreatedAction { action, case }: &CreatedAction| {
@@ -194,12 +193,32 @@ async fn create_action(
     created(own::create(&context, case_id, new, body.external_refs, once).await?)
 }
 
+async fn warnings_on_new(
+    context: &CouncilContext,
+    case_id: Option<CaseId>,
+    new: &OwnAction,
+) -> Result<Vec<RecordWarning>, ServiceError> {
+    let (services, mut found) = (&context.services, Vec::new());
+    if let Some(id) = case_id
+        && let Some(case) = visible(services, &context.caller, vec![id]).await?.pop()
+    {
+        if new.assignee.is_some() {
+            let draft = new.clone().into_follow_up(Some(&case), services.now())?;
+            found = warnings(context, &draft, Some(&case)).await?;
+        }
+        found.extend(of_repeat(context, &case, &new.description).await?);
+    }
+    found.extend(of_due_date(new.due_on, services.today()));
+    Ok(found)
+}
+
 /// Assign or update a task
 ///
 /// Applies a JSON merge patch to an open task of any kind: the person who does it, the date on which they are reminded, and a due
 /// date where the policy gives none. The person finds it with `listTasks`. A task that is assigned to the child's social worker
 /// passes to the next social worker. A task from `createAction` or an import can also get another text or role. A new assignee who
-/// cannot see the child gets the warning `assignee_cannot_see_case`, which says who has the task instead.
+/// cannot see the child gets the warning `assignee_cannot_see_case`, which says who has the task instead. A due date in
+/// the past or over two years ahead gets `unusual_due_date`.
 #[op(patch "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel", also(409))]
 async fn update_follow_up(
     who: Authz<scope::ActionsWrite>,
@@ -222,14 +241,17 @@ async fn update_follow_up(
         reason: body.reason,
     };
     let assigns = matches!(changes.assignee, Some(Some(_)));
+    let mut found = Vec::new();
+    let of_date = of_due_date(changes.due_on.flatten(), context.services.today());
     let task = management::update(&context, id, admits(version), changes).await?;
     let mut answer = shown(&context, &task).await?;
     if assigns {
         let names = names(&context, std::slice::from_ref(&task)).await?;
         let case = task.case_id.and_then(|id| names.case(id));
-        let found = Box::pin(warnings(&context, &task, case)).await?;
-        answer.body.warnings = (!found.is_empty()).then_some(found);
+        found = Box::pin(warnings(&context, &task, case)).await?;
     }
+    found.extend(of_date);
+    answer.body.warnings = (!found.is_empty()).then_some(found);
     Ok(answer)
 }
 
@@ -237,13 +259,14 @@ async fn update_follow_up(
 ///
 /// Drops an action or a notice that does not fit the child. Only the head of service can drop a letter, a record or a distribution;
 /// others get 409. The minutes and a ratification cannot be dropped. Dropping records no fact and ends no breach, but the next task
-/// of a chain no longer waits. `reopenFollowUp` undoes it.
+/// of a chain no longer waits. `reopenFollowUp` undoes it. An independent reviewing officer can take back their own request without
+/// the permission.
 ///
 /// To give up a postponed or deferred request, cancel its task. If the booking is still on an agenda, call `withdrawBooking`
 /// instead. Cancel the task `withdraw_decided_item` if the panel should still hear a request that was decided outside panel.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/cancellation", tag = "Panel", also(409))]
 async fn cancel_follow_up(
-    who: Authz<scope::ActionsWrite>,
+    who: Authz<Asks>,
     path: Path<FollowUpPath>,
     version: IfMatch,
     body: Json<Reason>,

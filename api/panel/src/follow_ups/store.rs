@@ -2,7 +2,7 @@
 //!
 //! Table `follow_ups`. Lists are sorted by due date; follow-ups without one come last.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use diesel::dsl::not;
 use diesel::prelude::*;
 use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_WORKER};
@@ -13,8 +13,8 @@ use permanence_store::keyset::after;
 use permanence_store::of_cases::CASES;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
-    ALL_ROWS, CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, among, load, on, page_by_id,
-    row, within_scope,
+    ALL_ROWS, CaseScope, Conn, Filters as _, Moment, Row as _, StoreError, Tx, among, load, on,
+    page_by_id, row, within_scope,
 };
 
 use super::record::{
@@ -208,16 +208,17 @@ pub(crate) async fn follow_up_list_within(
     Ok(FollowUpRow::records(rows))
 }
 
-/// The actions of those of these cases that are within the scope, if they are open or were completed on or after a day.
+/// The actions of those of these cases that are within the scope, if they are open or were closed on or after a day.
 /// Those of one case have the earliest due date first.
 pub async fn recent_actions_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
     scope: &CaseScope,
     ids: &[CaseId],
-    completed_from: NaiveDate,
+    closed_from: NaiveDate,
 ) -> Result<Vec<Task>, StoreError> {
     use follow_ups::dsl;
+    let changed_from = closed_from.and_time(NaiveTime::MIN).and_utc();
     let mut all = Vec::new();
     for ids in ids.chunks(CASES) {
         let rows: Vec<FollowUpRow> = load!(conn, {
@@ -225,11 +226,13 @@ pub async fn recent_actions_of_cases(
                 .filter(dsl::council.eq(council.as_str()))
                 .filter(dsl::case_id.eq_any(ids))
                 .filter(dsl::kind.eq(FollowUpKind::Action.as_str()))
-                .filter(dsl::status.ne(FollowUpState::Cancelled.as_str()))
                 .filter(
                     dsl::status
                         .eq(FollowUpState::Open.as_str())
-                        .or(dsl::completed_on.ge(completed_from)),
+                        .or(dsl::completed_on.ge(closed_from))
+                        .or(dsl::status
+                            .eq(FollowUpState::Cancelled.as_str())
+                            .and(dsl::updated_at.ge(Moment::new(changed_from)))),
                 )
                 .order((dsl::due_key.asc(), dsl::id.asc()))
                 .select(FollowUpRow::as_select())
@@ -240,6 +243,28 @@ pub async fn recent_actions_of_cases(
         all.extend(FollowUpRow::records(rows));
     }
     Ok(all)
+}
+
+/// The actions on their own within the scope that have changed since a time.
+pub(super) async fn own_actions_changed_since(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    from: DateTime<Utc>,
+) -> Result<Vec<Task>, StoreError> {
+    use follow_ups::dsl;
+    let rows: Vec<FollowUpRow> = load!(conn, {
+        let mut query = dsl::follow_ups
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::kind.eq(FollowUpKind::Action.as_str()))
+            .filter(dsl::code.eq(OTHER_ACTION))
+            .filter(dsl::updated_at.ge(Moment::new(from)))
+            .select(FollowUpRow::as_select())
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope, case: dsl::case_id);
+        query
+    })?;
+    Ok(FollowUpRow::records(rows))
 }
 
 /// All actions of the council with this code.

@@ -108,7 +108,7 @@ pub struct FollowUpView {
     #[schema(value_type = Option<Vec<UnofferedOperation>>)]
     #[value(None)]
     pub not_offered: Option<NotOffered>,
-    /// Warnings about the person to whom the request gave the task. Only in the response to that request, and only if there are any.
+    /// Warnings about the assignee, the due date or the words that the request gave the task. Only in the response to that request, and only if there are any.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[rule(items(0, 5))]
     #[value(None)]
@@ -149,6 +149,10 @@ impl FollowUpView {
             && Step::of(follow_up) != Some(Step::Approve)
         {
             self.operations.add(COMPLETE, Right::PanelRead);
+        }
+        if offers.is_officers_request(follow_up) {
+            // The officer's only permission to write, so access in an emergency does not get the offer.
+            self.operations.add("cancelFollowUp", Right::FormsWrite);
         }
         self.operations.require(offers.checks(follow_up, case));
         self

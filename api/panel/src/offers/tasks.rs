@@ -19,6 +19,7 @@ use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::follow_ups::reopening::refuse_if_withdrawn;
+use crate::follow_ups::requests::is_officers_request;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::approver::Approving;
 use crate::posts::service::Posts;
@@ -143,6 +144,10 @@ impl TaskOffers {
         self.own.contains(&task.id)
     }
 
+    pub(crate) fn is_officers_request(&self, task: &Task) -> bool {
+        is_officers_request(&self.context.caller, task)
+    }
+
     pub(crate) fn checks(&self, task: &Task, case: Option<&Case>) -> Checks {
         let (context, is_own) = (&self.context, self.is_own(task));
         let changes = may_change(context, task, case, is_own);
@@ -155,11 +160,15 @@ impl TaskOffers {
             (_, FollowUpKind::Notice) => changes.clone(),
             _ => closes.clone().and(self.allowed(task)),
         };
+        let cancels = match self.is_officers_request(task) {
+            true => Ok(()),
+            false => may_cancel(&context.caller, task).and(closes),
+        };
         let mut checks = vec![
             (COMPLETE, completes),
             ("approveMinutes", if takes_approval(task) { chairs() } else { Ok(()) }),
             ("updateFollowUp", changes.clone()),
-            ("cancelFollowUp", may_cancel(&context.caller, task).and(closes)),
+            ("cancelFollowUp", cancels),
             ("reopenFollowUp", changes.and(self.allowed(task))),
             ("escalateFollowUp", Ok(())),
         ];

@@ -89,7 +89,8 @@ impl Person {
     }
 
     /// Whether the person's last day is over.
-    pub(crate) fn has_left(&self, today: NaiveDate) -> bool {
+    #[must_use]
+    pub fn has_left(&self, today: NaiveDate) -> bool {
         self.left_on.is_some_and(|last| last < today)
     }
 }

@@ -92,6 +92,10 @@ pub struct ListTasks {
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub asked: bool,
+    /// Only the tasks that a person has dropped, and not those that the server cancelled. It replaces `status`.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub dropped: bool,
 }
 
 /// List tasks
@@ -146,7 +150,11 @@ async fn list_tasks(
         booking_id: query.booking_id.map(Into::into),
         sitting_id: query.sitting_id.map(Into::into),
         decision_id: query.decision_id.map(Into::into),
-        status: query.status.clone(),
+        status: if query.dropped {
+            vec![FollowUpStanding::Cancelled]
+        } else {
+            query.status.clone()
+        },
         role,
         code,
         today,
@@ -166,6 +174,7 @@ async fn list_tasks(
         social_worker: spellings(&query.social_worker),
         team: spellings(&query.team),
         completed_from: query.completed_from,
+        dropped: query.dropped,
         asked_by: query.asked.then(|| context.caller.actor.id.clone()),
     };
     let (found, next) = service::list_of(

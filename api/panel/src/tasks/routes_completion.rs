@@ -17,6 +17,7 @@ use crate::follow_ups::completion::{self, Completion};
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::judgement::load_any;
 use crate::follow_ups::owner::Owner;
+use crate::follow_ups::plausibility::check_completed_on;
 use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpKind, Task, TaskDetails};
 use crate::follow_ups::routes::{FollowUpPath, shown};
 use crate::follow_ups::views::FollowUpView;
@@ -110,6 +111,7 @@ async fn complete_task(
         task = task_with_text(&context, id).await?;
     }
     body.fits(task.kind)?;
+    Box::pin(check_completed_on(&context, &task, body.completed_on)).await?;
     let sent_to = match body.sent_to.filter(|roles| !roles.is_empty()) {
         Some(roles) => codes("/sentTo", &roles)?,
         None => recipients(&task),

@@ -45,6 +45,7 @@ pub(super) struct Narrowing {
     pub team: Vec<String>,
     pub completed_from: Option<NaiveDate>,
     pub asked_by: Option<String>,
+    pub dropped: bool,
 }
 
 impl Narrowing {
@@ -57,6 +58,7 @@ impl Narrowing {
         !(self.without_overdue_notices && follow_up.code == *OVERDUE)
             && has(&self.social_worker, case.and_then(|it| it.social_worker.as_ref()))
             && (self.asked_by.is_none() || self.asked_by == follow_up.details.asked_by)
+            && (!self.dropped || follow_up.details.cancelled_by.is_some())
             && has(&self.team, case.and_then(|it| it.team.as_ref()))
             && follow_up.completed_on.is_none_or(|day| Some(day) >= self.completed_from)
     }

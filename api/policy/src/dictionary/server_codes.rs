@@ -84,6 +84,7 @@ const LISTS: &[List] = &[
             care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
             decided_outside_panel end_before_change end_does_not_fit episode_never_ended episode_out_of_date episodes_overlap
             booked_carers_left fact_not_accepted value_does_not_count
+            task_repeated unusual_due_date
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
@@ -113,6 +114,7 @@ const LISTS: &[List] = &[
             distribution dns draft earlier_versions early_permanence_placement edited edition emergency
             emergency_access entered_in_error entries episode episode_id_ambiguous episode_id_invalid
             episode_id_missing episodes error escalated exception_report exceptions fact facts failed female
+            replaced sent_back taken_back
             file_not_used files flag follow_up follow_up_closed for_and_against form form_submission free_text
             glossary grant guidance header held held_back history history_edited hold import import_undone in_force
             information inserted kept_as_it_stands later_value_kept latest_date law legal_advice legal_obligation

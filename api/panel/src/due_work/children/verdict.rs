@@ -13,6 +13,7 @@ use permanence_store::ids::{FollowUpId, PersonId};
 
 use super::answers::rules_with_occasion;
 use super::file::ChildFile;
+use super::kinds::signatures::signed;
 use crate::bookings::record::{CARE_ENDED, CASE_CLOSED};
 use crate::decisions::record::REVIEW;
 use crate::due_work::postponed::{brings_back, is_postponed};
@@ -58,7 +59,8 @@ pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
 /// For an open task that its kind no longer wants.
 pub(super) fn without_cause(file: &ChildFile<'_>, task: &Task) -> Verdict {
     let is_closure = !file.is_open() && task.code != *SEAL_CASE;
-    Verdict::cancel(if is_closure { CASE_CLOSED } else { NO_LONGER_NEEDED })
+    let because = if is_closure { CASE_CLOSED } else { NO_LONGER_NEEDED };
+    signed(file, task).unwrap_or_else(|| Verdict::cancel(because))
 }
 
 /// Whether the span of a wanted task lasts.

@@ -97,7 +97,7 @@ on_both_servers!(
                     (role, operation.id.as_str()),
                     (
                         Role::IndependentReviewingOfficer,
-                        "createCareEvent" | "updateCareEvent" | "createAction"
+                        "createCareEvent" | "updateCareEvent" | "createAction" | "cancelFollowUp"
                     ) | (Role::PanelAdministrator, "correctDecision" | "withdrawDecision")
                 );
                 if reach(*role, right(&operation)).is_none() && !is_admitted {

@@ -6,11 +6,11 @@ use permanence_core::Capability;
 use permanence_core::contract::code::task::SIGN_REPORT;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::{A_WEEK, Returns};
+use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER};
 use serde_json::json;
 
 use super::{ChildFile, Kind};
-use crate::follow_ups::record::{Task, Wanted};
+use crate::follow_ups::record::{REPORT_ID, Task, Verdict, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind { codes: &[SIGN_REPORT], wanted };
@@ -32,11 +32,19 @@ fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
 fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<Wanted> {
     let due_on = report.written_on.checked_add_days(A_WEEK)?;
     let mut draft = Draft::own(SIGN_REPORT, report.awaits.as_ref()?.as_str(), due_on)?;
-    draft.details.other.insert("exceptionReportId".to_owned(), json!(report.id));
+    draft.details.other.insert(REPORT_ID.to_owned(), json!(report.id));
     let draft = draft.saying("Read the exception report, and sign it.");
     let draft = draft.done_by("signOffExceptionReport");
     let mut task =
         draft.since(report.written_on, Origin::from(file.case), Returns::UnlessCancelled);
-    task.updates_due_date = true;
+    // A signature on one report does not stand for that on its correction.
+    (task.updates_due_date, task.ended_by) = (true, Some(Closer::Server));
     Some(task)
+}
+
+/// The completion of a task whose signature was given.
+pub(in crate::due_work::children) fn signed(file: &ChildFile<'_>, task: &Task) -> Option<Verdict> {
+    let id = task.details.other.get(REPORT_ID).filter(|_| task.code == *SIGN_REPORT)?;
+    let on = file.child?.signed_on(id.as_str()?, task.responsible_role.as_ref()?)?;
+    Some(Verdict::Complete { on, by: SERVER.to_owned() })
 }
