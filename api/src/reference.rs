@@ -107,7 +107,7 @@ const GROUPS: &[Group] = &[
         about: "The weekly list, findings and due dates, the reports that explain a delay, and trackers.",
         operations: "listOverdueChildren getWeeklyFigures listWeeklyChanges
             listExceptions getExceptionSummary listCheckpoints
-            createExceptionReport listExceptionReports getExceptionReport signOffExceptionReport
+            createExceptionReport listExceptionReports getExceptionReport signOffExceptionReport withdrawExceptionReport
             listTrackerSections recordTrackerEntry listTrackerEntries getTrackerEntry updateTrackerEntry
             recordTrackerFeedback transferTrackerEntry",
     },

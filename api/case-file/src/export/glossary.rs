@@ -30,7 +30,7 @@ pub(super) const STORY: &[(&str, &str)] = &[
     ("case", "On {createdAt} a second record about you was opened. It was later joined with this one."),
     ("tracker_entry", "On {joinedOn} you were put on the list “{tracker}”[ by the {addedBy}], so that staff could follow your plan.[ You left it on {leftOn}.]"),
     ("exception_report", "On {createdAt} staff wrote a report because a step for you was late[: {finding/message}|.][\nTheir reasons: {reasons}][\nTheir plan: {plan}]\
-        [{status=no_signature_rule}]"),
+        [{status=no_signature_rule}][\nStaff took it back on {withdrawal/on}: {withdrawal/reason}|\nA later report replaced it on {withdrawal/on}.]"),
     ("form_submission", "On {createdAt} the form “{form}” was filled in[ by {submittedBy}]."),
     ("booking", "On {bookedOn} the {bookedBy} asked the panel to consider “{requestType}”[, at {sittingId}].\
         [{status=decided} The final decision was: {statusReason}.|{status=decided}|{status=listed} It is on the agenda.|{status=withdrawn} The request was withdrawn.| Its status is: {status}.]"),

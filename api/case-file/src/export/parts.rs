@@ -75,7 +75,7 @@ impl ExportedRecord {
     /// Also a task that was cancelled by a user, or with its decision or its import.
     pub(super) fn is_withdrawn(&self) -> bool {
         let text = |pointer| self.record.document.pointer(pointer).and_then(Value::as_str);
-        text("/withdrawnOn").or(text("/details/cancelledBy")).is_some()
+        text("/withdrawnOn").or(text("/withdrawal/on")).or(text("/details/cancelledBy")).is_some()
             || matches!(
                 text("/details/cancelledBecause"),
                 Some("decision_withdrawn" | IMPORT_UNDONE)

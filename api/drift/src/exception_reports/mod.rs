@@ -7,3 +7,4 @@ pub mod sign_off;
 mod signers;
 pub mod store;
 pub mod views;
+mod withdrawal;

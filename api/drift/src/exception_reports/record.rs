@@ -6,7 +6,7 @@ use permanence_core::life_cycle::{ExceptionReportMove, ExceptionReportState, Lif
 use permanence_core::{ClauseId, Code, Finding};
 use permanence_panel::posts::record::OnBehalf;
 use permanence_service::judged_by::JudgedBy;
-use permanence_store::ids::{CaseId, ExceptionReportId};
+use permanence_store::ids::{CaseId, ExceptionReportId, FollowUpId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -17,7 +17,7 @@ pub enum ExceptionReportStatus {
     AwaitingSignatures,
     /// All signatures required by the policy are present.
     SignedOff,
-    /// The policy has no rule on signatures.
+    /// No signature is needed: the policy has no rule on them, or the report accepts a delay.
     NoSignatureRule,
 }
 
@@ -64,6 +64,36 @@ pub struct ExceptionReport {
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub withdrawal: Option<Withdrawal>,
+}
+
+/// How an exception report ceased to count.
+#[dto(code)]
+pub enum ReportWithdrawalKind {
+    /// It was a mistake.
+    TakenBack,
+    /// A manager has asked its writer to correct it.
+    SentBack,
+    /// A later report corrects it, or was written before this one was signed off.
+    Replaced,
+}
+
+/// Why a report no longer counts. It keeps its text and its signatures.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Withdrawal {
+    pub kind: ReportWithdrawalKind,
+    pub on: NaiveDate,
+    pub by: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// The writer's task, if it was sent back.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub follow_up_id: Option<FollowUpId>,
+    /// The report that took its place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replacement_id: Option<ExceptionReportId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,5 +1,5 @@
-//! Exception reports on overdue children. Permissions: `exceptions.read` to read them, `exceptions.write` to create and
-//! sign them, within the caller's scope.
+//! Exception reports on overdue children. Permissions: `exceptions.read` to read them, `exceptions.write` to create,
+//! sign and withdraw them, within the caller's scope.
 
 use std::sync::Arc;
 
@@ -24,14 +24,15 @@ use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter};
 use super::service::NewReport;
 use super::sign_off::NewSignature;
 use super::views::ExceptionReportView;
-use super::{service, sign_off};
+use super::{service, sign_off, withdrawal};
 
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_exception_reports)
         .add(create_exception_report)
         .add(get_exception_report)
-        .add(sign_off_exception_report);
+        .add(sign_off_exception_report)
+        .add(withdraw_exception_report);
 }
 
 /// Path of an exception report.
@@ -46,7 +47,7 @@ pub struct ExceptionReportPath {
 pub struct ListExceptionReports {
     /// Only reports on this case.
     pub case_id: Option<Uuid>,
-    /// Only reports with this status. Repeat the parameter for several.
+    /// Only reports with this status that are not withdrawn. Repeat the parameter for several.
     #[rule(items(0, 3))]
     pub status: Vec<ExceptionReportStatus>,
 }
@@ -74,6 +75,23 @@ pub struct ExceptionReportCreate {
     /// until that day. Requires the permission `exceptions.accept`. A later report on the finding replaces the date.
     #[schema(example = json!(null))]
     pub accepted_until: Option<NaiveDate>,
+    /// Id of a report of the same case that this one corrects. That report then no longer counts, and its signatures do not pass
+    /// to this one.
+    #[schema(example = json!(null))]
+    pub corrects: Option<Uuid>,
+}
+
+/// Why an exception report is withdrawn.
+#[dto(input)]
+pub struct ExceptionReportWithdraw {
+    /// What is wrong with the report.
+    #[rule(len(1, 1900))]
+    #[schema(example = "It was meant for another child.")]
+    pub reason: String,
+    /// Whether its writer gets the task to correct it. Requires the permission `exceptions.accept`.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub send_back: bool,
 }
 
 /// A new signature.
@@ -83,7 +101,7 @@ pub struct ExceptionReportSign {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "social_worker")]
     pub role: String,
-    /// Name of the person. It is required if you record the signature for them.
+    /// Name of the person. It is required if you record the signature for them. Default: your own.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub name: Option<String>,
@@ -116,6 +134,8 @@ async fn list_exception_reports(
 ///
 /// Creates a report about a current finding on the case, to explain the delay. The report stores a copy of the finding with its
 /// clauses and policy edition. The response lists the roles that have to sign under the council's policy.
+///
+/// To correct a report, send its id as `corrects`. A report also replaces one on the same finding that still awaits signatures.
 ///
 /// To accept a delay, send `acceptedUntil`. That needs no signature and no booking. A later report on the same finding without
 /// `acceptedUntil` ends the accepted delay. Accepting a finding on one slow step, such as a long wait for a match, also accepts
@@ -154,6 +174,7 @@ async fn create_exception_report(
         clause: body.clause.as_deref().map(clause).transpose()?,
         reasons: body.reasons.clone(),
         accepted_until: body.accepted_until,
+        corrects: body.corrects.map(Into::into),
         plan: body.0.plan,
     };
     let (once, created) = once(&key, &context.caller, answer);
@@ -169,8 +190,11 @@ async fn get_exception_report(
     path: Path<ExceptionReportPath>,
 ) -> Reply<Tagged<ExceptionReportView>> {
     let context = who.context()?;
-    let report = service::get(&context, path.report_id.into()).await?;
+    let (report, child) = service::find(&context, path.report_id.into()).await?;
     let mut answer = tagged(&context, &report).await?;
+    let operations = &mut answer.body.operations;
+    operations.require([("withdrawExceptionReport", withdrawal::refuse_heard(&report, &child))]);
+    answer.body.not_offered = Some(operations.not_offered());
     answer.body.written_by_name = service::author(&context, report.id).await?;
     Ok(answer)
 }
@@ -202,6 +226,32 @@ async fn sign_off_exception_report(
     };
     let (context, id) = (who.context()?, path.report_id.into());
     let report = sign_off::sign(&context, id, admits(version), new).await?;
+    tagged(&context, &report).await
+}
+
+/// Take back or send back an exception report
+///
+/// The report stays readable, but no longer counts: it cannot be signed, it is not a paper for the panel, and a delay that it
+/// accepted is back on the weekly list at once. An earlier acceptance does not come back. A report that the panel has heard
+/// returns 409.
+///
+/// With `sendBack`, its writer gets a task with the reason, due in a week, and `details.askedBy` is the caller. The correction
+/// completes that task: see `corrects` of `createExceptionReport`.
+#[op(post "/v1/councils/{council}/exception-reports/{reportId}/withdrawal", tag = "Drift", also(409))]
+async fn withdraw_exception_report(
+    who: Authz<scope::ExceptionsWrite>,
+    path: Path<ExceptionReportPath>,
+    version: IfMatch,
+    body: Json<ExceptionReportWithdraw>,
+    state: State,
+) -> Reply<Tagged<ExceptionReportView>> {
+    let ExceptionReportWithdraw { reason, send_back } = body.0;
+    let context = match send_back {
+        true => who.also::<scope::ExceptionsAccept>(&state).await?.context()?,
+        false => who.context()?,
+    };
+    let id = path.report_id.into();
+    let report = withdrawal::withdraw(&context, id, admits(version), reason, send_back).await?;
     tagged(&context, &report).await
 }
 

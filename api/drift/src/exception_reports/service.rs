@@ -4,7 +4,8 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_cases::facts::child::{Child, child_of, with_child};
 use permanence_core::weekly::Window;
-use permanence_core::{ClauseId, Code, CouncilCode};
+use permanence_core::{ClauseId, Code, CouncilCode, Finding};
+use permanence_panel::follow_ups::plausibility::refuse_blank;
 use permanence_panel::people::names::Names;
 use permanence_service::audit::kinds::EXCEPTION_REPORT;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
@@ -16,6 +17,7 @@ use serde_json::json;
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOff};
 use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
+use super::withdrawal::{refuse_heard, replace_in_txn};
 use crate::exceptions::listing::exceptions;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
@@ -33,6 +35,8 @@ pub struct NewReport {
     pub plan: String,
     /// The review date, if the delay is accepted.
     pub accepted_until: Option<NaiveDate>,
+    /// The report of the same case that it corrects.
+    pub corrects: Option<ExceptionReportId>,
 }
 
 /// Creates a report about a current finding.
@@ -45,11 +49,12 @@ pub async fn create(
     new: NewReport,
     once: Idempotent<ExceptionReport>,
 ) -> Result<Creation<ExceptionReport>, ServiceError> {
-    let work = context.work();
+    let (work, corrects) = (context.work(), new.corrects);
     let planned = plan(context, new, work.now).await;
     work.create(once, async move |unit| {
         let report = planned?;
         refuse_closed_in_txn(unit.tx, unit.council, report.case_id).await?;
+        replace_in_txn(unit, &report, corrects).await?;
         unit.create(&report, None).await?;
         Ok(report)
     })
@@ -69,6 +74,65 @@ async fn plan(
         let message = "The review date must be after today, and at most a year ahead.";
         return Err(ServiceError::invalid("/acceptedUntil", "out_of_range", message));
     }
+    refuse_blank(&new.reasons, "/reasons", "Say why there is a delay.")?;
+    refuse_blank(&new.plan, "/plan", "Say what will be done.")?;
+    let mut old = None;
+    if let Some(id) = new.corrects {
+        old = Some(Box::pin(corrected(context, id, &child)).await?);
+    }
+    // A report can itself end its finding, and must still be correctable.
+    let old = old.filter(|it| it.code == new.code && new.accepted_until.is_none());
+    let (finding, as_of, judged_by) = match (current_finding(context, &new, &child).await, old) {
+        (Err(ServiceError::Invalid(_)), Some(old)) => (old.finding, old.as_of, old.judged_by),
+        (found, _) => (found?, today, context.judged_by(context.policy(today)?)),
+    };
+    let mut report = ExceptionReport {
+        id: ExceptionReportId::generate(),
+        case_id: new.case_id,
+        code: finding.code.clone(),
+        clauses: finding.clauses.clone(),
+        finding,
+        as_of,
+        reasons: new.reasons,
+        plan: new.plan,
+        accepted_until: new.accepted_until,
+        status: ExceptionReportStatus::NoSignatureRule,
+        signatures: Vec::new(),
+        sign_off: SignOff::default(),
+        judged_by,
+        version: 1,
+        created_at: now,
+        updated_at: now,
+        withdrawal: None,
+    };
+    if report.accepted_until.is_none() {
+        judge(context, &child, &mut report).await?;
+    }
+    Ok(report)
+}
+
+async fn corrected(
+    context: &CouncilContext,
+    id: ExceptionReportId,
+    child: &Child,
+) -> Result<ExceptionReport, ServiceError> {
+    match get(context, id).await {
+        Ok(report) if report.case_id == child.case.id => {
+            refuse_heard(&report, child).map(|()| report)
+        }
+        Ok(_) | Err(ServiceError::NotFound) => {
+            Err(ServiceError::invalid("/corrects", "not_found", "The child has no such report."))
+        }
+        Err(other) => Err(other),
+    }
+}
+
+async fn current_finding(
+    context: &CouncilContext,
+    new: &NewReport,
+    child: &Child,
+) -> Result<Finding, ServiceError> {
+    let today = context.services.today();
     let filter = ExceptionFilter {
         case_id: Some(new.case_id),
         codes: vec![new.code.clone()],
@@ -80,8 +144,7 @@ async fn plan(
         exceptions(&context.services, &context.council, &context.caller, question).await?;
     let (panels, window) =
         (CouncilRecords::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
-    let seen =
-        evaluate(context, &panels, std::slice::from_ref(&child), (window, today), Whom::All)?;
+    let seen = evaluate(context, &panels, std::slice::from_ref(child), (window, today), Whom::All)?;
     let progress = seen.first().and_then(|it| it.progress.as_ref());
     let accepted_with = new.accepted_until.and(progress).map(|it| json!(it.present.circumstances));
     let warnings = seen.into_iter().flat_map(|it| it.warnings).filter(|it| {
@@ -100,27 +163,7 @@ async fn plan(
         .min_by_key(|it| !is_of_law(&it.clauses))
         .ok_or_else(|| ServiceError::invalid("/code", "no_such_finding", message))?;
     finding.evidence.extend(accepted_with.map(|it| (ACCEPTED_WITH.to_owned(), it)));
-    let policy = context.policy(today)?;
-    let mut report = ExceptionReport {
-        id: ExceptionReportId::generate(),
-        case_id: new.case_id,
-        code: finding.code.clone(),
-        clauses: finding.clauses.clone(),
-        finding,
-        as_of: today,
-        reasons: new.reasons,
-        plan: new.plan,
-        accepted_until: new.accepted_until,
-        status: ExceptionReportStatus::AwaitingSignatures,
-        signatures: Vec::new(),
-        sign_off: SignOff::default(),
-        judged_by: context.judged_by(policy),
-        version: 1,
-        created_at: now,
-        updated_at: now,
-    };
-    judge(context, &child, &mut report).await?;
-    Ok(report)
+    Ok(finding)
 }
 
 pub async fn get(
@@ -131,8 +174,17 @@ pub async fn get(
     Ok(report)
 }
 
-/// The name of the user who wrote a report, from the audit log.
+/// The name of the user who wrote a report.
 pub(super) async fn author(
+    context: &CouncilContext,
+    id: ExceptionReportId,
+) -> Result<Option<String>, ServiceError> {
+    let Some(user) = writer(context, id).await? else { return Ok(None) };
+    Ok(Names::load(context, [], [], [user.clone()]).await?.by_reference(&user).map(str::to_owned))
+}
+
+/// Their id, from the audit log.
+pub(super) async fn writer(
     context: &CouncilContext,
     id: ExceptionReportId,
 ) -> Result<Option<String>, ServiceError> {
@@ -141,8 +193,7 @@ pub(super) async fn author(
     let read = context.work().list(async move |conn, caller| {
         audit_list(conn, &caller.council, &filter, None, false, 1).await
     });
-    let Some(user) = read.await?.pop().map(|it| it.actor.id) else { return Ok(None) };
-    Ok(Names::load(context, [], [], [user.clone()]).await?.by_reference(&user).map(str::to_owned))
+    Ok(read.await?.pop().map(|it| it.actor.id))
 }
 
 pub async fn list(

@@ -10,6 +10,7 @@ use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
+use permanence_panel::follow_ups::plausibility::refuse_before_child;
 use permanence_panel::offers::any_of;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::record::check_posts;
@@ -22,6 +23,7 @@ use permanence_store::ids::ExceptionReportId;
 use super::record::{ExceptionReport, SignOff, Signature};
 use super::service::find;
 use super::signers::weigh;
+use super::withdrawal::in_force;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewSignature {
@@ -50,6 +52,7 @@ pub async fn sign(
         let message = "The time of the signature must not be in the future.";
         return Err(ServiceError::invalid("/signedAt", "in_the_future", message));
     }
+    refuse_before_child(&child.case, local_day(signed_at), "/signedAt")?;
     known_code(context.policy(report.as_of)?, "roles", "/role", &new.role)?;
     let posts = Posts::of(context, local_day(signed_at)).await?;
     let signers = report.signatures.iter().map(|one| one.recorded_by.clone());
@@ -110,6 +113,7 @@ pub(crate) async fn judge(
 }
 
 pub(super) fn signable(report: &ExceptionReport) -> Result<(), ServiceError> {
+    in_force(report)?;
     report.status.after(ExceptionReportMove::Sign).map(drop).ok_or_else(signed_off)
 }
 
@@ -177,6 +181,9 @@ fn add_signature(
         let message =
             "One person cannot sign for two posts. Another person has to sign for this one.";
         return Err(ServiceError::Conflict(message.into()));
+    }
+    if is_unnamed {
+        signature.name = names.by_reference(&signature.recorded_by).map(str::to_owned);
     }
     report.signatures.push(signature);
     Ok(())

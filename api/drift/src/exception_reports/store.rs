@@ -19,7 +19,7 @@ row! {
         key { id }
         fields {
             case_id, code, clauses, finding, as_of, reasons, plan, status, signatures, sign_off,
-            version, created_at, updated_at, accepted_until,
+            version, created_at, updated_at, accepted_until, withdrawal,
         }
         write |report| {
             edition: report.judged_by.edition.clone(),
@@ -53,5 +53,6 @@ pub async fn exception_report_list(
         query
             .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
             .filter_if(!status.is_empty(), dsl::status.eq_any(&status))
+            .filter_if(!status.is_empty(), dsl::withdrawal.is_null())
     })
 }

@@ -15,8 +15,11 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::record::{ExceptionReport, ExceptionReportStatus, SignOff, Signature};
+use super::record::{
+    ExceptionReport, ExceptionReportStatus, ReportWithdrawalKind, SignOff, Signature, Withdrawal,
+};
 use super::sign_off::{may_sign, signable, signing_posts};
+use super::withdrawal::in_force;
 
 /// An exception report on an overdue child.
 #[dto(from(report: &ExceptionReport, names: &Names))]
@@ -47,7 +50,7 @@ pub struct ExceptionReportView {
     pub plan: String,
     /// The review date on which an accepted delay returns to the list of overdue children; null if it was not accepted.
     pub accepted_until: Option<NaiveDate>,
-    /// Status of the report.
+    /// How far its signatures have come. A report with a `withdrawal` keeps its last status.
     pub status: ExceptionReportStatus,
     /// Signatures, in the order in which they were added.
     #[rule(items(0, 100))]
@@ -108,6 +111,34 @@ pub struct ExceptionReportView {
     #[schema(example = "Rowan Ashdown")]
     #[value(None)]
     pub written_by_name: Option<String>,
+    /// Set if the report no longer counts, and neither do its signatures and its acceptance of a delay.
+    #[schema(example = json!(null))]
+    #[value(report.withdrawal.as_ref().map(ReportWithdrawalView::from))]
+    pub withdrawal: Option<ReportWithdrawalView>,
+}
+
+/// Why an exception report no longer counts.
+#[dto(from(withdrawal: &Withdrawal))]
+pub struct ReportWithdrawalView {
+    /// What happened to it.
+    #[value(withdrawal.kind)]
+    pub kind: ReportWithdrawalKind,
+    /// The day.
+    #[value(withdrawal.on)]
+    pub withdrawn_on: NaiveDate,
+    /// User who did it, by the `sub` claim of their token.
+    #[rule(len(1, 200))]
+    #[schema(example = "tm-1")]
+    #[value(withdrawal.by.clone())]
+    pub withdrawn_by: String,
+    /// Why it was taken back or sent back.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The plan needs a date.")]
+    pub reason: Option<String>,
+    /// Id of the writer's task, if it was sent back.
+    pub follow_up_id: Option<Uuid>,
+    /// Id of the report that took its place.
+    pub replacement_id: Option<Uuid>,
 }
 
 /// A signature on a report.
@@ -173,11 +204,15 @@ fn warnings(report: &ExceptionReport) -> Vec<Finding> {
 
 /// An entry of the policy's answer can name alternatives, joined by `|`.
 fn awaited(report: &ExceptionReport) -> impl Iterator<Item = &str> {
-    report.sign_off.missing.iter().flat_map(|entry| entry.as_str().split('|'))
+    let missing = report.sign_off.missing.iter().filter(|_| report.withdrawal.is_none());
+    missing.flat_map(|entry| entry.as_str().split('|'))
 }
 
 fn operations(report: &ExceptionReport) -> Operations {
-    Operations::checked([("signOffExceptionReport", Right::ExceptionsWrite, signable(report))])
+    Operations::checked([
+        ("signOffExceptionReport", Right::ExceptionsWrite, signable(report)),
+        ("withdrawExceptionReport", Right::ExceptionsWrite, in_force(report)),
+    ])
 }
 
 impl ExceptionReportView {

@@ -212,9 +212,12 @@ fn admit(
     if !question.filter.admits(finding) {
         return None;
     }
-    let report = entry.reports.iter().find(|report| report.is_about(finding)).filter(|report| {
-        let is_due = report.dates.accepted_until.is_some_and(|day| day <= question.as_of)
-            || report.overtaken_by(entry.tracked.progress.as_ref(), question.as_of).is_some();
+    let mut own = entry.reports.iter().filter(|report| report.is_about(finding)).peekable();
+    let is_superseded = own.peek().is_some_and(|latest| latest.is_withdrawn);
+    let report = own.find(|report| !report.is_withdrawn).filter(|report| {
+        let is_due =
+            report.dates.accepted_until.is_some_and(|day| day <= question.as_of || is_superseded)
+                || report.overtaken_by(entry.tracked.progress.as_ref(), question.as_of).is_some();
         report.dates_for(finding).covers(finding)
             && !is_due
             && !entry.judged.findings.iter().any(|other| succeeds(other, finding, report.dates.on))

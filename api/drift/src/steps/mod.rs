@@ -28,6 +28,8 @@ use remedy::{Remedies, Supply};
 use store_dropped::Dropped;
 use work::{Booked, Decided, Seen, SetAside, Written};
 
+pub(crate) use work::REPORT;
+
 /// The finding on a placement that may be unlawful. No file can settle it, and it is too grave to count as usual missing data.
 pub(crate) const UNLISTED_PLACEMENT: &str = "unlisted_placement_under_16";
 
@@ -127,6 +129,13 @@ pub(crate) struct Given<'a> {
     pub wait: Option<&'a Wait>,
     pub remedies: Remedies,
     pub dropped: &'a [Dropped],
+}
+
+impl Step {
+    /// Whether its owner has done their part, and the panel or its decision maker is next.
+    pub(crate) const fn waits_for_panel(&self) -> bool {
+        matches!(self.action, Action::WaitForPanel(_) | Action::WaitForDecision(_))
+    }
 }
 
 impl Given<'_> {

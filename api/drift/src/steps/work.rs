@@ -19,7 +19,7 @@ use super::Given;
 use super::store_dropped::Dropped;
 
 /// The type of request with which an exception report goes to a panel.
-pub(super) const REPORT: &str = "exception_report";
+pub(crate) const REPORT: &str = "exception_report";
 
 /// An older decision says nothing about today's step.
 const DECISION_COUNTS_FOR: Months = Months::new(6);

@@ -5,6 +5,7 @@ use permanence_core::contract::{code, fact};
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, TrackerSection};
 use permanence_core::{Answer, Capability, Code, Effect, Finding};
+use permanence_panel::follow_ups::plausibility::refuse_before_child;
 use permanence_panel::trackers::record::{Move, TrackerEntry};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
@@ -67,6 +68,12 @@ pub async fn transfer(
         return Err(ServiceError::Conflict(message.into()));
     }
     let today = context.services.today();
+    if let Some(day) = transfer.meeting_on {
+        if day > today {
+            return Err(future_date("/meetingOn"));
+        }
+        refuse_before_child(&child.case, day, "/meetingOn")?;
+    }
     let moved_on = transfer.moved_on.or(transfer.meeting_on).unwrap_or(today);
     if moved_on > today {
         return Err(future_date("/movedOn"));
@@ -74,6 +81,10 @@ pub async fn transfer(
     if moved_on < entry.joined_on {
         let message = "The date of the move is before the child joined the current section.";
         return Err(ServiceError::invalid("/movedOn", "before_its_start", message));
+    }
+    if entry.moves.last().is_some_and(|last| moved_on < last.moved_on) {
+        let message = "The date is before the child's last move on this tracker. Give that day or a later one.";
+        return Err(ServiceError::invalid("/movedOn", "out_of_order", message));
     }
     let policy = context.policy(moved_on)?;
     let (section, lead) = destination(policy, &entry, &transfer.to)?;

@@ -36,7 +36,7 @@ pub struct TrackerTransfer {
     /// Date of the move, not in the future. Default: the date of the meeting, or today.
     #[schema(example = "2026-03-02")]
     pub moved_on: Option<NaiveDate>,
-    /// Date of the meeting that decided the move.
+    /// Date of the meeting that decided the move, not in the future.
     #[schema(example = "2026-03-02")]
     pub meeting_on: Option<NaiveDate>,
     /// The council's reference for the meeting.

@@ -10,6 +10,7 @@ use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
 use permanence_panel::due_work::{About, follow_change};
+use permanence_panel::follow_ups::plausibility::{refuse_before_child, refuse_blank};
 use permanence_panel::posts::record::check_posts;
 use permanence_panel::posts::service::Posts;
 use permanence_panel::trackers::record::{EntryFilter, Feedback, TrackerEntry};
@@ -103,6 +104,7 @@ async fn plan(
     if joined_on > today {
         return Err(future_date("/joinedOn"));
     }
+    refuse_before_child(&child.case, joined_on, "/joinedOn")?;
     let policy = context.policy(joined_on)?;
     let tracker = tracker_of(policy, new.tracker.as_ref()).ok_or_else(|| {
         let trackers = policy.rulebook.trackers.iter().map(|it| &it.code);
@@ -193,6 +195,16 @@ pub async fn feed_back(
     let today = context.services.today();
     if feedback.given_on > today {
         return Err(future_date("/givenOn"));
+    }
+    refuse_before_child(&child.case, feedback.given_on, "/givenOn")?;
+    refuse_blank(&feedback.text, "/text", "Write the feedback.")?;
+    let is_same = |it: &Feedback| {
+        (it.given_on, &it.given_by, &it.text)
+            == (feedback.given_on, &feedback.given_by, &feedback.text)
+    };
+    if entry.feedback.iter().any(is_same) {
+        let message = "This feedback is already recorded for that day.";
+        return Err(ServiceError::invalid("/text", "repeated", message));
     }
     let policy = context.policy(feedback.given_on)?;
     known_code(policy, "roles", "/givenBy", &feedback.given_by)?;

@@ -1,4 +1,4 @@
-//! What was agreed for each child on a server: the actions that a person typed, if they are open or were lately done.
+//! What was agreed for each child on a server: the actions that a person typed, if they are open or were lately done or dropped.
 
 use std::collections::HashMap;
 
@@ -35,7 +35,7 @@ impl Agreed {
         let read = context.work().shown(async move |conn, caller, seal| {
             let mut all =
                 recent_actions_of_cases(conn, &caller.council, &caller.scope, &ids, from).await?;
-            all.retain(|it| is_typed(it) && !seal.hides(it.id.untyped()));
+            all.retain(|it| is_typed(it) && !is_taken_back(it) && !seal.hides(it.id.untyped()));
             Ok::<_, StoreError>(all)
         });
         Ok(Self(read.await?.into_iter().filter_map(|it| Some((it.case_id?, it))).into_group_map()))
@@ -61,6 +61,12 @@ impl Agreed {
 
 fn is_typed(action: &Task) -> bool {
     action.code == *OTHER_ACTION || action.details.set_by_panel == Some(true)
+}
+
+/// Whether the server or the person who asked for it has cancelled it. Neither is news for a meeting.
+fn is_taken_back(action: &Task) -> bool {
+    let by = &action.details.cancelled_by;
+    action.status == FollowUpState::Cancelled && (by.is_none() || *by == action.details.asked_by)
 }
 
 pub(super) fn note(action: &Task, names: &Names, policy: &Policy) -> Note {

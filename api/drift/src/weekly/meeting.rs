@@ -59,7 +59,7 @@ impl Weekly {
         wanted: &Wanted<'_>,
     ) -> Option<bool> {
         let reader = wanted.reader?;
-        let step = self.step(child, reason);
+        let step = self.step(child, reason).filter(|it| !it.waits_for_panel());
         let mut posts = step.into_iter().flat_map(|it| it.usual_owner.iter().chain([&it.owner]));
         Some(posts.any(|post| reader.holds(post, child, wanted.policy)))
     }

@@ -2,11 +2,15 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::offers::asks_as_officer;
 use permanence_core::weekly::{Rank, Stage, Window};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
+use permanence_http::values::number;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
+use permanence_panel::follow_ups::requests::count_news;
 use permanence_panel::people::names::Names;
+use permanence_service::rights::{Right, Role};
 use permanence_store::ids::CaseId;
 use serde::Serialize;
 use uuid::Uuid;
@@ -202,7 +206,8 @@ async fn list_overdue_children(
             rows.retain(|(_, row)| lists.siblings(row.child).any(|it| it.case.id == id));
         }
         let page = Box::pin(page_of(&who, (&lists, &wanted), rows, (&listing, limit))).await?;
-        return Ok(WeeklyAnswer::page(page, &lists, gravity::RULE));
+        let news = Box::pin(news(&who, list)).await?;
+        return Ok(WeeklyAnswer::page(page, &lists, gravity::RULE, news));
     }
     let rows = match fact {
         Some(fact) => lists.lacking(list, fact),
@@ -212,7 +217,7 @@ async fn list_overdue_children(
     let rows = rows.into_iter().map(|row| (row.key(), row)).filter(|(key, _)| Some(*key) > after);
     let page =
         Box::pin(page_of(&who, (&lists, &wanted), rows.collect(), (&listing, limit))).await?;
-    Ok(WeeklyAnswer::page(page, &lists, Rank::RULE))
+    Ok(WeeklyAnswer::page(page, &lists, Rank::RULE, None))
 }
 
 impl ListOverdueChildren {
@@ -253,6 +258,17 @@ async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<A
     }
 }
 
+/// For the caller's own list, how many of their requests have news.
+async fn news(who: &Authz<scope::ExceptionsRead>, list: ListKind) -> Reply<Option<u32>> {
+    if list != ListKind::ToDo {
+        return Ok(None);
+    }
+    match who.if_permitted::<scope::PanelRead>().await? {
+        Some(reader) => Ok(Some(number(count_news(&reader.context()?).await?))),
+        None => Ok(None),
+    }
+}
+
 /// The first of some sorted rows, each of which comes with its cursor.
 async fn page_of<K: Serialize>(
     who: &Authz<scope::ExceptionsRead>,
@@ -265,8 +281,18 @@ async fn page_of<K: Serialize>(
     let cases = || rows.iter().map(|(_, row)| &row.child.case);
     let agreed = agreed(who, cases().map(|it| it.id).collect()).await?;
     let workers: Vec<String> = cases().filter_map(|it| it.social_worker.clone()).collect();
-    let names = Names::load(&who.context()?, [], agreed.assignees(), workers).await?;
-    let views =
-        rows.iter().map(|(_, row)| OverdueChild::new(row, (lists, wanted), &names, &agreed));
+    let (context, today) = (who.context()?, who.services().today());
+    // The cases of the lists lack the people whom they name.
+    let is_officer = context.caller.rights.has_role(Role::IndependentReviewingOfficer);
+    let whole: Vec<CaseId> = cases().map(|it| it.id).filter(|_| is_officer).collect();
+    let names = Names::load(&context, whole, agreed.assignees(), workers).await?;
+    let views = rows.iter().map(|(_, row)| {
+        let mut view = OverdueChild::new(row, (lists, wanted), &names, &agreed);
+        let case = names.case(row.child.case.id);
+        if case.is_some_and(|it| asks_as_officer(&context.caller, it, today)) {
+            view.operations.add("createAction", Right::FormsWrite);
+        }
+        view
+    });
     listing.page(views, rows.last().filter(|_| has_more).map(|(key, _)| key))
 }

@@ -67,6 +67,14 @@ pub struct ReportOn {
     about: Option<Topic>,
     /// Whether it was made on a finding of the law; `None` if it is from a workbook that does not say.
     pub(super) is_of_law: Option<bool>,
+    /// Such a report explains nothing, and its acceptance has ended. It still ends those before it, so that none comes back unseen.
+    pub(crate) is_withdrawn: bool,
+}
+
+/// What the lists need of a report's withdrawal.
+#[derive(Deserialize)]
+struct Withdrawn {
+    on: NaiveDate,
 }
 
 /// What a report keeps of its finding beside the code.
@@ -89,7 +97,8 @@ impl ReportOn {
         circumstances: Circumstances,
     ) -> Self {
         let id = ExceptionReportId::generate();
-        Self { id, code: matter.clone(), dates, circumstances, about: None, is_of_law }
+        let code = matter.clone();
+        Self { id, code, dates, circumstances, about: None, is_of_law, is_withdrawn: false }
     }
 
     /// If it accepts a delay: what has happened to the child since, so that it no longer does.
@@ -149,18 +158,43 @@ pub async fn reports_on(
     cases: &[CaseId],
 ) -> Result<HashMap<CaseId, Vec<ReportOn>>, StoreError> {
     use exception_reports::dsl;
-    type Row = (CaseId, ExceptionReportId, String, Document, NaiveDate, Option<NaiveDate>);
-    let columns = (dsl::case_id, dsl::id, dsl::code, dsl::finding, dsl::as_of, dsl::accepted_until);
+    type Row = (
+        CaseId,
+        ExceptionReportId,
+        String,
+        Document,
+        NaiveDate,
+        Option<NaiveDate>,
+        Option<Document>,
+    );
+    let columns = (
+        dsl::case_id,
+        dsl::id,
+        dsl::code,
+        dsl::finding,
+        dsl::as_of,
+        dsl::accepted_until,
+        dsl::withdrawal,
+    );
     let all = exception_reports::table.order(dsl::id).select(columns);
     let rows: Vec<Row> = of_cases!(conn, council, cases, exception_reports, all);
     let mut reports: HashMap<CaseId, Vec<ReportOn>> = HashMap::new();
-    for (case_id, id, flag, finding, on, accepted_until) in rows.into_iter().rev() {
+    for (case_id, id, flag, finding, on, until, withdrawal) in rows.into_iter().rev() {
+        let withdrawn = withdrawal.map(|it| Withdrawn::deserialize(&it.0)).transpose()?;
+        let accepted_until = until.map(|day| withdrawn.as_ref().map_or(day, |it| day.min(it.on)));
         let (dates, about) = (Reported { on, accepted_until }, Topic::deserialize(&finding.0)?);
         let kept = finding.0.get("evidence").and_then(|it| it.get(ACCEPTED_WITH));
         let circumstances = kept.map(Circumstances::deserialize).transpose()?.unwrap_or_default();
         let is_of_law = Some(is_of_law(&about.clauses));
-        let report =
-            ReportOn { id, code: code(flag)?, dates, circumstances, about: Some(about), is_of_law };
+        let report = ReportOn {
+            id,
+            code: code(flag)?,
+            dates,
+            circumstances,
+            about: Some(about),
+            is_of_law,
+            is_withdrawn: withdrawn.is_some(),
+        };
         reports.entry(case_id).or_default().push(report);
     }
     Ok(reports)

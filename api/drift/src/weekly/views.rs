@@ -99,7 +99,7 @@ pub struct OverdueChild {
     #[rule(len(1, 80))]
     #[schema(example = "2 years 3 months")]
     pub waiting_for: Option<String>,
-    /// On the list `to_do`, whether the row's steps are for the caller; null on other lists.
+    /// On the list `to_do`, whether the row's steps are for the caller. Waiting for a panel is no one's step. Null on other lists.
     pub is_my_step: Option<bool>,
     /// The open action that a person typed for the child and that is due first. Null if there is none that the caller may read.
     pub agreed: Option<AgreedAction>,
@@ -116,6 +116,9 @@ pub struct OverdueChild {
     /// The child's siblings among the children whom the filters admit. Only in the order of gravity, and otherwise null.
     #[rule(items(0, 200))]
     pub siblings: Option<Vec<Sibling>>,
+    /// The typed actions that were dropped in the last five weeks, unless the person who asked for one took it back.
+    #[rule(items(0, 200))]
+    pub agreed_and_dropped: Vec<AgreedAction>,
 }
 
 /// A brother or sister.
@@ -150,6 +153,14 @@ pub struct AgreedAction {
     #[rule(len(1, 2000))]
     #[schema(example = json!(null))]
     pub note: Option<String>,
+    /// The due date that was agreed, if another person has put it off.
+    pub put_off_from: Option<NaiveDate>,
+    /// The day on which it was dropped.
+    pub dropped_on: Option<NaiveDate>,
+    /// Why it was dropped or put off.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(null))]
+    pub reason: Option<String>,
 }
 
 /// A reason for which a child is on a list: the findings of law and policy on one matter.
@@ -227,6 +238,9 @@ pub struct OverdueReason {
     /// Id of the exception report that accepts the delay. It says why, and who wrote it.
     #[value(child.report_that_accepts(reason).map(Uuid::from))]
     pub accepted_in: Option<Uuid>,
+    /// If the delay is back on its list: the id of the exception report that accepted it before.
+    #[value(child.report_that_accepted(reason, as_of).filter(|_| shows_delay(own)).map(Uuid::from))]
+    pub accepted_earlier_in: Option<Uuid>,
 }
 
 impl OverdueReason {
@@ -324,6 +338,7 @@ impl OverdueChild {
             agreed: open.next(),
             further_agreed: open.collect(),
             agreed_and_done: actions(FollowUpState::Completed).collect(),
+            agreed_and_dropped: actions(FollowUpState::Cancelled).collect(),
             plan_label: progress.map(|it| plan(it, policy.dictionary().vocabulary())),
             siblings: wanted
                 .has_siblings
@@ -335,6 +350,7 @@ impl OverdueChild {
 impl AgreedAction {
     fn new(action: &Task, as_of: NaiveDate, names: &Names, policy: &Policy) -> Self {
         let Note { text, who, by } = note(action, names, policy);
+        let (details, is_dropped) = (&action.details, action.status == FollowUpState::Cancelled);
         Self {
             follow_up_id: action.id.into(),
             text,
@@ -343,6 +359,9 @@ impl AgreedAction {
             is_late: action.status == FollowUpState::Open && by.is_some_and(|day| day < as_of),
             completed_on: action.completed_on,
             note: action.note.clone(),
+            put_off_from: details.put_off_from,
+            dropped_on: is_dropped.then(|| action.changed_on()),
+            reason: details.cancelled_because.clone().or_else(|| details.put_off_because.clone()),
         }
     }
 }

@@ -42,8 +42,17 @@ pub(crate) enum WeeklyAnswer {
 
 impl WeeklyAnswer {
     /// A page of children with the counts of the lists.
-    pub(super) fn page(mut page: Page<OverdueChild>, lists: &Weekly, order: &str) -> Self {
-        let summary = OverdueSummary { order: order.to_owned(), ..OverdueSummary::from(lists) };
+    pub(super) fn page(
+        mut page: Page<OverdueChild>,
+        lists: &Weekly,
+        order: &str,
+        requests_with_news: Option<u32>,
+    ) -> Self {
+        let summary = OverdueSummary {
+            order: order.to_owned(),
+            requests_with_news,
+            ..OverdueSummary::from(lists)
+        };
         page.more.insert("summary".to_owned(), json!(summary));
         Self::Page(page)
     }

@@ -85,6 +85,11 @@ pub struct OverdueSummary {
     /// Children with a breach of the law: those of `overdueInLaw` whose matter is not a question.
     #[schema(example = 12)]
     pub breaches: u32,
+    /// Only on the list `to_do`: the number of tasks that the caller asked for, and that someone else has done, dropped or put off
+    /// in the last 14 days. `listTasks` with `asked` returns them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = 2)]
+    pub requests_with_news: Option<u32>,
 }
 
 /// A clause that was not checked for some children.
@@ -192,6 +197,7 @@ impl From<&Weekly> for OverdueSummary {
             in_care,
             no_permanent_home,
             breaches,
+            requests_with_news: None,
             as_of: lists.window.as_of,
             known_to: lists.known_to(),
             order: Rank::RULE.to_owned(),

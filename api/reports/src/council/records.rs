@@ -96,7 +96,7 @@ async fn read(
         exception_report_list(conn, council, &scope, &filter, after, PAGE).await
     })
     .await?;
-    let known = reports.into_iter().filter(|report| report.as_of <= period.to);
+    let known = reports.into_iter().filter(|it| it.as_of <= period.to && it.withdrawal.is_none());
     // What a merged duplicate has kept repeats a record of the remaining case.
     let merged = children.iter().flat_map(|child| duplicates(&child.case));
     let merged: Vec<_> = merged.map(|duplicate| duplicate.id).collect();

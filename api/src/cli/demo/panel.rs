@@ -141,6 +141,7 @@ impl<'a> Panel<'a> {
             self.hearing(second).await?;
             self.minutes().await?;
             self.cases(first, finding).await?;
+            self.reports_to_change(&overdue).await?;
             self.beside(first).await?;
             self.name_records(first).await?;
         }

@@ -166,6 +166,7 @@ diesel::table! {
         created_at -> Stamp,
         updated_at -> Stamp,
         accepted_until -> Nullable<Date>,
+        withdrawal -> Nullable<JsonDoc>,
     }
 }
 

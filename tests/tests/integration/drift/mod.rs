@@ -8,5 +8,6 @@ mod invented;
 mod kept_findings;
 mod known_findings;
 mod lives;
+mod report_corrections;
 mod trackers;
 mod weekly;

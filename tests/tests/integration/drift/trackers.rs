@@ -9,6 +9,46 @@ use crate::on_both_databases;
 use crate::support::{NOW, Spec, TestApp};
 
 on_both_databases!(
+    async fn impossible_days_and_repeated_feedback_are_refused(database: &TestDatabase) {
+        let app = anytown(database).await;
+        let (case, caller) =
+            (open(&app, "CH-1").await, user(&app, "tm-1", Role::TeamManager).any_version());
+        caller.patch(&format!("/cases/{case}"), json!({ "dateOfBirth": "2020-05-04" })).ok().await;
+        let place = format!("/cases/{case}/tracker-entries");
+        let joining = |on| json!({ "section": "plan_agreed", "joinedOn": on, "addedBy": "team_manager", "content": {} });
+        let refused = caller.post(&place, joining("2016-02-02")).await;
+        assert_eq!(refused.faults(), [("/joinedOn".into(), "out_of_order".into())]);
+        let made = caller.post(&place, joining("2026-02-02")).await.expect(201);
+        let at = |step: &str| format!("{}/{step}", made.header("location"));
+        let feedback = |on, text| json!({ "givenOn": on, "givenBy": "team_manager", "text": text });
+        caller.post(&at("feedback"), feedback("2026-02-09", "Two were seen.")).ok().await;
+        let lead =
+            |role, on, meeting| json!({ "toLead": role, "movedOn": on, "meetingOn": meeting });
+        caller.post(&at("transfers"), lead("social_worker", "2026-02-16", "2026-02-16")).ok().await;
+        for (step, body, pointer, code) in [
+            ("feedback", feedback("2026-02-09", "Two were seen."), "/text", "repeated"),
+            ("feedback", feedback("2026-02-09", " "), "/text", "required"),
+            ("feedback", feedback("2016-02-09", "None."), "/givenOn", "out_of_order"),
+            (
+                "transfers",
+                lead("team_manager", "2026-02-09", "2026-02-09"),
+                "/movedOn",
+                "out_of_order",
+            ),
+            (
+                "transfers",
+                lead("team_manager", "2026-03-02", "2026-03-09"),
+                "/meetingOn",
+                "in_the_future",
+            ),
+        ] {
+            assert_eq!(
+                caller.post(&at(step), body).await.faults(),
+                [(pointer.into(), code.into())]
+            );
+        }
+    }
+
     async fn a_child_is_added_to_a_tracker_moves_and_leaves(database: &TestDatabase) {
         let app = anytown(database).await;
         let (spec, case) = (Spec::of_this_build(), open(&app, "CH-1").await);

@@ -92,6 +92,22 @@ impl Entry {
         Some(all.clone().find(|it| *it.matter() == reason.matter).or(all.next())?.id)
     }
 
+    /// The latest report that accepted a delay which is no longer accepted.
+    pub(crate) fn report_that_accepted(
+        &self,
+        reason: &Reason,
+        as_of: NaiveDate,
+    ) -> Option<ExceptionReportId> {
+        let is_about = |it: &&ReportOn| {
+            *it.matter() == reason.matter
+                && it.dates.on <= as_of
+                && Some(it.dates.on) >= reason.due_on
+        };
+        let mut all = self.reports.iter().filter(is_about);
+        let found = all.find(|it| it.dates.accepted_until.is_some() && !it.is_withdrawn);
+        found.filter(|_| reason.accepted_until.is_none()).map(|it| it.id)
+    }
+
     pub(in crate::weekly) fn reasons(&self) -> Reasons<'_> {
         Reasons { now: &self.now, tracked: &self.tracked }
     }

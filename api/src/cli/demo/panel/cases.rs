@@ -15,15 +15,27 @@ impl Panel<'_> {
             "setCaseRestriction",
             json!({ "restricted": false, "people": [], "reason": "The child's aunt no longer works here." }),
         );
-        let report = json!({
-            "code": finding["code"], "clause": at(finding, "/clauses/0"), "reasons": "Two assessments came late.",
-            "plan": "Both are due by the end of the month.",
-        });
         let path = format!("/cases/{case}/exception-reports");
-        self.first("createExceptionReport", Method::POST, &path, [report]).await?;
+        self.first("createExceptionReport", Method::POST, &path, [report_on(finding)]).await?;
         self.history(case).await?;
         self.trackers(case).await?;
         self.forms(case).await
+    }
+
+    /// Reports on other children, because a new report replaces an unsigned one on the same finding.
+    pub(super) async fn reports_to_change(
+        &self,
+        overdue: &[(String, Value)],
+    ) -> Result<(), Failure> {
+        let operations = ["signOffExceptionReport", "withdrawExceptionReport"];
+        for (operation, (case, finding)) in operations.into_iter().zip(overdue.iter().skip(1).rev())
+        {
+            let path = format!("/cases/{case}/exception-reports");
+            if let Some(report) = self.post(&path, report_on(finding)).await? {
+                self.own(operation, "reportId", at(&report, "/id"));
+            }
+        }
+        Ok(())
     }
 
     /// Cases to close and to reopen, one that the user of the demo cannot see, and access that can be revoked.
@@ -208,4 +220,11 @@ impl Panel<'_> {
         self.first("submitCouncilForm", Method::POST, "/form-submissions", forms).await?;
         Ok(())
     }
+}
+
+fn report_on(finding: &Value) -> Value {
+    json!({
+        "code": finding["code"], "clause": at(finding, "/clauses/0"), "reasons": "Two assessments came late.",
+        "plan": "Both are due by the end of the month.",
+    })
 }

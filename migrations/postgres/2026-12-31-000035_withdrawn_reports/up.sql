@@ -1,0 +1,2 @@
+-- Why and since when the report no longer counts. It is null while it does.
+ALTER TABLE exception_reports ADD COLUMN withdrawal jsonb;
