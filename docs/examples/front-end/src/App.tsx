@@ -27,10 +27,12 @@ import { AgreeAction } from "./screens/children/AgreeAction";
 import { Book } from "./screens/children/Book";
 import { ChangeDetails } from "./screens/children/ChangeDetails";
 import { ChangeForm } from "./screens/children/ChangeForm";
+import { ChallengeDelay } from "./screens/children/ChallengeDelay";
 import { Child } from "./screens/children/Child";
 import { CloseOrReopen } from "./screens/children/CloseOrReopen";
 import { ConfirmRecords } from "./screens/children/ConfirmRecords";
 import { CorrectEvent } from "./screens/children/CorrectEvent";
+import { CorrectReport } from "./screens/children/CorrectReport";
 import { CorrectUrgentDecision } from "./screens/children/CorrectUrgentDecision";
 import { DecideUrgently } from "./screens/children/DecideUrgently";
 import { EnterFact } from "./screens/children/EnterFact";
@@ -43,6 +45,7 @@ import { Report } from "./screens/children/Report";
 import { SubmittedForm } from "./screens/children/SubmittedForm";
 import { Tracker } from "./screens/children/Tracker";
 import { WithdrawFact } from "./screens/children/WithdrawFact";
+import { WithdrawReport } from "./screens/children/WithdrawReport";
 import { WriteReport } from "./screens/children/WriteReport";
 import { FileSitting } from "./screens/filing/FileSitting";
 import { Item } from "./screens/item/Item";
@@ -120,10 +123,14 @@ export default function App(): ReactElement {
           <Route path="children/:id/ask-chair" element={<AgreeAction isForChair />} />
           <Route path="children/:id/report" element={<WriteReport />} />
           <Route path="children/:id/accept" element={<AcceptDelay />} />
+          <Route path="children/:id/challenge" element={<ChallengeDelay />} />
           <Route path="children/:id/confirm" element={<ConfirmRecords />} />
           <Route path="children/:id/status" element={<CloseOrReopen />} />
           <Route path="children/:id/decision" element={<DecideUrgently />} />
           <Route path="exception-reports/:id" element={<Report />} />
+          <Route path="exception-reports/:id/correct" element={<CorrectReport />} />
+          <Route path="exception-reports/:id/withdraw" element={<WithdrawReport />} />
+          <Route path="exception-reports/:id/send-back" element={<WithdrawReport sendBack />} />
           <Route path="form-submissions/:id" element={<SubmittedForm />} />
           <Route path="form-submissions/:id/change" element={<ChangeForm />} />
           <Route path="bookings/:id" element={<Booking />} />

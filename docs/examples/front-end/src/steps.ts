@@ -71,6 +71,8 @@ export function wayOfTask({ nextOperation, followUp }: Api["TaskView"]): Way | u
   if (followUp.code === FILL_IN_ITEM_FORM && followUp.bookingId && can("forms.write"))
     return { to: `/bookings/${followUp.bookingId}/decision`, name: "Fill in the form" };
   const details = followUp.details as { exceptionReportId?: string; requestType?: string };
+  if (nextOperation === "createExceptionReport" && details.exceptionReportId && can("exceptions.write"))
+    return { to: `/exception-reports/${details.exceptionReportId}/correct`, name: "Correct the report" };
   const way = wayOf(nextOperation, { ...followUp, exceptionReportId: details.exceptionReportId });
   return way && { ...way, choice: nextOperation === "createBooking" ? details.requestType : undefined };
 }
@@ -108,8 +110,17 @@ export function canBeAccepted({ step, list }: Reason): boolean {
   );
 }
 
+/** A reviewing officer can only ask. */
+export function askingTitle(): string {
+  return can("actions.write") ? "Agree an action" : "Raise a concern";
+}
+
 export function wayToAgree(caseId: string): Way {
-  return { to: `/children/${caseId}/task`, name: "Agree an action" };
+  return { to: `/children/${caseId}/task`, name: askingTitle() };
+}
+
+export function wayToChallenge(caseId: string, reportId: string): Way {
+  return { to: `/children/${caseId}/challenge`, name: "Challenge the acceptance", choice: reportId };
 }
 
 export function wayToForm({ code, title }: Api["StepForm"], caseId: string): Way {

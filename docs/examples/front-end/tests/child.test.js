@@ -184,8 +184,62 @@ test("a reviewing officer raises a concern, and sees why the manager has put it 
   await manager.leave();
 
   await user.follow("My work");
-  await user.follow("See what I asked for, and the answers");
+  await user.follow("1 of your requests has news from the last two weeks");
   assert.match(await user.main.innerText(), /Put off from 9 March 2026\.\s*The court sits first\./);
   await look(user, "asked");
+  await user.open("/weekly-list?list=in_care&mine=true");
+  const row = user.main.locator(`[data-row="${id}"]`);
+  assert.match(await row.innerText(), /Raise a concern.*Put off from 9 March 2026: The court sits first\./s);
+  await user.follow("Say why no family is sought.");
+  await user.follow(user.main.getByText("Take back my request"));
+  await user.fillIn("2026-03-02");
+  await user.save("Drop the task");
   await user.leave();
+});
+
+test("a report is sent back and corrected, and an acceptance is challenged and taken back", async () => {
+  const officer = "independent_reviewing_officer";
+  const id = await newChild("U6", "adoption", "2026-01-09");
+  await stage.call(HEAD, "PATCH", `/cases/${id}`, { people: [{ role: officer, person: officer }] });
+  await stage.moveClock("2026-07-01");
+  const { code } = (await stage.call(HEAD, "GET", `/cases/${id}/overview`)).steps[0].reason;
+  const report = { code, reasons: "The officer was ill.", plan: "Hold it." };
+  const written = await stage.call(WORKER, "POST", `/cases/${id}/exception-reports`, report);
+  const manager = await stage.signIn("team_manager", `/exception-reports/${written.id}`);
+  await manager.follow(manager.main.getByText("Send the report back"));
+  await manager.main.getByLabel("What has to be corrected?").fill("The plan needs a date.");
+  await manager.save("Send the report back");
+  await look(manager, "report-sent-back");
+
+  const worker = await stage.signIn(WORKER, `/children/${id}`);
+  await worker.follow(/^Correct the exception report of 1 July 2026: The plan needs a date/);
+  await worker.main.getByLabel("What will be done, and by when?").fill("Hold it by 9 July.");
+  assert.match(await worker.save("Save the correction"), /The report is corrected/);
+  await worker.open(`/children/${id}`);
+  assert.match(await worker.main.innerText(), /Accepted delays and exception reports.*Replaced/s);
+  await worker.leave();
+
+  const accepted = await stage.call(HEAD, "POST", `/cases/${id}/exception-reports`, { ...report, acceptedUntil: "2026-12-01" });
+  const user = await stage.signIn(officer, `/children/${id}`);
+  await user.main.getByRole("link", { name: "Challenge the acceptance" }).first().waitFor();
+  await user.follow("See why, and who accepted it");
+  assert.doesNotMatch(await user.main.innerText(), /sign/i);
+  await user.follow("Challenge the acceptance");
+  await user.main.getByLabel("Why should it not be accepted?").fill("I am back.");
+  await user.main.getByLabel("By when?").fill("2062-07-09");
+  assert.match(await user.doubts("Send the challenge"), /over two years ahead/);
+  await user.main.getByLabel("By when?").fill("2026-07-09");
+  await look(user, "challenge");
+  await user.save("Send the challenge");
+  await user.leave();
+
+  await manager.open(`/children/${id}`);
+  assert.match(await manager.main.innerText(), /Look again at this delay: .*accepted until 1 December 2026\. I am back\./);
+  await manager.open(`/exception-reports/${accepted.id}`);
+  await manager.follow(manager.main.getByText("Take back the report"));
+  await manager.fillIn("2026-07-01");
+  await manager.save("Take back the report");
+  await manager.open(`/children/${id}`);
+  assert.doesNotMatch(await manager.main.innerText(), /Delay accepted/);
+  await manager.leave();
 });

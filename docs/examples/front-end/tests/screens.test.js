@@ -93,7 +93,7 @@ async function visitChildren({ call, signIn }) {
   const user = await signIn(ADMINISTRATOR);
   await visitAll(user, "", ["/tasks", "/asked", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });
-  await visit(user, report);
+  await visitAll(user, report, ["/correct", "/withdraw", "/send-back", ""]);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
   await save(user, /report is signed/);
   await visit(user, `${child}/book`);
@@ -124,6 +124,7 @@ async function visitChildren({ call, signIn }) {
   await user.main.getByRole("checkbox").first().check();
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
   await save(user, /delay is accepted/);
+  await visit(user, `/children/${rows[1].caseId}/challenge`);
   await correctReview(user, call, caseId);
   const [submission] = (await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items;
   await visit(user, `/form-submissions/${submission.id}`);

@@ -47,13 +47,14 @@ function child(row: Row): ReactElement {
 }
 
 function reasons({ caseId, reason, furtherReasons, operations }: Row): ReactElement {
+  const canAgree = operations.includes("createAction");
   return (
     <>
-      <Reason caseId={caseId} reason={reason} canAgree={operations.includes("createAction")} />
+      <Reason caseId={caseId} reason={reason} canAgree={canAgree} />
       {furtherReasons.length > 0 && (
         <Folded title={`${count(furtherReasons.length, "more reason")}: ${titles(furtherReasons)}`} className="further">
           {furtherReasons.map((further, index) => (
-            <Reason key={index} caseId={caseId} reason={further} />
+            <Reason key={index} caseId={caseId} reason={further} canAgree={canAgree} isFurther />
           ))}
         </Folded>
       )}
@@ -65,10 +66,10 @@ function titles(all: Api["OverdueReason"][]): string {
   return joined([...new Set(all.map(({ title }) => title))], "; ");
 }
 
-/** The actions of a row: what, who and by when. Those that were lately done come last. */
+/** The actions of a row: what, who and by when. Those that were lately dropped or done come last. */
 export function agreed(row: Row): ReactNode {
-  return [...(row.agreed ? [row.agreed] : []), ...row.furtherAgreed, ...row.agreedAndDone].map(
-    ({ followUpId, text, who, dueOn, isLate, completedOn, note }) => (
+  return [...(row.agreed ? [row.agreed] : []), ...row.furtherAgreed, ...row.agreedAndDropped, ...row.agreedAndDone].map(
+    ({ followUpId, text, who, dueOn, isLate, completedOn, note, putOffFrom, droppedOn, reason }) => (
       <p className="agreed" key={followUpId}>
         <WayLink way={{ to: `/follow-ups/${followUpId}`, name: text }} />
         <span className="quiet">{who}</span>
@@ -76,12 +77,19 @@ export function agreed(row: Row): ReactNode {
           <span className="quiet">
             <strong className="govuk-tag govuk-tag--green">Done</strong> {joined([day(completedOn), note], ": ")}
           </span>
+        ) : droppedOn ? (
+          <span className="quiet">
+            <strong className="govuk-tag govuk-tag--red">Dropped</strong> {joined([day(droppedOn), reason], ": ")}
+          </span>
         ) : (
           dueOn && (
             <span className={isLate ? "quiet late" : "quiet"}>
               {isLate ? "Late: due" : "By"} {day(dueOn)}
             </span>
           )
+        )}
+        {putOffFrom && !completedOn && !droppedOn && (
+          <span className="quiet late">{joined([`Put off from ${day(putOffFrom)}`, reason], ": ")}</span>
         )}
       </p>
     ),

@@ -1,9 +1,9 @@
 import type { ReactElement, ReactNode } from "react";
 import { useLocation } from "react-router";
-import { label } from "../api/council";
+import { can, label } from "../api/council";
 import type { Api } from "../api/types";
 import { day, joined, prose } from "../format";
-import { howToTake, waysOfStep, wayToAccept, wayToAgree } from "../steps";
+import { howToTake, waysOfStep, wayToAccept, wayToAgree, wayToChallenge } from "../steps";
 import { WayLink } from "./WayLink";
 
 type One = Api["OverdueReason"];
@@ -13,12 +13,14 @@ interface Props {
   reason: One;
   /** Further reasons that the same step ends. */
   sharing?: One[];
-  /** Whether to offer to agree an action. */
+  /** Whether the user can ask for an action about the child. */
   canAgree?: boolean;
+  /** Whether another reason of the row has the link for that. */
+  isFurther?: boolean;
 }
 
 /** Why a child needs action, the next step, who takes it, and links to the screens for it. */
-export function Reason({ caseId, reason, sharing = [], canAgree }: Props): ReactElement {
+export function Reason({ caseId, reason, sharing = [], canAgree, isFurther }: Props): ReactElement {
   const { step } = reason;
   const all = [reason, ...sharing];
   const notes = [
@@ -29,11 +31,15 @@ export function Reason({ caseId, reason, sharing = [], canAgree }: Props): React
   const { pathname } = useLocation();
   const ways = [
     ...(step ? waysOfStep(step, caseId) : []),
-    ...(canAgree ? [wayToAgree(caseId)] : []),
+    ...(canAgree && !isFurther ? [wayToAgree(caseId)] : []),
+    ...(canAgree && reason.acceptedIn && !can("actions.write") ? [wayToChallenge(caseId, reason.acceptedIn)] : []),
     ...(reason.acceptedIn
       ? [{ to: `/exception-reports/${reason.acceptedIn}`, name: "See why, and who accepted it" }]
       : []),
     ...wayToAccept(all, caseId),
+    ...(reason.acceptedEarlierIn
+      ? [{ to: `/exception-reports/${reason.acceptedEarlierIn}`, name: "It was accepted before: see why" }]
+      : []),
   ];
   return (
     <div className="reason">

@@ -15,7 +15,7 @@ const COLOURS = {
   ],
   red: ["missing", "not_quorate", "overdue", "removed_from_list"],
   yellow: ["awaiting_decision", "awaiting_ratification", "awaiting_signatures", "deferred", "draft"],
-  grey: ["cancelled", "closed", "corrected", "replaced", "skipped", "withdrawn"],
+  grey: ["cancelled", "closed", "corrected", "replaced", "skipped", "taken_back", "withdrawn"],
 };
 
 /** Plainer words than the server's labels. */

@@ -7,6 +7,8 @@ import type { Api } from "../../api/types";
 import { prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, longText, object } from "../../forms/schema";
+import { askingTitle } from "../../steps";
+import { doubtsOfDueDate, unasked } from "../work/doubts";
 import { useAssigneeField, useCaseStaff } from "../work/assignees";
 import { ChildPage } from "./ChildPage";
 
@@ -17,43 +19,9 @@ const POSTS: Choices = [
   ["panel_chair", "The chair of the panel"],
 ];
 
-/** A reviewing officer can only ask. */
-export function askingTitle(): string {
-  return can("actions.write") ? "Agree an action" : "Raise a concern";
-}
-
 export function AgreeAction({ isForChair = false }: { isForChair?: boolean }): ReactElement {
-  const caseId = useId();
-  const to = `/children/${caseId}`;
   const steps = (useOverview().steps ?? []).filter(({ needsAction }) => needsAction).slice(0, 3);
-  const staff = useCaseStaff(caseId);
   const post = isForChair ? "panel_chair" : can("actions.write") ? "social_worker" : "team_manager";
-  const holder = (wanted: string): string | undefined =>
-    staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
-  const posts = POSTS.filter(([code]) => !holder(code) && (code !== "panel_chair" || code === post));
-  const who = useAssigneeField("Who is to do it?", staff, posts);
-  const schema = object<Api["ActionCreation"]>(
-    {
-      description: longText("What is to be done?"),
-      assigneeId: { ...who, default: holder(post) ?? post },
-      dueOn: date("By when?"),
-    },
-    ["description", "assigneeId"],
-  );
-
-  async function save({ assigneeId, ...answers }: Api["ActionCreation"], header: Guards): Promise<Saved> {
-    if (!assigneeId) throw mistake("/assigneeId", "Choose a person.");
-    const [code, words] = posts.find(([offered]) => offered === assigneeId) ?? [];
-    // A task stays with its post too, so the default post would give a manager's task to the social worker as well.
-    const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
-    const action = { ...answers, caseId, responsibleRole, assigneeId: code ? undefined : assigneeId };
-    const { warnings, status, assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
-    const late =
-      status === "overdue" ? [{ message: "Its date is in the past. To correct that, open the action." }] : [];
-    const message = `The action is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
-    return { to, message, warnings: [...(warnings ?? []), ...late] };
-  }
-
   return (
     <ChildPage title={isForChair ? "Ask the chair" : askingTitle()} operation="createAction">
       {steps.length > 0 && (
@@ -65,7 +33,58 @@ export function AgreeAction({ isForChair = false }: { isForChair?: boolean }): R
           ))}
         </div>
       )}
-      <Form schema={schema} button="Save the action" cancel={to} save={save} />
+      <ActionForm post={post} question="What is to be done?" button="Save the action" />
     </ChildPage>
   );
+}
+
+interface Props {
+  name?: string;
+  /** The post that is asked, unless the user chooses another. */
+  post: string;
+  question: string;
+  /** The task's words before the answer to that question. */
+  opening?: string;
+  button: string;
+}
+
+/** Gives a colleague a task about the child in the address. */
+export function ActionForm({ name, post, question, opening = "", button }: Props): ReactElement {
+  const caseId = useId();
+  const to = `/children/${caseId}`;
+  const { asOf, tasks } = useOverview();
+  const staff = useCaseStaff(caseId);
+  const holder = (wanted: string): string | undefined =>
+    staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
+  const posts = POSTS.filter(([code]) => !holder(code) && (code !== "panel_chair" || code === post));
+  const who = useAssigneeField("Who is to do it?", staff, posts);
+  const schema = object<Api["ActionCreation"]>(
+    {
+      description: longText(question),
+      assigneeId: { ...who, default: holder(post) ?? post },
+      dueOn: date("By when?"),
+    },
+    ["description", "assigneeId"],
+  );
+
+  function doubts({ description, dueOn }: Api["ActionCreation"]): string[] {
+    const plain = (text = ""): string => text.replace(/\s/g, "").toLowerCase();
+    const isRepeated = tasks?.some(({ details }) => plain(details.description) === plain(opening + description));
+    const repeat = isRepeated ? ["The child already has an open action in the same words."] : [];
+    return [...repeat, ...doubtsOfDueDate(dueOn, asOf)];
+  }
+
+  async function save({ assigneeId, ...answers }: Api["ActionCreation"], header: Guards): Promise<Saved> {
+    if (!assigneeId) throw mistake("/assigneeId", "Choose a person.");
+    const [code, words] = posts.find(([offered]) => offered === assigneeId) ?? [];
+    // A task stays with its post too, so the default post would give a manager's task to the social worker as well.
+    const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
+    const description = opening + answers.description;
+    const action = { ...answers, description, caseId, responsibleRole, assigneeId: code ? undefined : assigneeId };
+    const { warnings, assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
+    const message = `The action is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
+    return { to, message, warnings: unasked(warnings) };
+  }
+
+  return <Form name={name} schema={schema} button={button} cancel={to} doubts={doubts} save={save} />;
 }

@@ -20,6 +20,7 @@ import { ChildMenu } from "./ChildMenu";
 import { Decisions } from "./Decisions";
 import { EnteredFacts } from "./EnteredFacts";
 import { NotChecked } from "./NotChecked";
+import { ReportStatus } from "./reports";
 import { Story } from "./Story";
 
 export function Child(): ReactElement {
@@ -84,13 +85,13 @@ export function Child(): ReactElement {
             columns={{
               About: ({ id, finding }) => <Link to={`/exception-reports/${id}`}>{prose(finding.message)}</Link>,
               Written: ({ asOf }) => day(asOf),
-              Status: ({ id, code, status, acceptedUntil }) =>
-                !acceptedUntil ? (
-                  <Tag status={status} />
-                ) : exceptionReports.findLast((one) => one.code === code)?.id === id ? (
-                  `Delay accepted until ${day(acceptedUntil)}`
+              Status: (report) =>
+                report.acceptedUntil &&
+                !report.withdrawal &&
+                exceptionReports.findLast(({ code }) => code === report.code) !== report ? (
+                  <Tag status="replaced" />
                 ) : (
-                  "Replaced by a later one"
+                  <ReportStatus report={report} />
                 ),
             }}
           />

@@ -7,7 +7,7 @@ import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Folded } from "../../components/Folded";
 import { Siblings } from "./Siblings";
-import { askingTitle } from "./AgreeAction";
+import { askingTitle } from "../../steps";
 
 const RARE = [
   ["createCareEvent", "event", "Record a review, plan or meeting"],

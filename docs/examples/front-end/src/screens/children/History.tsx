@@ -74,6 +74,7 @@ export function History(): ReactElement {
     if (kind === "booking") return <Carers names={carers} />;
     if (kind === "decision") return <Reasons decision={decisions.find(isIt)} />;
     if (kind === "earlier_decision") return <Reasons decision={earlier.find(isIt)} />;
+    if (kind === "follow_up") return noteOfTask(tasks.find(isIt)?.followUp);
     return events.find(isIt)?.details.note;
   }
 
@@ -113,9 +114,9 @@ export function History(): ReactElement {
             ),
           Note: note,
           // The status of a decision is its type, which its summary has.
-          Status: ({ kind, status, standing }) =>
+          Status: ({ kind, status, standing, subjectId }) =>
             kind === "follow_up" && status === "cancelled" ? (
-              "No longer needed"
+              tasks.find(({ id }) => id === subjectId)?.followUp.details.cancelledBy ? "Dropped" : "No longer needed"
             ) : (
               <Standing standing={standing} status={kind === "decision" ? null : status} />
             ),
@@ -123,6 +124,11 @@ export function History(): ReactElement {
       />
     </ChildPage>
   );
+}
+
+function noteOfTask(task: Api["FollowUpView"] | undefined): string {
+  const { cancelledBy, cancelledBecause, reopenedBecause } = (task?.details ?? {}) as Record<string, string | undefined>;
+  return joined([reopenedBecause && `Reopened: ${reopenedBecause}`, cancelledBy && `Dropped: ${cancelledBecause}`], " · ");
 }
 
 type Decision = Pick<Api["DecisionView"], "rationale" | "carers"> & Partial<Pick<Api["DecisionView"], "withdrawal">>;

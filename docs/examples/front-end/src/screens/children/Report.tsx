@@ -1,26 +1,34 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
+import { Link } from "react-router";
 import { api, body } from "../../api/client";
-import { choices, label, me } from "../../api/council";
-import { useId, useRead } from "../../api/read";
+import { can, choices, label, me } from "../../api/council";
+import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
 import { Findings } from "../../components/Findings";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { Summary } from "../../components/Summary";
-import { Tag } from "../../components/Tag";
+import { WayLink } from "../../components/WayLink";
 import { day, joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object, oneOf, text } from "../../forms/schema";
+import { wayToChallenge } from "../../steps";
+import { StaffName } from "../work/StaffName";
+import { canBeCorrected, ReportStatus, useReport } from "./reports";
+
+const ENDINGS = { taken_back: "Taken back", sent_back: "Sent back", replaced: "Replaced" };
 
 export function Report(): ReactElement {
-  const reportId = useId();
-  const report = useRead("report", () =>
-    body(api.GET("/exception-reports/{reportId}", { params: { path: { reportId } } })),
-  );
-  const { signAs } = report;
+  const report = useReport();
+  const { id: reportId, acceptedUntil, withdrawal } = report;
+  // An accepted delay needs no signature, although older ones have a list of those who are to sign.
+  const isToSign = !acceptedUntil && !withdrawal;
+  const signAs = isToSign ? report.signAs : [];
+  const canWithdraw = report.operations.includes("withdrawExceptionReport");
   const back = `/children/${report.caseId}`;
   // An entry can name alternatives, joined by "|".
-  const awaited = report.signOff.missing.flatMap((entry) => entry.split("|"));
+  const awaited = isToSign ? report.signOff.missing.flatMap((entry) => entry.split("|")) : [];
   const signatures = report.signatures.map(({ role, name, signedAt }) =>
     joined([label("roles", role), name, day(signedAt)]),
   );
@@ -41,7 +49,7 @@ export function Report(): ReactElement {
   }
 
   return (
-    <Page title="Exception report" caption={nameOf(report.child)} back={[back, nameOf(report.child)]}>
+    <Page title={acceptedUntil ? "Accepted delay" : "Exception report"} caption={nameOf(report.child)} back={[back, nameOf(report.child)]}>
       <Summary
         rows={[
           ["Delay", prose(report.finding.message)],
@@ -49,13 +57,39 @@ export function Report(): ReactElement {
           [report.acceptedUntil ? "Accepted by" : "Written by", report.writtenByName],
           ["Reasons", report.reasons],
           ["Plan", report.plan],
-          ["Delay accepted until", day(report.acceptedUntil)],
-          ["Status", <Tag key="status" status={report.status} />],
+          ["Status", <ReportStatus key="status" report={report} />],
+          [
+            ENDINGS[withdrawal?.kind ?? "replaced"],
+            withdrawal && (
+              <>
+                {day(withdrawal.withdrawnOn)}: <StaffName userId={withdrawal.withdrawnBy} />
+              </>
+            ),
+          ],
+          ["Why", withdrawal?.reason],
+          [
+            "Instead",
+            withdrawal?.replacementId && (
+              <Link to={`/exception-reports/${withdrawal.replacementId}`}>Open the later report</Link>
+            ),
+          ],
           ["Signed by", signatures.join("\n")],
           ["Still to sign", awaited.map((role) => label("roles", role)).join("\n")],
         ]}
       />
       <Findings findings={report.findings} />
+      <div className="govuk-button-group">
+        <Button to="correct" when={canBeCorrected(report) && can("exceptions.write")} isMain={!!withdrawal}>
+          Correct the report
+        </Button>
+        <Button to="send-back" when={canWithdraw && can("exceptions.accept")}>
+          Send the report back
+        </Button>
+        <Button to="withdraw" when={canWithdraw}>
+          Take back the report
+        </Button>
+        {acceptedUntil && !withdrawal && !can("actions.write") && <Challenge report={report} />}
+      </div>
       {signAs.length > 0 && (
         <Offered by={report} operation="signOffExceptionReport">
           <Form schema={schema} etag={report.etag} button="Sign the report" cancel={back} save={save} />
@@ -63,4 +97,9 @@ export function Report(): ReactElement {
       )}
     </Page>
   );
+}
+
+function Challenge({ report: { id, caseId } }: { report: Api["ExceptionReportView"] }): ReactNode {
+  const { operations } = useRead("case", () => body(api.GET("/cases/{caseId}", { params: { path: { caseId } } })));
+  return operations.includes("createAction") && <WayLink way={wayToChallenge(caseId, id)} />;
 }

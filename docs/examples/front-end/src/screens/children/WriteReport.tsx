@@ -5,14 +5,15 @@ import type { Api } from "../../api/types";
 import { prose } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { longText, object } from "../../forms/schema";
+import { object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
+import { QUESTIONS } from "./reports";
 
 /** An overdue step, or a long wait. */
 type Delay = Api["Finding"] | NonNullable<Api["CaseOverview"]["otherReasons"]>[number];
 
 const SCHEMA = object<Api["ExceptionReportCreate"]>(
-  { reasons: longText("Why is there a delay?"), plan: longText("What will be done, and by when?") },
+  QUESTIONS,
   ["reasons", "plan"],
 );
 

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { api } from "../../api/client";
+import { can } from "../../api/council";
 import { useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
@@ -26,9 +27,9 @@ export function CancelTask(): ReactElement {
     <Page title="Drop this task" caption={joined([nameOf(task), prose(task.title)], " · ")} back={[back, "Task"]}>
       <Offered by={task.followUp} operation="cancelFollowUp">
         <p className="narrow">
-          Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue
-          until a manager accepts the delay. You can reopen the task later, from the child's page or the list of dropped
-          tasks.
+          {can("actions.write")
+            ? "Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue until a manager accepts the delay. You can reopen the task later, from the child's page or the list of dropped tasks."
+            : "This takes back your request, so it leaves your colleague's list. You can ask again from the child's page."}
         </p>
         <Form schema={SCHEMA} etag={task.etag} button="Drop the task" cancel={back} save={save} />
       </Offered>

@@ -6,10 +6,11 @@ import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
-import { day, joined, nameOf, prose } from "../../format";
+import { day, daysBefore, joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object } from "../../forms/schema";
 import { useAssigneeField, useCaseStaff } from "./assignees";
+import { doubtsOfDueDate, unasked } from "./doubts";
 
 export function ChangeTask(): ReactElement {
   const task = useTask();
@@ -27,6 +28,9 @@ export function ChangeTask(): ReactElement {
     remindOn: date("Send a reminder on"),
   });
 
+  // The server's day need not be this computer's.
+  const today = daysBefore(task.followUp.createdAt, -(task.openDays ?? 0));
+
   async function save(answers: Api["FollowUpUpdate"], header: Guards, before: Api["FollowUpUpdate"]): Promise<Saved> {
     if (isAskedByOther && answers.dueOn && answers.dueOn > dueOn && !answers.reason) {
       throw mistake("/reason", "Say why it is put off.");
@@ -39,7 +43,7 @@ export function ChangeTask(): ReactElement {
     const params = { path: { followUpId: task.id }, header };
     const { warnings } = await body(api.PATCH("/follow-ups/{followUpId}", { params, body: changes }));
     const reminder = changes.remindOn ? ` Its reminder is on ${day(changes.remindOn)}.` : "";
-    return { to, message: `The task is changed.${reminder}`, warnings };
+    return { to, message: `The task is changed.${reminder}`, warnings: unasked(warnings) };
   }
 
   return (
@@ -55,6 +59,7 @@ export function ChangeTask(): ReactElement {
           etag={task.etag}
           button="Save"
           cancel={to}
+          doubts={(answers) => (answers.dueOn === dueOn ? [] : doubtsOfDueDate(answers.dueOn, today))}
           save={save}
         />
       </Offered>

@@ -17,16 +17,16 @@ interface Props {
 
 const KINDS: Api["FollowUpKind"][] = ["action", "letter", "record", "distribution"];
 
-/** The tasks that a person has dropped, the latest first. Those that the server ended are left out. */
+/** The tasks that a person has dropped, the latest first. */
 export function DroppedTasks({ filter, clause }: Props): ReactElement {
   const tasks = useRead("dropped", () =>
     all((page) =>
       api.GET("/tasks", {
-        params: { query: { ...page, ...filter, status: ["cancelled"], kind: filter.code ? undefined : KINDS } },
+        params: { query: { ...page, ...filter, dropped: true, kind: filter.code ? undefined : KINDS } },
       }),
     ),
   )
-    .filter(({ followUp }) => followUp.details.cancelledBy && (!clause || followUp.clauses.includes(clause)))
+    .filter(({ followUp }) => !clause || followUp.clauses.includes(clause))
     .toSorted((one, other) => Date.parse(other.followUp.updatedAt) - Date.parse(one.followUp.updatedAt));
   return (
     <Table

@@ -57,6 +57,7 @@ function WithChildren(): ReactElement {
     body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 8 } } })),
   );
   const today = sittings.items.filter(({ heldOn }) => heldOn === rows.first.summary.asOf && can("panel.record"));
+  const { requestsWithNews } = rows.first.summary;
   const others = rows.items.filter(({ isMyStep }) => !isMyStep);
 
   const sections = SECTIONS.flatMap(([list, title]) => {
@@ -78,6 +79,13 @@ function WithChildren(): ReactElement {
           <Link to={`/sittings/${id}`}>Today's sitting: {panelName(panel)}</Link>
         </p>
       ))}
+      {!!requestsWithNews && (
+        <p className="govuk-inset-text">
+          <Link to="/asked">
+            {requestsWithNews} of your requests {requestsWithNews === 1 ? "has" : "have"} news from the last two weeks
+          </Link>
+        </p>
+      )}
       {sections.length > 0 && (
         <p className="inline">
           <button className="link" onClick={() => goTo("tasks")}>
@@ -97,7 +105,7 @@ function WithChildren(): ReactElement {
       {shown.slice(beforeTasks)}
       {others.length > 0 && (
         <Folded
-          title={`${count(others.length, "overdue child", "overdue children")} of mine whose next step is a colleague's`}
+          title={`${count(others.length, "overdue child", "overdue children")} of mine whose next step is a colleague's or the panel's`}
         >
           <ChildRows rows={others} empty="" />
         </Folded>

@@ -118,7 +118,7 @@ export function Task(): ReactElement {
           Hand over or change the task
         </Button>
         <Button to="cancel" from={origin} when={operations.includes("cancelFollowUp")}>
-          Drop this task
+          {can("actions.write") ? "Drop this task" : "Take back my request"}
         </Button>
         <Button to="reopen" from={origin} when={operations.includes("reopenFollowUp")}>
           Reopen this task
