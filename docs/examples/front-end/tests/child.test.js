@@ -219,7 +219,10 @@ test("a report is sent back and corrected, and an acceptance is challenged and t
   assert.match(await worker.main.innerText(), /Accepted delays and exception reports.*Replaced/s);
   await worker.leave();
 
-  const accepted = await stage.call(HEAD, "POST", `/cases/${id}/exception-reports`, { ...report, acceptedUntil: "2026-12-01" });
+  const accepted = await stage.call(HEAD, "POST", `/cases/${id}/exception-reports`, {
+    ...report,
+    acceptedUntil: "2026-12-01",
+  });
   const user = await stage.signIn(officer, `/children/${id}`);
   await user.main.getByRole("link", { name: "Challenge the acceptance" }).first().waitFor();
   await user.follow("See why, and who accepted it");
@@ -234,7 +237,10 @@ test("a report is sent back and corrected, and an acceptance is challenged and t
   await user.leave();
 
   await manager.open(`/children/${id}`);
-  assert.match(await manager.main.innerText(), /Look again at this delay: .*accepted until 1 December 2026\. I am back\./);
+  assert.match(
+    await manager.main.innerText(),
+    /Look again at this delay: .*accepted until 1 December 2026\. I am back\./,
+  );
   await manager.open(`/exception-reports/${accepted.id}`);
   await manager.follow(manager.main.getByText("Take back the report"));
   await manager.fillIn("2026-07-01");

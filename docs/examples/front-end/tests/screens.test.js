@@ -91,7 +91,16 @@ async function visitChildren({ call, signIn }) {
   await worker.leave();
 
   const user = await signIn(ADMINISTRATOR);
-  await visitAll(user, "", ["/tasks", "/asked", "/all-tasks", "/weekly-list", "/overview", "/changes", "/reports", "/nowhere"]);
+  await visitAll(user, "", [
+    "/tasks",
+    "/asked",
+    "/all-tasks",
+    "/weekly-list",
+    "/overview",
+    "/changes",
+    "/reports",
+    "/nowhere",
+  ]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });
   await visitAll(user, report, ["/correct", "/withdraw", "/send-back", ""]);
   await user.main.getByLabel("Who signed").fill("Toni Brook");

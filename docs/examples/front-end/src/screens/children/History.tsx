@@ -116,7 +116,11 @@ export function History(): ReactElement {
           // The status of a decision is its type, which its summary has.
           Status: ({ kind, status, standing, subjectId }) =>
             kind === "follow_up" && status === "cancelled" ? (
-              tasks.find(({ id }) => id === subjectId)?.followUp.details.cancelledBy ? "Dropped" : "No longer needed"
+              tasks.find(({ id }) => id === subjectId)?.followUp.details.cancelledBy ? (
+                "Dropped"
+              ) : (
+                "No longer needed"
+              )
             ) : (
               <Standing standing={standing} status={kind === "decision" ? null : status} />
             ),
@@ -127,8 +131,14 @@ export function History(): ReactElement {
 }
 
 function noteOfTask(task: Api["FollowUpView"] | undefined): string {
-  const { cancelledBy, cancelledBecause, reopenedBecause } = (task?.details ?? {}) as Record<string, string | undefined>;
-  return joined([reopenedBecause && `Reopened: ${reopenedBecause}`, cancelledBy && `Dropped: ${cancelledBecause}`], " · ");
+  const { cancelledBy, cancelledBecause, reopenedBecause } = (task?.details ?? {}) as Record<
+    string,
+    string | undefined
+  >;
+  return joined(
+    [reopenedBecause && `Reopened: ${reopenedBecause}`, cancelledBy && `Dropped: ${cancelledBecause}`],
+    " · ",
+  );
 }
 
 type Decision = Pick<Api["DecisionView"], "rationale" | "carers"> & Partial<Pick<Api["DecisionView"], "withdrawal">>;

@@ -49,7 +49,11 @@ export function Report(): ReactElement {
   }
 
   return (
-    <Page title={acceptedUntil ? "Accepted delay" : "Exception report"} caption={nameOf(report.child)} back={[back, nameOf(report.child)]}>
+    <Page
+      title={acceptedUntil ? "Accepted delay" : "Exception report"}
+      caption={nameOf(report.child)}
+      back={[back, nameOf(report.child)]}
+    >
       <Summary
         rows={[
           ["Delay", prose(report.finding.message)],

@@ -12,10 +12,7 @@ import { QUESTIONS } from "./reports";
 /** An overdue step, or a long wait. */
 type Delay = Api["Finding"] | NonNullable<Api["CaseOverview"]["otherReasons"]>[number];
 
-const SCHEMA = object<Api["ExceptionReportCreate"]>(
-  QUESTIONS,
-  ["reasons", "plan"],
-);
+const SCHEMA = object<Api["ExceptionReportCreate"]>(QUESTIONS, ["reasons", "plan"]);
 
 export function WriteReport(): ReactElement {
   const caseId = useId();
