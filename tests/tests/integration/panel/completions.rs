@@ -68,6 +68,10 @@ on_both_databases!(
         act(&day, reqwest::Method::POST, &issue, 2, &sending)
             .await
             .problem(412, "version_conflict");
+        let mut early = sending.clone();
+        early["completedOn"] = json!("2025-03-25");
+        let refused = act(&day, reqwest::Method::POST, &issue, 3, &early).await;
+        assert_eq!(refused.faults(), [("/completedOn".to_owned(), "out_of_order".to_owned())]);
         let sent = act(&day, reqwest::Method::POST, &issue, 3, &sending).await.expect(200).json();
         assert_eq!(sent["status"], "completed_on_time", "{sent}");
         assert_eq!(sent["completedOn"], "2026-03-25");

@@ -114,6 +114,9 @@ on_both_databases!(
 
         let day = on(database, "bradford", "2026-04-01").await;
         assert_eq!(summary(&now(&day).await), "accept_delay createExceptionReport team_manager");
+        // The report is now a paper of that sitting.
+        let why = json!({ "reason": "It has a mistake." });
+        day.change(TeamManager, &report, &format!("{report}/withdrawal"), &why).await.expect(409);
         body["acceptedUntil"] = json!("2026-06-01");
         day.post(TeamManager, &reports, &body).created().await;
         assert_eq!(row(&day, TeamManager, "overdue", AT_HOME).await, Value::Null);
