@@ -68,9 +68,9 @@ pub struct AttendanceRecord {
     #[schema(example = false)]
     pub keep_quorum: Option<bool>,
     /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
-    /// code `has_warning` for each. Default: false.
+    /// code `unusual` for each. Default: false.
     #[schema(example = json!(null))]
-    pub stop_on_warnings: Option<bool>,
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// A person at a sitting.
@@ -159,7 +159,7 @@ impl AttendanceRecord {
             guest_names: self.present.iter().map(|it| it.guest_name.clone()).collect(),
             apology_names: self.apologies.iter().map(|it| it.name.clone()).collect(),
             keeps_quorum: self.keep_quorum.unwrap_or_default(),
-            stops_on_warnings: self.stop_on_warnings.unwrap_or_default(),
+            stops_on_warnings: self.refuse_if_unusual.unwrap_or_default(),
         };
         let mut list = self.read()?;
         ticked::add(context, sitting_id, &ticked, (&mut list, &mut with)).await?;

@@ -91,9 +91,9 @@ pub struct MemberAppoint {
     #[schema(example = "2015-07-01")]
     pub qualified_on: Option<NaiveDate>,
     /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
-    /// code `has_warning` for each. Default: false.
+    /// code `unusual` for each. Default: false.
     #[schema(example = json!(null))]
-    pub stop_on_warnings: Option<bool>,
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// Changes to a term of office.
@@ -128,9 +128,9 @@ pub struct MemberUpdate {
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
     /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
-    /// code `has_warning` for each. Default: false.
+    /// code `unusual` for each. Default: false.
     #[schema(example = json!(null))]
-    pub stop_on_warnings: Option<bool>,
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for MemberUpdate {
@@ -277,7 +277,7 @@ async fn appoint_member(
         Some(term) => on_term(&context, term, None).await?,
         None => Vec::new(),
     };
-    let confirmed = stop_on(&warnings, body.stop_on_warnings.unwrap_or_default());
+    let confirmed = stop_on(&warnings, body.refuse_if_unusual.unwrap_or_default());
     let council = context.caller.council.clone();
     let answer = move |member: &PanelMember| {
         let location = format!("/v1/councils/{council}/members/{}", member.id);
@@ -337,7 +337,7 @@ async fn update_member(
         let field = own_appointment(&member, &change, &context.caller.actor.id);
         check_authority(&context, field.as_slice())?;
     }
-    let stops = body.stop_on_warnings.unwrap_or_default();
+    let stops = body.refuse_if_unusual.unwrap_or_default();
     let (member, warnings) = service::update(&context, id, admits(version), change, stops).await?;
     let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
     Ok(Tagged::new(MemberView::new(&member, findings).warning(warnings), member.version))

@@ -137,7 +137,7 @@ pub(crate) fn stop_on(warnings: &[RecordWarning], stops: bool) -> Result<(), Ser
         return Ok(());
     }
     let fault = |it: &RecordWarning| {
-        Fault::new("/stopOnWarnings", "has_warning", format!("{} {}", it.message, it.next_step))
+        Fault::new("/refuseIfUnusual", "unusual", format!("{} {}", it.message, it.next_step))
     };
     Err(ServiceError::Invalid(warnings.iter().map(fault).collect()))
 }

@@ -86,6 +86,7 @@ const LISTS: &[List] = &[
             booked_carers_left fact_not_accepted value_does_not_count
             access_in_doubt before_birth care_before_birth day_unusual entered_twice named_on_case no_review_that_day plan_in_future team_unknown
             outside_session request_booked_twice sibling_off_agenda siblings_not_linked sitting_far_ahead sitting_in_past times_overlap
+            task_repeated unusual_due_date
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
@@ -116,6 +117,7 @@ const LISTS: &[List] = &[
             distribution dns draft earlier_versions early_permanence_placement edited edition emergency
             emergency_access entered_in_error entries episode episode_id_ambiguous episode_id_invalid
             episode_id_missing episodes error escalated exception_report exceptions fact facts failed female
+            replaced sent_back taken_back
             file_not_used files flag follow_up follow_up_closed for_and_against form form_submission free_text
             glossary grant guidance header held held_back history history_edited hold import import_undone in_force
             information inserted kept_as_it_stands later_value_kept latest_date law legal_advice legal_obligation
@@ -172,7 +174,7 @@ const LISTS: &[List] = &[
             changed_since code conflict contradiction contradicts council_unavailable day_taken decided_since
             damaged_file unusual
             derived_fact disclosure_not_allowed draft_too_large draft_too_slow duplicate_member edition_changes
-            empty_file excluded forbidden given_twice has_left has_password has_warning host_not_allowed import_running
+            empty_file excluded forbidden given_twice has_left has_password host_not_allowed import_running
             in_the_future in_the_past in_use internal invalid invalid_draft invalid_template invalid_value
             key_reused kind_differs later_change later_import later_merge later_record length malformed_body method_not_allowed
             missing missing_member missing_parameter no_change no_sitting_in_period no_such_finding not_a_name not_acceptable

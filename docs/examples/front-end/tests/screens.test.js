@@ -102,7 +102,7 @@ async function visitChildren({ call, signIn }) {
     "/nowhere",
   ]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });
-  await visit(user, report);
+  await visitAll(user, report, ["/correct", "/withdraw", "/send-back", ""]);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
   await save(user, /report is signed/);
   await visit(user, `${child}/book`);
@@ -133,6 +133,7 @@ async function visitChildren({ call, signIn }) {
   await user.main.getByRole("checkbox").first().check();
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
   await save(user, /delay is accepted/);
+  await visit(user, `/children/${rows[1].caseId}/challenge`);
   await correctReview(user, call, caseId);
   const [submission] = (await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items;
   await visit(user, `/form-submissions/${submission.id}`);

@@ -46,8 +46,8 @@ interface Props<Body> {
   shownFor?(values: Partial<Body>): Schema;
   /** Adds `refuseIfUnusual` to the answers, so that the user confirms the server's warnings before they are saved. */
   asksIfUnusual?: boolean;
-  /** `before` has the stored values that the user saw when they began. */
-  save(answers: Body, header: Guards, before: Body): Promise<Saved>;
+  /** `before` has the stored values that the user saw when they began. `isConfirmed` says that they chose to save anyway. */
+  save(answers: Body, header: Guards, before: Body, isConfirmed: boolean): Promise<Saved>;
   children?: ReactNode;
 }
 
@@ -110,7 +110,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
       const request = props.asksIfUnusual ? { ...answers, refuseIfUnusual: !isConfirmed } : answers;
       // The server checks the answers against the type.
-      const saved = await props.save(request as Body, header, draft.recorded as Body);
+      const saved = await props.save(request as Body, header, draft.recorded as Body, isConfirmed);
       drafts.delete(address);
       const about = document.querySelector("main .govuk-caption-l")?.textContent;
       const record = [origin, props.cancel].includes(saved.to) ? undefined : saved.to;

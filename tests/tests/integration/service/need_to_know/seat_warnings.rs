@@ -52,15 +52,15 @@ on_both_databases!(
             (Some("incoming"), json!({ "fromOn": "2026-03-25" }), Some("unusual_term")),
         ] {
             let mut body = term(person, &more);
-            body["stopOnWarnings"] = json!(true);
+            body["refuseIfUnusual"] = json!(true);
             if expected.is_some() {
                 let refused = day.clerk.post("/members", &body).await;
-                assert_eq!(refused.faults(), [("/stopOnWarnings".into(), "has_warning".into())]);
-                body["stopOnWarnings"] = json!(false);
+                assert_eq!(refused.faults(), [("/refuseIfUnusual".into(), "unusual".into())]);
+                body["refuseIfUnusual"] = json!(false);
             }
             let saved = day.clerk.post("/members", &body).created().await;
             assert_eq!(warnings(&saved), Vec::from_iter(expected), "{body}");
-            let note = json!({ "note": "Confirmed.", "stopOnWarnings": true });
+            let note = json!({ "note": "Confirmed.", "refuseIfUnusual": true });
             day.clerk.patch(&format!("/members/{}", id(&saved)), note).ok().await;
         }
         assert_eq!(day.clerk.all("/members").await.len(), 10);
@@ -77,7 +77,7 @@ on_both_databases!(
         heard(database).await;
         let day = Derby::on(database, "2026-04-01").await;
         let end = |last: &str, stops: bool| {
-            day.clerk.patch(&path, json!({ "toOn": last, "stopOnWarnings": stops }))
+            day.clerk.patch(&path, json!({ "toOn": last, "refuseIfUnusual": stops }))
         };
         end("2026-03-25", true).ok().await;
         end("2026-03-24", true).await.expect(422);
@@ -97,7 +97,7 @@ on_both_databases!(
         }
         day.clerk.person("kit", "Kit Harrow").create().await;
         let mut list = attendance(&[]);
-        list["stopOnWarnings"] = json!(true);
+        list["refuseIfUnusual"] = json!(true);
         day.clerk.put(&path, &list).ok().await;
         list["apologies"] = json!([{ "role": POST, "personRef": "member" }]);
         assert_eq!(
@@ -108,7 +108,7 @@ on_both_databases!(
         let entry = |person| json!({ "role": POST, "capacity": "member", "personRef": person });
         let mut list = attendance(&["member", "kit", "nobody"].map(entry));
         let mut stopping = list.clone();
-        stopping["stopOnWarnings"] = json!(true);
+        stopping["refuseIfUnusual"] = json!(true);
         assert_eq!(day.clerk.put(&path, &stopping).await.faults().len(), 3);
         let saved = day.clerk.put(&path, &list).ok().await;
         assert_eq!(warnings(&saved), ["listed_twice", "roles_unknown", "person_unknown"]);

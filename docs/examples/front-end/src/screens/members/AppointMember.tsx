@@ -42,7 +42,7 @@ export function AppointMember(): ReactElement {
     ): Promise<Saved> {
       const name = answers.name ?? staff.find(([userId]) => userId === answers.personRef)?.[1];
       if (!name) throw mistake("/personRef", "Choose a member of staff, or type a name below.");
-      const member = { ...answers, panel, name, stopOnWarnings: !isConfirmed } as Api["MemberAppoint"];
+      const member = { ...answers, panel, name, refuseIfUnusual: !isConfirmed } as Api["MemberAppoint"];
       const { findings } = await body(api.POST("/members", { params: { header }, body: member }));
       return { to: "/members", message: "The member is appointed.", warnings: findings };
     }

@@ -23,7 +23,7 @@ export function ChangeMember(): ReactElement {
     const { findings } = await body(
       api.PATCH("/members/{memberId}", {
         params: { path, header },
-        body: { ...answers, clear, stopOnWarnings: !isConfirmed },
+        body: { ...answers, clear, refuseIfUnusual: !isConfirmed },
       }),
     );
     return { to: "/members", message: "The appointment is changed.", warnings: findings };

@@ -122,7 +122,7 @@ export function Attendance(): ReactElement {
 
   async function save(answers: Answers, header: Guards, _: Answers, isConfirmed: boolean): Promise<Saved> {
     const { losesQuorum, ...list } = answers;
-    const checks = { keepQuorum: !losesQuorum, stopOnWarnings: !isConfirmed };
+    const checks = { keepQuorum: !losesQuorum, refuseIfUnusual: !isConfirmed };
     const request = { params: { path: { sittingId }, header }, body: { ...list, ...checks } };
     const { quorum } = await body(api.PUT("/sittings/{sittingId}/attendance", request)).catch((failure: unknown) => {
       const cause = failure instanceof Refusal ? failure.problem.errors?.[0] : undefined;

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { api } from "../../api/client";
+import { can } from "../../api/council";
 import { useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
@@ -27,9 +28,15 @@ const REFUSING: typeof DROPPING = {
   message: "The apologies are refused.",
 };
 
+const TAKING_BACK: typeof DROPPING = {
+  ...DROPPING,
+  about: "This takes back your request, so it leaves your colleague's list. You can ask again from the child's page.",
+};
+
 export function CancelTask(): ReactElement {
   const task = useTask();
-  const { title, about, question, button, message } = apologiesOf(task.followUp) ? REFUSING : DROPPING;
+  const dropping = can("actions.write") ? DROPPING : TAKING_BACK;
+  const { title, about, question, button, message } = apologiesOf(task.followUp) ? REFUSING : dropping;
   const schema = object<Api["ChangeReason"]>({ reason: longText(question) }, ["reason"]);
   const back = `/follow-ups/${task.id}`;
 
