@@ -328,7 +328,7 @@ async fn update_case(
     version: IfMatch,
     body: Changes<CaseUpdate>,
 ) -> Reply<Tagged<CaseView>> {
-    let ask = IfUnusual::sent(body.refuse_if_unusual);
+    let ask = IfUnusual::sent(body.0.refuse_if_unusual);
     let (caller, id) = (who.caller(), path.case_id.into());
     let body = body.0;
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));

@@ -236,7 +236,7 @@ async fn update_care_event(
     version: IfMatch,
     body: Changes<CareEventUpdate>,
 ) -> Reply<Tagged<CareEventView>> {
-    let ask = IfUnusual::sent(body.refuse_if_unusual);
+    let ask = IfUnusual::sent(body.0.refuse_if_unusual);
     let (case_id, id) = (path.case_id.into(), path.care_event_id.into());
     let mut draft = service::get_event(who.services(), &who.caller(), case_id, id).await?;
     if !who.caller().rights.has(Right::CasesWrite) && draft.kind != CareEventKind::Review.as_str() {

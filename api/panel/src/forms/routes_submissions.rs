@@ -241,7 +241,7 @@ async fn update_form_submission(
     version: IfMatch,
     body: Changes<FormSubmissionUpdate>,
 ) -> Reply<Tagged<FormSubmissionDetail>> {
-    let ask = IfUnusual::sent(body.refuse_if_unusual);
+    let ask = IfUnusual::sent(body.0.refuse_if_unusual);
     let (context, id) = (who.context()?, path.submission_id.into());
     let body = body.0;
     let change = FormChange {

@@ -305,7 +305,7 @@ async fn update_person(
     version: IfMatch,
     body: Changes<PersonUpdate>,
 ) -> Reply<Tagged<PersonView>> {
-    let ask = IfUnusual::sent(body.refuse_if_unusual);
+    let ask = IfUnusual::sent(body.0.refuse_if_unusual);
     let (context, id) = (who.context()?, path.person_id.into());
     let body = body.0;
     let mut changes = PersonChanges {

@@ -1,7 +1,8 @@
 //! An impossible value about a child is refused. An unusual one gets a warning, which a screen can have before it is stored.
 
 use permanence_api::auth::Role::{
-    HeadOfService, IndependentReviewingOfficer, PanelAdministrator, SocialWorker, TeamManager,
+    DataAnalyst, HeadOfService, IndependentReviewingOfficer, PanelAdministrator, SocialWorker,
+    TeamManager,
 };
 use serde_json::{Value, json};
 
@@ -70,9 +71,11 @@ on_both_databases!(
         // A table's impossible day does not count either.
         for on in ["30/04/2062", "30/04/2020"] {
             let content = format!("reference,fact,value\nCH-1,{name},{on}\n");
-            let body = json!({ "files": [{ "name": "facts.csv", "content": content }] });
-            let import = day.by(HeadOfService).import(&body).await;
-            assert_eq!(import.problems().len(), 1, "{on}");
+            let body =
+                json!({ "kind": "tables", "files": [{ "name": "facts.csv", "content": content }] });
+            let analyst = day.by(DataAnalyst);
+            let issues = format!("/imports/{}/issues", id(&analyst.import(&body).await));
+            assert!(analyst.all(&issues).await.iter().any(|it| it["severity"] != "notice"), "{on}");
             assert!(is_missing().await, "{on}");
         }
         set(name, "2026-04-30").await.expect(200);

@@ -5,8 +5,8 @@
 use super::{Source, assert_finds, assert_none, sources};
 
 // Each order names the lowest module first.
-const CASES: &str = "record name_search store_names store_users users routes_path assessment views_people views_warnings store_synced store store_other_reference merged last_sent imported syncs \
-    care_history disposed facts protections owners references service closure confirmations warnings external retention store_single store_posts posts offers single care_events setting_facts \
+const CASES: &str = "record name_search store_names store_users users routes_path assessment views_people views_warnings if_unusual store_synced store store_other_reference merged last_sent imported syncs \
+    care_history disposed facts protections owners references service unusual closure confirmations warnings external retention store_single store_posts posts offers single care_events setting_facts \
     views routes routes_closure routes_confirmations routes_external routes_search";
 const DRIFT: &str = "trackers steps weekly exceptions exception_reports comparisons";
 

@@ -180,12 +180,13 @@ on_both_databases!(
         council.close(&undated, "Adopted.").await;
         let (unborn, future) =
             (council.case("CH-4", Some("2020-05-04")).await, council.case("CH-5", None).await);
-        for (case, day) in [(&unborn, "1925-01-05"), (&future, "2026-03-10")] {
-            let fact = council
-                .by(HEAD)
-                .request(Method::PUT, &format!("/cases/{case}/facts/adoptionOrderOn"));
-            assert!(fact.json(&json!({ "value": day })).send().await.status < 300);
-        }
+        let fact = council
+            .by(HEAD)
+            .request(Method::PUT, &format!("/cases/{unborn}/facts/adoptionOrderOn"));
+        assert!(fact.json(&json!({ "value": "1925-01-05" })).send().await.status < 300);
+        let details = json!({ "legalStatus": "E1", "placement": "A6", "end": "E11" });
+        let episode = json!({ "kind": "episode", "startedOn": "2025-06-02", "endedOn": "2026-03-10", "details": details });
+        council.by(HEAD).post(&format!("/cases/{future}/care-events"), episode).created().await;
         assert_eq!(council.retention(&unborn).await["missing"], "adoption_order_on");
         let mut found = proposed(&council, HEAD).await;
         found.sort_by_key(Value::to_string);
