@@ -79,12 +79,13 @@ on_both_databases!(
 
         let reports = format!("/cases/{case}/exception-reports");
         let mut body = json!({ "code": now(&day).await["findingCode"], "reasons": "The home is not ready.", "plan": "Apply in May." });
-        day.post(SocialWorker, &reports, &body).created().await;
+        let written = day.post(SocialWorker, &reports, &body).created().await;
+        let report = format!("/exception-reports/{}", text(&written["id"]));
         for signer in [SocialWorker, TeamManager] {
             let step = now(&day).await;
             let post = signer.as_str();
             assert_eq!(summary(&step), format!("sign_report signOffExceptionReport {post}"));
-            let report = format!("/exception-reports/{}", text(&step["exceptionReportId"]));
+            assert_eq!(step["exceptionReportId"], written["id"]);
             let signatures = format!("{report}/signatures");
             day.change(signer, &report, &signatures, &json!({ "role": post })).await.expect(200);
         }
