@@ -54,6 +54,10 @@ pub(crate) async fn assess(
     let judgement = if item.booking.status == BookingStatus::RemovedFromList {
         let mut listed = item.clone();
         listed.booking.status = BookingStatus::Listed;
+        // It would not return to a slot that was given away.
+        if item.others.iter().any(|other| overlaps(&item.booking, other)) {
+            (listed.booking.slot_starts_at, listed.booking.slot_ends_at) = (None, None);
+        }
         listed.judge(context, as_of).await?
     } else {
         item.judge(context, as_of).await?

@@ -162,8 +162,7 @@ impl Item {
                     && other.session == self.booking.session
                     && !other.is_heard_with(&self.booking)
             })
-            // A removed booking has given up its slot.
-            .chain(Some(&self.booking).filter(|it| it.status != BookingStatus::RemovedFromList))
+            .chain(std::iter::once(&self.booking))
             .filter_map(|booking| {
                 let start = booking.slot_starts_at?;
                 Some(record([

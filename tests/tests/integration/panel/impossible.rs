@@ -3,6 +3,7 @@
 use permanence_api::auth::Role::{HeadOfService, LegalAdviser, PanelAdministrator};
 use serde_json::json;
 
+use super::MATCH_PAPERS;
 use crate::databases::TestDatabase;
 use crate::support::{Callers as _, Day, NOW, id};
 
@@ -10,20 +11,21 @@ fn fault(pointer: &str, code: &str) -> [(String, String); 1] {
     [(pointer.to_owned(), code.to_owned())]
 }
 
-/// A booking for today's sitting, of a child who was born on 11 June 2025.
-async fn booked() -> (Day, String) {
-    let day = Day::at(&TestDatabase::sqlite(), "derby", NOW).await;
+/// A booking for 25 March, of a child who was born on 11 June 2025.
+async fn booked(database: &TestDatabase) -> (Day, String) {
+    let day = Day::at(database, "derby", NOW).await;
     let clerk = day.by(PanelAdministrator);
-    let made = clerk.post("/sittings", json!({ "heldOn": "2026-03-02" })).created().await;
+    let made = clerk.post("/sittings", json!({ "heldOn": "2026-03-25" })).created().await;
     let case = clerk.case("CH-1").set("dateOfBirth", "2025-06-11").id().await;
-    let booking = clerk.booking(&case, &id(&made["made"][0]), "permanence_plan_tracking");
+    let booking = clerk.booking(&case, &id(&made["made"][0]), "permanent_fostering_match");
+    let booking = booking.set("papers", MATCH_PAPERS);
     let path = format!("/bookings/{}", booking.id().await);
     (day, path)
 }
 
 #[tokio::test]
 async fn a_paper_arrives_after_the_pregnancy_began_and_has_each_approval_once() {
-    let (day, booking) = booked().await;
+    let (day, booking) = booked(&TestDatabase::sqlite()).await;
     let (clerk, path) = (day.by(PanelAdministrator), format!("{booking}/papers"));
     let paper = |at: &str| json!({ "document": "care_plan", "receivedAt": at, "approvals": ["team_manager", "team_manager"] });
     for (at, code) in
@@ -32,12 +34,14 @@ async fn a_paper_arrives_after_the_pregnancy_began_and_has_each_approval_once() 
         assert_eq!(clerk.post(&path, paper(at)).await.faults(), fault("/receivedAt", code));
     }
     let saved = clerk.post(&path, paper("2025-05-20T10:00:00Z")).created().await;
-    assert_eq!(saved["papers"][0]["approvals"], json!(["team_manager"]));
+    let mut papers = saved["papers"].as_array().into_iter().flatten();
+    let plan = papers.find(|it| it["document"] == "care_plan").expect("the paper");
+    assert_eq!(plan["approvals"], json!(["team_manager"]));
 }
 
 #[tokio::test]
 async fn advice_is_confirmed_after_it_was_given_and_by_today() {
-    let (day, booking) = booked().await;
+    let (day, booking) = booked(&TestDatabase::sqlite()).await;
     let (lawyer, path) = (day.by(LegalAdviser), format!("{booking}/legal-advice"));
     let advice =
         |given: &str, confirmed: &str| json!({ "givenOn": given, "confirmedOn": confirmed });
@@ -56,13 +60,15 @@ async fn advice_is_confirmed_after_it_was_given_and_by_today() {
 
 #[tokio::test]
 async fn an_action_is_not_due_before_the_sitting_that_set_it() {
-    let (day, booking) = booked().await;
+    let database = TestDatabase::sqlite();
+    let (_, booking) = booked(&database).await;
+    let day = Day::at(&database, "derby", "2026-03-25T15:00:00Z").await;
     let (head, path) = (day.by(HeadOfService).any_version(), format!("{booking}/decision"));
     let decision = |due: &str| {
         let action = json!({ "description": "Visit the carers.", "dueOn": due });
-        json!({ "outcome": "deferred", "rationale": "The report is late.", "actions": [action] })
+        json!({ "outcome": "approved", "rationale": "The carers meet the needs.", "actions": [action] })
     };
-    let refused = head.post(&path, decision("2025-03-20")).await;
+    let refused = head.post(&path, decision("2025-04-20")).await;
     assert_eq!(refused.faults(), fault("/actions/0/dueOn", "out_of_order"));
-    head.post(&path, decision("2026-03-20")).created().await;
+    head.post(&path, decision("2026-04-20")).created().await;
 }

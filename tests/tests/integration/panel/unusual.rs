@@ -3,7 +3,6 @@
 use permanence_api::auth::Role::{HeadOfService, PanelAdministrator, SocialWorker};
 use serde_json::{Value, json};
 
-use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Callers as _, Day, NOW, id};
 
