@@ -56,7 +56,11 @@ export function withQuery(
 }
 
 /** Adds a file to a paper. It uses XMLHttpRequest, because fetch does not report an upload's progress. */
-export async function upload(paper: Api["PaperView"], file: File, onProgress: (share: number) => void): Promise<Api["PaperView"]> {
+export async function upload(
+  paper: Api["PaperView"],
+  file: File,
+  onProgress: (share: number) => void,
+): Promise<Api["PaperView"]> {
   const form = new FormData();
   form.set("file", file);
   const response = await withToken(

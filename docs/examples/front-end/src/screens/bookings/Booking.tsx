@@ -32,7 +32,8 @@ export function Booking(): ReactElement {
   const whyNot = (wanted: Api["Operation"]): string | undefined =>
     notOffered.find(({ operation }) => operation === wanted)?.reason;
   const whyNoDecision = whyNot("recordDecision");
-  const whyNotBack = booking.status === "removed_from_list" && can("panel.record") && whyNot("overridePaperworkRemoval");
+  const whyNotBack =
+    booking.status === "removed_from_list" && can("panel.record") && whyNot("overridePaperworkRemoval");
   return (
     <Page title="Booking" heading={label("request_types", booking.requestType)} caption={nameOf(booking.child)}>
       {view.carersLeftOn && (

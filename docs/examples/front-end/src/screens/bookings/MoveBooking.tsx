@@ -28,7 +28,14 @@ export function MoveBooking(): ReactElement {
 
   return (
     <BookingPage title="Move to another sitting" operation="moveBooking">
-      <Form schema={schema} etag={etag} asksIfUnusual button="Move the booking" cancel={`/bookings/${bookingId}`} save={save} />
+      <Form
+        schema={schema}
+        etag={etag}
+        asksIfUnusual
+        button="Move the booking"
+        cancel={`/bookings/${bookingId}`}
+        save={save}
+      />
     </BookingPage>
   );
 }

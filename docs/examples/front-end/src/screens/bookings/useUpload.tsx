@@ -31,7 +31,11 @@ export function useUploads(): (id: string) => Upload {
       const sent = upload(paper, file, (share) => setProgress({ id, share }));
       const { whyNotInPack: why } = await sent.finally(() => setProgress(undefined));
       if (!why) return [];
-      return [{ message: `The members will not find this file in the pack (${why}). Save it as a new PDF file without a password, and send that.` }];
+      return [
+        {
+          message: `The members will not find this file in the pack (${why}). Save it as a new PDF file without a password, and send that.`,
+        },
+      ];
     }
 
     return {

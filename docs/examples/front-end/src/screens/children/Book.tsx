@@ -46,11 +46,16 @@ function Siblings({ requestType }: { requestType: string }): ReactElement {
   const { bookedSiblings, asOf } = useBookingForm({ requestType });
   const others = useRead("bookings", () =>
     all((page) => api.GET("/bookings", { params: { query: { ...page, status: ["listed"] } } })),
-  ).filter((booking) => bookedSiblings?.includes(booking.caseId) ?? (booking.caseId !== caseId && booking.heldOn >= asOf));
+  ).filter(
+    (booking) => bookedSiblings?.includes(booking.caseId) ?? (booking.caseId !== caseId && booking.heldOn >= asOf),
+  );
   const alone = <Sittings requestType={requestType} />;
   if (others.length === 0) return alone;
   const note = bookedSiblings ? "" : " (not recorded as a brother or sister)";
-  const siblings: Choices = others.map(({ id, child, heldOn }) => [id, `With ${nameOf(child)} on ${day(heldOn)}${note}`]);
+  const siblings: Choices = others.map(({ id, child, heldOn }) => [
+    id,
+    `With ${nameOf(child)} on ${day(heldOn)}${note}`,
+  ]);
 
   function details(code: string): ReactElement {
     const sibling = others.find(({ id }) => id === code);

@@ -42,7 +42,11 @@ export function AgendaTimes(): ReactElement {
       socialWorkerName && `social worker: ${socialWorkerName}`,
     ]),
   ];
-  const options = { start: sitting.startTime, minutes: sitting.slotMinutes, about: Object.fromEntries(open.map(about)) };
+  const options = {
+    start: sitting.startTime,
+    minutes: sitting.slotMinutes,
+    about: Object.fromEntries(open.map(about)),
+  };
 
   async function save(body: Api["AgendaTimes"], header: Guards): Promise<Saved> {
     const blank = body.entries.findIndex(({ slotStartTime }) => !slotStartTime);

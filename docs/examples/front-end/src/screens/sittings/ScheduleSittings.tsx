@@ -46,13 +46,7 @@ export function ScheduleSittings(): ReactElement {
     <Page title="Schedule sittings" back={["/sittings", "Sittings"]}>
       <Choice title="How many?" choices={WAYS} suggested="one" empty="">
         {(way) => (
-          <Form
-            schema={way === "one" ? ONE : PERIOD}
-            button="Schedule"
-            cancel="/sittings"
-            asksIfUnusual
-            save={save}
-          />
+          <Form schema={way === "one" ? ONE : PERIOD} button="Schedule" cancel="/sittings" asksIfUnusual save={save} />
         )}
       </Choice>
     </Page>
