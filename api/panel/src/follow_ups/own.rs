@@ -11,7 +11,7 @@ use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::rights::Right;
-use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
@@ -150,13 +150,22 @@ pub async fn create(
         }
         let mut action = new.into_follow_up(case.as_ref(), unit.now)?;
         note_mention(&mut action);
-        action.details.asked_by = Some(unit.caller.actor.id.clone());
         action.details.external_refs = read_refs(&refs, &[]);
         let of = (ReferredKind::Action, action.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &action.details.external_refs).await?;
-        task_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&action)).await?;
-        unit.audit(&action, None)?;
+        store_asked_in_txn(unit, &mut action).await?;
         Ok(CreatedAction { action, case })
     })
     .await
+}
+
+/// Stores a new action as the caller's request.
+pub(super) async fn store_asked_in_txn(
+    unit: &mut Unit<'_>,
+    action: &mut Task,
+) -> Result<(), ServiceError> {
+    action.details.asked_by = Some(unit.caller.actor.id.clone());
+    task_create_in_txn(unit.tx, unit.council, std::slice::from_ref(action)).await?;
+    unit.audit(&*action, None)?;
+    Ok(())
 }

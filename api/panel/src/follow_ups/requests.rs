@@ -9,9 +9,9 @@ use permanence_store::StoreError;
 use permanence_store::ids::FollowUpId;
 
 use super::completion::Completion;
-use super::own::{OwnAction, is_own};
+use super::own::{OwnAction, is_own, store_asked_in_txn};
 use super::record::{FollowUpState, Task, TaskDetails};
-use super::store::{follow_up_get, own_actions_changed_since, task_create_in_txn};
+use super::store::{follow_up_get, own_actions_changed_since};
 
 /// How long an answer is news. It outlasts a usual leave.
 const NEWS_FOR: TimeDelta = TimeDelta::days(14);
@@ -25,9 +25,7 @@ pub async fn ask_in_txn(
 ) -> Result<FollowUpId, ServiceError> {
     let mut action = new.into_follow_up(Some(case), unit.now)?;
     action.details.replace_with(details);
-    action.details.asked_by = Some(unit.caller.actor.id.clone());
-    task_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&action)).await?;
-    unit.audit(&action, None)?;
+    store_asked_in_txn(unit, &mut action).await?;
     Ok(action.id)
 }
 

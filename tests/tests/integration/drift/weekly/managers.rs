@@ -394,7 +394,7 @@ on_both_databases!(
 
         let day = on(database, "2026-03-09").await;
         let expected = json!({ "followUpId": task, "text": "Book a room.", "who": "Zoe Ash", "dueOn": "2026-03-04", "isLate": true,
-            "completedOn": null, "note": null });
+            "completedOn": null, "note": null, "putOffFrom": null, "droppedOn": null, "reason": null });
         assert_eq!(row(&day).await["agreed"], expected);
         assert_eq!(row(&day).await["furtherAgreed"][0]["who"], "Social worker");
         let ash = user(&day, "ash", Role::SocialWorker);

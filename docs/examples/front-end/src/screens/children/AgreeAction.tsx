@@ -68,7 +68,7 @@ export function ActionForm({ name, post, question, opening = "", button }: Props
   );
 
   function doubts({ description, dueOn }: Api["ActionCreation"]): string[] {
-    const plain = (text = ""): string => text.replace(/\s/g, "").toLowerCase();
+    const plain = (text?: string | null): string => (text ?? "").replace(/\s/g, "").toLowerCase();
     const isRepeated = tasks?.some(({ details }) => plain(details.description) === plain(opening + description));
     const repeat = isRepeated ? ["The child already has an open action in the same words."] : [];
     return [...repeat, ...doubtsOfDueDate(dueOn, asOf)];
