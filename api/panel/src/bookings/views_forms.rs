@@ -5,7 +5,7 @@ use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::rulebook::Policy;
-use permanence_service::codes::label;
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value, json};
@@ -59,8 +59,9 @@ pub(super) async fn keeping_form(
     }
     let (policy, (asking, agreeing)) = (item.edition(context)?, keepers(context, item).await?);
     let choice = |posts: Vec<Code>| {
-        // Several codes can name one post.
-        let posts = posts.into_iter().unique_by(|it| label(policy, it.as_str())).collect_vec();
+        // Several codes mean whoever chairs.
+        let key = |post: &Code| (!means_the_chair(post.as_str())).then(|| post.clone());
+        let posts = posts.into_iter().unique_by(key).collect_vec();
         let field = policy.dictionary().choice(&posts);
         match posts.as_slice() {
             [only] => with(field, "default", only.as_str()),

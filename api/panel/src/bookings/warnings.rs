@@ -150,6 +150,6 @@ pub(crate) async fn of_return(
         code: "sibling_off_agenda",
         message: "A brother or sister who was to be heard with this child is still off the agenda."
             .to_owned(),
-        next_step: "To hear them together, put that booking back too.",
+        next_step: "To hear them together, put that booking back too. The sitting's page lists it.",
     }))
 }
