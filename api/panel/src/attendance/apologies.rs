@@ -34,6 +34,9 @@ use crate::sittings::store::sitting_lock_in_txn;
 /// The time for an answer, unless the sitting is sooner. A substitute needs time to read the papers.
 const TO_ANSWER: Days = Days::new(3);
 
+const SITTING_MOVED: &str = "sitting_moved";
+const ALREADY_ATTENDS: &str = "already_attends";
+
 /// One person's part in a sitting.
 struct Part {
     person: String,
@@ -203,7 +206,7 @@ pub(crate) async fn warnings(
     let mut all = Vec::new();
     if sent.held_on != sitting.held_on {
         let message = "The sitting has moved to another day since these apologies were sent.";
-        all.push(warning("sitting_moved", message, "Ask the member whether they can come."));
+        all.push(warning(SITTING_MOVED, message, "Ask the member whether they can come."));
     }
     if let Some(Substitute { person_ref, substitute_for }) = &sent.substitute {
         let read =
@@ -221,7 +224,7 @@ pub(crate) async fn warnings(
                 other.name()
             );
             all.push(warning(
-                "already_attends",
+                ALREADY_ATTENDS,
                 &message,
                 "Check that the panel has enough members.",
             ));

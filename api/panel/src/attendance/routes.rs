@@ -69,7 +69,7 @@ pub struct AttendanceRecord {
     pub keep_quorum: Option<bool>,
     /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
     /// code `unusual` for each. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

@@ -92,7 +92,7 @@ pub struct MemberAppoint {
     pub qualified_on: Option<NaiveDate>,
     /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
     /// code `unusual` for each. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 
@@ -129,7 +129,7 @@ pub struct MemberUpdate {
     pub clear: Option<Vec<String>>,
     /// Whether to refuse the request if it has `warnings`, so that the user can be asked first. The 422 then has an error with the
     /// code `unusual` for each. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

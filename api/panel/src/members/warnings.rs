@@ -17,6 +17,8 @@ use crate::sittings::record::{SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::{sitting_list, sitting_list_by_ids};
 
 pub(crate) const LISTED_TWICE: &str = "listed_twice";
+const UNUSUAL_TERM: &str = "unusual_term";
+const OMITS_SITTING: &str = "term_omits_sitting";
 
 /// A first day that is further ahead is more likely a slip in the year.
 const USUAL_NOTICE: Months = Months::new(12);
@@ -101,11 +103,11 @@ pub(super) async fn on_term(
     let mut all = Vec::new();
     if is_over && before.is_none() {
         let message = "This term has ended already, so it gives no seat at a coming sitting.";
-        all.push(warning("unusual_term", message, "Check the last day."));
+        all.push(warning(UNUSUAL_TERM, message, "Check the last day."));
     }
     if is_far && before.is_none_or(|it| it.from_on != term.from_on) {
         all.push(warning(
-            "unusual_term",
+            UNUSUAL_TERM,
             "This term begins in more than a year.",
             "Check the first day.",
         ));
@@ -184,7 +186,7 @@ async fn first_sitting(
         term.person_ref.is_some() && !sitting_list(conn, council, &filter, page).await?.is_empty();
     let message = "This term begins on the day of a sitting, and gives no papers before that day.";
     let next_step = "To let them read beforehand, put them on that sitting's attendance list, or begin the term earlier.";
-    Ok(sits.then(|| warning("unusual_term", message, next_step)))
+    Ok(sits.then(|| warning(UNUSUAL_TERM, message, next_step)))
 }
 
 /// A shorter term can take the quorum from a sitting that was held.
@@ -206,6 +208,6 @@ async fn omitted_sitting(
             term.name,
             day.format("%-d %B %Y")
         );
-        warning("term_omits_sitting", &message, "Check the first and the last day.")
+        warning(OMITS_SITTING, &message, "Check the first and the last day.")
     }))
 }

@@ -94,6 +94,13 @@ async fn records(database: &TestDatabase) -> Vec<&'static str> {
     }
     let body = json!({ "caseId": case, "description": "Visit the carers." });
     twice.send("createAction", Role::HeadOfService, "/actions", None, &body, 201).await;
+    let clerk = day.by(Role::PanelAdministrator);
+    let term =
+        json!({ "role": "panel_chair", "name": "Kit Invented", "personRef": "test-panel_member" });
+    clerk.post("/members", term).created().await;
+    let path = format!("/sittings/{}/apologies", clerk.sitting("2026-06-24").id().await);
+    let body = json!({ "reason": "In court." });
+    twice.send("sendApologies", Role::PanelMember, &path, None, &body, 201).await;
     twice.seen
 }
 
@@ -126,12 +133,6 @@ on_both_databases!(
             .send("createSitting", Role::PanelAdministrator, "/sittings", None, &body, 201)
             .await;
         let (sitting, panel) = (id(&made["made"][0]), made["made"][0]["panel"].clone());
-        let clerk = day.by(Role::PanelAdministrator);
-        let term = json!({ "role": "panel_chair", "name": "Kit Invented", "personRef": "test-panel_member" });
-        clerk.post("/members", term).created().await;
-        let (path, body) =
-            (format!("/sittings/{sitting}/apologies"), json!({ "reason": "In court." }));
-        twice.send("sendApologies", Role::PanelMember, &path, None, &body, 201).await;
         let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "staying_put", "requestedBy": "social_worker" });
         let made = twice
             .send("createBooking", Role::PanelAdministrator, "/bookings", None, &body, 201)

@@ -4,7 +4,6 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{CHAIR, Derby, attendance, heard};
-use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{id, text};
 
@@ -127,7 +126,7 @@ on_both_databases!(
         let day = Derby::on(database, "2026-03-02").await;
         let (case, sitting) =
             (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
-        day.book(&case, &sitting, json!({})).await;
+        let booking = day.book(&case, &sitting, json!({})).await;
         let mut ids = Vec::new();
         for (person, post) in [("chair", CHAIR), ("member", POST)] {
             let term = term(Some(person), &json!({ "role": post, "fromOn": "2026-03-25" }));
@@ -139,11 +138,10 @@ on_both_databases!(
             }
             for (person, role) in [("chair", Role::PanelChair), ("member", Role::PanelMember)] {
                 let user = day.user(person, role);
-                let pack = user
-                    .get(&format!("/sittings/{sitting}/pack"))
-                    .header("Accept", "text/html")
-                    .await;
-                assert_eq!(pack.text.contains("Wren"), is_listed, "{person}");
+                let agenda = user.get(&format!("/sittings/{sitting}/agenda")).ok().await;
+                assert_eq!(agenda.to_string().contains(&case), is_listed, "{person}");
+                let papers = user.get(&format!("/bookings/{booking}")).await;
+                assert_eq!(papers.status == 200, is_listed, "{person}");
             }
         }
     }
