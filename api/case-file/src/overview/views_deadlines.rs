@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, ClauseId, statute};
+use permanence_core::{Answer, statute};
 use permanence_drift::weekly::views_child::ChildStep;
 use serde_json::{Map, Value};
 
@@ -30,17 +30,14 @@ impl LaterDeadline {
     pub(super) fn all(answer: &Answer, steps: &[ChildStep], policy: &Policy) -> Vec<Self> {
         let reasons = steps.iter().flat_map(|it| it.further_reasons.iter().chain([&it.reason]));
         let listed = reasons.flat_map(|it| &it.clauses).map(ToString::to_string).collect_vec();
-        let by_clause = answer.results.get("byClause").and_then(Value::as_object);
-        let own = by_clause
-            .into_iter()
-            .flatten()
-            .map(|(id, it)| (id.as_str(), it.as_object(), Some(policy)));
-        let law = statute::on(answer.as_of);
-        let of_law = answer.statute.iter().map(|(id, it)| (id.as_str(), Some(it), law));
-        let deadlines = own.chain(of_law).filter_map(|(id, results, policy)| {
-            let due_on = first_open(results?).filter(|on| *on >= answer.as_of)?;
-            let says = policy?.clause(&ClauseId::new(id).ok()?)?.says.clone();
-            Some(Self { due_on, clause: id.to_owned(), says })
+        let (own, law) = (answer.results_by_clause(), statute::on(answer.as_of));
+        let all = own
+            .iter()
+            .map(|it| (it, Some(policy)))
+            .chain(answer.statute.iter().map(|it| (it, law)));
+        let deadlines = all.filter_map(|((id, results), policy)| {
+            let due_on = first_open(results).filter(|on| *on >= answer.as_of)?;
+            Some(Self { due_on, clause: id.to_string(), says: policy?.clause(id)?.says.clone() })
         });
         deadlines.filter(|it| !listed.contains(&it.clause)).sorted_by_key(|it| it.due_on).collect()
     }

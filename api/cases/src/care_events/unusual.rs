@@ -53,11 +53,12 @@ fn of_values(
         return Vec::new();
     }
     let is_moved = stored.is_none_or(|it| it.started_on != event.started_on);
+    let overlaps = event.kind == Episode.as_str() && doubts.contains(&Doubt::Overlap);
     let all = [
         before_birth(&child.case, event.started_on).filter(|_| is_moved),
         ahead(event, context.services.today()).filter(|_| !doubts.contains(&Doubt::StartsInFuture)),
         matched_early(event),
-        repeated(child, event, &context.caller.access.seal).filter(|_| is_moved),
+        repeated(child, event, &context.caller.access.seal).filter(|_| is_moved && !overlaps),
     ];
     all.into_iter().flatten().collect()
 }

@@ -60,7 +60,8 @@ on_both_databases!(
         };
         let is_missing = async || {
             let overview = worker.get(&format!("{case}/overview")).ok().await;
-            overview["steps"].to_string().contains("proceedingsExtendedTo")
+            let steps = overview["steps"].as_array().unwrap();
+            steps.iter().any(|it| it["reason"]["missing"] == json!(["proceedingsExtendedTo"]))
         };
         let name = "proceedingsExtendedTo";
         assert_eq!(set(name, "2062-04-30").await.faults(), fault("/value", "in_the_future"));
@@ -116,24 +117,24 @@ on_both_databases!(
     async fn the_record_of_a_review_has_the_day_of_one(database: &TestDatabase) {
         let day = Day::at(database, "east-riding", NOW).await;
         let (case, worker) = (child(&day).await, worker(&day));
-        let review = json!({ "kind": "review", "startedOn": "2026-03-10" });
+        let review = json!({ "kind": "review", "startedOn": "2026-04-14" });
         worker.post(&format!("{case}/care-events"), review).created().await;
         let path = format!("{case}/form-submissions");
         let record = |on: &str| json!({ "form": "review_record", "content": { "heldOn": on, "endorsedOption": "adoption" } });
         assert_asks(
             &worker.post(&path, asking(record("2026-04-10"))).await,
-            "nearest was on 10 March 2026",
+            "nearest was on 14 April 2026",
         );
         assert_asks(&worker.post(&path, asking(record("2026-05-10"))).await, "has not come yet");
         let saved = worker.post(&path, record("2026-04-10")).created().await;
         assert_eq!(codes(&saved["warnings"]), ["no_review_that_day"]);
-        let change = asking(json!({ "content": { "heldOn": "2026-03-10" } }));
+        let change = asking(json!({ "content": { "heldOn": "2026-04-14" } }));
         let mended = worker.patch(&format!("/form-submissions/{}", id(&saved)), change).ok().await;
         assert_eq!(mended["warnings"], json!([]));
 
         let overview = worker.get(&format!("{case}/overview")).ok().await;
         let later = overview["laterDeadlines"].as_array().unwrap();
-        assert!(later.iter().any(|it| it["dueOn"] == "2026-05-10"), "{later:?}");
+        assert!(later.iter().any(|it| it["dueOn"] == "2026-06-14"), "{later:?}");
     }
 
     async fn a_new_team_worker_or_birthday_is_confirmed(database: &TestDatabase) {
@@ -231,7 +232,7 @@ on_both_databases!(
         );
         assert!(tasks().await.is_empty());
         head.post(&path, exclusion).created().await;
-        assert_eq!(tasks().await[0]["details"]["posts"], json!([role]));
+        assert_eq!(tasks().await[0]["followUp"]["details"]["posts"], json!([role]));
         name("ash").await;
         assert!(tasks().await.is_empty());
     }

@@ -58,8 +58,8 @@ on_both_databases!(
         let adoption = episode("2024-01-10", Some(("2026-02-10", "E11")));
         clerk.post(&format!("/cases/{typed}/care-events"), adoption).await.expect(201);
         assert!(is_logged_as_sealed(home.path(), &typed));
-        let order = json!({ "value": "2026-03-05" });
-        clerk.put(&format!("/cases/{later}/facts/adoptionOrderOn"), order).success().await;
+        let ahead = episode("2024-01-10", Some(("2026-03-05", "E11")));
+        clerk.post(&format!("/cases/{later}/care-events"), ahead).await.expect(201);
         clerk.get(&format!("/cases/{later}")).await.expect(200);
         server.stop();
 
