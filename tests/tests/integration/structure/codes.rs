@@ -14,8 +14,14 @@ use super::{Source, assert_none, root, server_sources, sources};
 const PAGE: &str = "docs/codes.md";
 
 /// Files whose codes and sentences are not errors of the API.
-const OTHER_FILES: [&str; 5] =
-    ["api/src/", "api/store/", "api/host/src/batch/", "/export/glossary.rs", "metrics.rs"];
+const OTHER_FILES: [&str; 6] = [
+    "api/src/",
+    "api/store/",
+    "api/host/src/batch/",
+    "/export/glossary.rs",
+    "metrics.rs",
+    "/bookings/warnings.rs",
+];
 
 /// Names of fields and actions that stand before a message, as a code does.
 const NOT_CODES: [&str; 10] = [
