@@ -65,7 +65,7 @@ export function History(): ReactElement {
     .filter((move) => !entries.some((entry) => moveOf(entry) === move))
     .map(({ movedOn }): Entry => ({ ...BLANK, code: "episode", dayOn: movedOn }));
   const facts = useFactChanges().map((fact): Entry => ({ ...BLANK, dayOn: fact.change.occurredAt, fact }));
-  const rows = [...entries, ...listed, ...facts]
+  const rows: Entry[] = [...entries, ...listed, ...facts]
     .toSorted((one, other) => one.dayOn.localeCompare(other.dayOn))
     .toReversed();
 
