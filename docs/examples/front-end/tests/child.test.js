@@ -153,7 +153,7 @@ test("a worker finds a child by both names, and takes back a fact that was meant
   await stage.call(WORKER, "PUT", `/cases/${id}/facts/placementDelayReviewedOn`, { value: "2026-02-02" });
   const user = await stage.signIn(WORKER);
   await user.follow("Find a child");
-  await user.main.getByLabel("Name", { exact: true }).fill("exam wrën");
+  await user.main.getByLabel(/^Name/).fill("exam wrën");
   await user.press("Search");
   await user.follow("Wren Example");
   await user.unfold("Facts that staff have entered");

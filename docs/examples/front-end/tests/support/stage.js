@@ -53,7 +53,11 @@ export async function startStage(policy, ...options) {
       send(api + path, {
         method,
         body: JSON.stringify(body),
-        headers: { Authorization: `Bearer ${tokens[role]}`, ...(method !== "GET" && { "If-Match": "*" }) },
+        // A new fact has no version to match.
+        headers: {
+          Authorization: `Bearer ${tokens[role]}`,
+          ...(method !== "GET" && !path.includes("/facts/") && { "If-Match": "*" }),
+        },
       }),
     description: () => send(`${url}/openapi-grouped.json`, { method: "GET" }),
     /** @type {(day: string) => Promise<void>} */
