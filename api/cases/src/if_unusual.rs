@@ -5,8 +5,9 @@ use permanence_service::{Fault, ServiceError};
 use crate::views_warnings::RecordWarning;
 
 /// What a request with warnings does.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum IfUnusual {
+    #[default]
     Warn,
     Refuse,
 }

@@ -121,7 +121,7 @@ pub struct CaseCreate {
     pub kind: Option<CaseKind>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false. `putExternalCase` ignores it.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 
@@ -196,7 +196,7 @@ pub struct CaseUpdate {
     pub kind: Patch<CaseKind>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

@@ -1,5 +1,6 @@
 //! What is unusual about a request, but can be meant. It is saved with a warning, unless the client wants to ask its user first.
 
+pub use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::views_warnings::RecordWarning;
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::{Fault, ServiceError};
@@ -17,32 +18,18 @@ pub struct Unusual {
     pub(crate) next_step: &'static str,
 }
 
-/// What a request with warnings does.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum IfUnusual {
-    #[default]
-    Warn,
-    Refuse,
-}
-
-impl IfUnusual {
-    /// Reads the member `refuseIfUnusual`.
-    pub(crate) fn sent(refuses: Option<bool>) -> Self {
-        if refuses == Some(true) { Self::Refuse } else { Self::Warn }
-    }
-
-    pub(crate) fn check(self, warnings: &[Unusual]) -> Result<(), ServiceError> {
-        if self == Self::Warn || warnings.is_empty() {
+impl Unusual {
+    /// Refuses a request with these warnings, if its client wants to ask first.
+    pub(crate) fn check(all: &[Self], if_unusual: IfUnusual) -> Result<(), ServiceError> {
+        if if_unusual == IfUnusual::Warn || all.is_empty() {
             return Ok(());
         }
-        let fault = |it: &Unusual| {
+        let fault = |it: &Self| {
             Fault::new(it.pointer.clone(), UNUSUAL, format!("{} {}", it.message, it.next_step))
         };
-        Err(ServiceError::Invalid(warnings.iter().map(fault).collect()))
+        Err(ServiceError::Invalid(all.iter().map(fault).collect()))
     }
-}
 
-impl Unusual {
     /// For a record that keeps its findings.
     pub(crate) fn into_finding(self) -> Option<Finding> {
         let finding = Finding::new(Code::new(self.code).ok()?, Effect::Flag, self.message);

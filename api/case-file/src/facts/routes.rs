@@ -64,7 +64,7 @@ pub struct CaseFactPut {
     pub note: Option<String>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

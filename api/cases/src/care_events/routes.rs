@@ -77,7 +77,7 @@ pub struct CareEventCreate {
     pub external_refs: Option<Vec<ExternalRef>>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 
@@ -105,7 +105,7 @@ pub struct CareEventUpdate {
     pub clear: Option<Vec<String>>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

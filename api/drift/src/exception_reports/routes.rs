@@ -235,7 +235,7 @@ async fn sign_off_exception_report(
 /// accepted is back on the weekly list at once. An earlier acceptance does not come back. A report that the panel has heard
 /// returns 409.
 ///
-/// With `sendBack`, its writer gets a task with the reason, due in a week, and `details.askedBy` is the caller. The correction
+/// With `sendBack`, its writer gets a task to correct it, due in a week, and `details.askedBy` is the caller. The correction
 /// completes that task: see `corrects` of `createExceptionReport`.
 #[op(post "/v1/councils/{council}/exception-reports/{reportId}/withdrawal", tag = "Drift", also(409))]
 async fn withdraw_exception_report(

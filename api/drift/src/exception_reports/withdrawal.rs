@@ -42,7 +42,7 @@ pub(super) async fn withdraw(
     refuse_blank(&reason, "/reason", "Say what is wrong with the report.")?;
     let mut request = None;
     if is_sent_back {
-        request = Some(request_to_correct(context, &report, &reason).await?);
+        request = Some(request_to_correct(context, &report).await?);
     }
     let case = child.case;
     let write = context.work().write(async move |unit| {
@@ -52,17 +52,17 @@ pub(super) async fn withdraw(
             withdrawal.kind = ReportWithdrawalKind::SentBack;
             withdrawal.follow_up_id = Some(ask_in_txn(unit, action, &case, &details).await?);
         }
-        report.withdrawal = Some(Withdrawal { reason: Some(reason.clone()), ..withdrawal });
-        unit.update(report, Some(reason)).await
+        report.withdrawal = Some(Withdrawal { reason: Some(reason), ..withdrawal });
+        unit.update(report, None).await
     });
     write.await
 }
 
-/// The task stays with the child's social worker too, because the writer may have left or be a system.
+/// The task stays with the child's social worker too, because the writer may have left or be a system. It lacks the reason,
+/// because more people read a task than a report.
 async fn request_to_correct(
     context: &CouncilContext,
     report: &ExceptionReport,
-    reason: &str,
 ) -> Result<(OwnAction, TaskDetails), ServiceError> {
     let (today, user) =
         (context.services.today(), Vec::from_iter(writer(context, report.id).await?));
@@ -70,7 +70,7 @@ async fn request_to_correct(
         context.read(async |conn, council| person_list_known(conn, council, &[], &user).await);
     let written_on = date_text(report.as_of);
     let action = OwnAction {
-        description: format!("Correct the exception report of {written_on}: {reason}"),
+        description: format!("Correct the exception report of {written_on}, which was sent back"),
         responsible_role: None,
         assignee: known.await?.pop().filter(|it| !it.has_left(today)),
         due_on: today.checked_add_days(A_WEEK),

@@ -36,7 +36,7 @@ use crate::sittings::places::{
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::waiting::fill_places_in_txn;
-use crate::unusual::IfUnusual;
+use crate::unusual::{IfUnusual, Unusual};
 
 /// Why the tasks of a booking at its earlier place are cancelled.
 pub(super) const MOVED: &str = "booking_moved";
@@ -210,7 +210,7 @@ async fn move_once(
     let asked = asked_for(policy, &admitted.judgement.booking);
     let chosen = (before.sitting_id != to.sitting_id, to.slot_starts_at.is_some());
     let warnings = Box::pin(warnings::of_place(context, &admitted.item, chosen, with)).await?;
-    if_unusual.check(&warnings)?;
+    Unusual::check(&warnings, if_unusual)?;
     let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
     goal.status_reason = Some(reason.clone());
     let work = context.work();

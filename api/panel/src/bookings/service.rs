@@ -46,7 +46,7 @@ use crate::sittings::places::{
     Place, join_in_txn, load_for_place, place, retry_lost_place, take_place_in_txn,
 };
 use crate::sittings::record::Sitting;
-use crate::unusual::IfUnusual;
+use crate::unusual::{IfUnusual, Unusual};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewBooking {
@@ -123,7 +123,7 @@ async fn create_once(
         let (mut judged, due, asked) = plan(context, new, with, work.now).await?;
         let warnings = warnings::of_place(context, &judged.item, (true, has_time), sibling);
         judged.judgement.warnings = Box::pin(warnings).await?;
-        with.if_unusual.check(&judged.judgement.warnings)?;
+        Unusual::check(&judged.judgement.warnings, with.if_unusual)?;
         Ok::<_, ServiceError>((judged, due, asked))
     };
     let planned = planned.await;

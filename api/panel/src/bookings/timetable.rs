@@ -87,7 +87,7 @@ pub(crate) async fn set(
         let judged = judged.map_err(|it| it.below(&format!("/entries/{index}")))?;
         asked.push((moved.id, asked_for(judged.item.edition(context)?, &judged.judgement.booking)));
     }
-    if_unusual.check(&warnings)?;
+    Unusual::check(&warnings, if_unusual)?;
     let work = context.work();
     work.write(async move |unit| {
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;

@@ -243,7 +243,7 @@ async fn plan_with(
         decided.details.needs_panel = true;
     }
     let unborn = before_birth::warning(&child.case, "/decidedOn", "decision", decided_on);
-    new.if_unusual.check(unborn.as_slice())?;
+    Unusual::check(unborn.as_slice(), new.if_unusual)?;
     let unborn = unborn.and_then(Unusual::into_finding);
     let own = warning.iter().chain(&unborn);
     let findings: Vec<_> =

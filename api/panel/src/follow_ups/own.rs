@@ -120,6 +120,7 @@ pub async fn create(
     case_id: Option<CaseId>,
     new: OwnAction,
     refs: Vec<ExternalRef>,
+    confirmed: Result<(), ServiceError>,
     once: Idempotent<CreatedAction>,
 ) -> Result<Creation<CreatedAction>, ServiceError> {
     described(&new.description)?;
@@ -148,6 +149,8 @@ pub async fn create(
             }
             refuse_closed_in_txn(unit.tx, unit.council, id).await?;
         }
+        // A repeated request finds its own task in the same words, and must still get its first response.
+        confirmed?;
         let mut action = new.into_follow_up(case.as_ref(), unit.now)?;
         note_mention(&mut action);
         action.details.external_refs = read_refs(&refs, &[]);

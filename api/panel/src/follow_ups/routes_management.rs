@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::service::visible;
 use permanence_cases::views_warnings::RecordWarning;
 use permanence_http::auth::{Authz, scope};
@@ -65,6 +66,9 @@ pub struct ActionCreation {
     #[rule(items(0, 20), nested)]
     #[schema(example = json!([]))]
     pub external_refs: Vec<ExternalRef>,
+    /// Whether to refuse the request if it would have a warning, so that you can ask the user first. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 /// Changes to an open task.
@@ -100,6 +104,9 @@ pub struct FollowUpUpdate {
     #[rule(len(1, 2000))]
     #[schema(example = json!(null))]
     pub reason: Option<String>,
+    /// Whether to refuse an unusual due date, so that you can ask the user first. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
 }
 
 impl Clearable for FollowUpUpdate {
@@ -177,6 +184,7 @@ async fn create_action(
     };
     let case_id = body.case_id.map(Into::into);
     let found = Box::pin(warnings_on_new(&context, case_id, &new)).await?;
+    let confirmed = IfUnusual::sent(body.refuse_if_unusual).check(&found);
     let (council, today) = (context.caller.council.clone(), context.services.today());
     let offers = Arc::new(TaskOffers::unread(&context));
     let answer = move |CreatedAction { action, case }: &CreatedAction| {
@@ -190,7 +198,7 @@ async fn create_action(
         Ok(Created::new(view, location, action.version))
     };
     let (once, created) = once(&key, &context.caller, answer);
-    created(own::create(&context, case_id, new, body.external_refs, once).await?)
+    created(own::create(&context, case_id, new, body.external_refs, confirmed, once).await?)
 }
 
 async fn warnings_on_new(
@@ -243,6 +251,7 @@ async fn update_follow_up(
     let assigns = matches!(changes.assignee, Some(Some(_)));
     let mut found = Vec::new();
     let of_date = of_due_date(changes.due_on.flatten(), context.services.today());
+    IfUnusual::sent(body.refuse_if_unusual).check(&of_date)?;
     let task = management::update(&context, id, admits(version), changes).await?;
     let mut answer = shown(&context, &task).await?;
     if assigns {

@@ -106,7 +106,7 @@ pub struct PersonCreate {
     pub clear: Option<Vec<String>>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false. `putExternalPerson` ignores it.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 
@@ -182,7 +182,7 @@ pub struct PersonUpdate {
     pub covers: Option<Vec<LeaveCover>>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

@@ -86,7 +86,7 @@ pub async fn update(
     let moved = after.held_on != before.held_on;
     let warning = of_day("/heldOn", after.held_on, context.services.today());
     let warnings = Vec::from_iter(warning.filter(|_| moved && !cancelled));
-    changes.if_unusual.check(&warnings)?;
+    Unusual::check(&warnings, changes.if_unusual)?;
     let due = match moved && !cancelled {
         true => due_days(context, &after).await?,
         false => Vec::new(),

@@ -130,7 +130,7 @@ pub async fn create(
         let last = outcome.made.last().filter(|it| it.held_on > today).map(|it| (to, it));
         let ends = first.into_iter().chain(last);
         outcome.warnings = ends.filter_map(|(at, it)| of_day(at, it.held_on, today)).collect();
-        if_unusual.check(&outcome.warnings)?;
+        Unusual::check(&outcome.warnings, if_unusual)?;
         let changed = Changed { sits: Some(sits), before: &[], after: &outcome.made };
         follow_calendar_in_txn(unit, changed, None).await?;
         Ok(outcome)

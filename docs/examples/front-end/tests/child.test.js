@@ -239,7 +239,8 @@ test("a report is sent back and corrected, and an acceptance is challenged and t
   await look(manager, "report-sent-back");
 
   const worker = await stage.signIn(WORKER, `/children/${id}`);
-  await worker.follow(/^Correct the exception report of 1 July 2026: The plan needs a date/);
+  await worker.follow(/^Correct the exception report of 1 July 2026, which was sent back/);
+  assert.match(await worker.main.innerText(), /The plan needs a date/);
   await worker.main.getByLabel("What will be done, and by when?").fill("Hold it by 9 July.");
   assert.match(await worker.save("Save the correction"), /The report is corrected/);
   await worker.open(`/children/${id}`);

@@ -85,8 +85,8 @@ test("an action reaches the person who is named, and the manager is back at the 
   await user.press("Show more");
   const later = user.main.locator("[data-row]").nth(firstPage + 3);
   const caseId = (await later.getAttribute("data-row")) ?? "";
-  /** @type {(what: string, who: (menu: import("playwright-core").Locator) => import("playwright-core").Locator) => Promise<string>} */
-  const agree = async (what, who) => {
+  /** @type {(what: string, who: (menu: import("playwright-core").Locator) => import("playwright-core").Locator, doubt?: RegExp) => Promise<string>} */
+  const agree = async (what, who, doubt) => {
     await user.follow(rowOf(user, caseId).getByRole("link", { name: "Agree an action" }));
     const menu = user.main.getByLabel("Who is to do it?");
     const label = await who(menu).innerText();
@@ -94,17 +94,18 @@ test("an action reaches the person who is named, and the manager is back at the 
     await user.main.getByLabel("What is to be done?").fill(what);
     await user.main.getByLabel("By when?").fill("2026-03-20");
     const name = label.replace(/ \(.*/, "");
-    assert.equal(await user.save("Save the action"), `The action is saved. It is for ${name}.`);
+    if (doubt) assert.match(await user.doubts("Save the action"), doubt);
+    assert.equal(await user.save(doubt ? "Save anyway" : "Save the action"), `The action is saved. It is for ${name}.`);
     assert.equal(await placeOf(user), caseId);
     return name;
   };
 
   const manager = await agree("Ask the aunt.", (menu) => menu.locator("optgroup").first().getByText("Team manager"));
   assert.match(await rowOf(user, caseId).innerText(), new RegExp(`Ask the aunt.\\s+${manager}\\s+By 20 March 2026`));
-  const outsider = await agree("Ring the school.", (menu) => menu.getByText("Social worker, south").first());
-  assert.match(
-    await user.main.getByRole("alert").innerText(),
-    new RegExp(`${outsider} cannot open this case.*It is on the list of`),
+  await agree(
+    "Ring the school.",
+    (menu) => menu.getByText("Social worker, south").first(),
+    /cannot open this case.*It is on the list of/,
   );
 
   await user.follow(rowOf(user, caseId).getByRole("link"));

@@ -138,8 +138,9 @@ on_both_databases!(
         };
         assert_eq!(
             task["title"],
-            "Correct the exception report of 2 March 2026: The plan needs a date."
+            "Correct the exception report of 2 March 2026, which was sent back"
         );
+        assert_eq!(team.worker.get(&at(&first)).ok().await["withdrawal"]["reason"], body["reason"]);
         assert_eq!(task["nextOperation"], "createExceptionReport");
         assert_eq!(task["followUp"]["details"]["askedBy"], "test-team_manager");
 

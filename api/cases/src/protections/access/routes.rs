@@ -100,7 +100,7 @@ pub struct CaseAccessGrant {
     pub loan: Option<LoanKind>,
     /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
     /// and each error has the code `unusual`. Default: false.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
 }
 

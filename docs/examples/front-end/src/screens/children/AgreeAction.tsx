@@ -8,7 +8,6 @@ import { prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, longText, object } from "../../forms/schema";
 import { askingTitle } from "../../steps";
-import { doubtsOfDueDate, unasked } from "../work/doubts";
 import { useAssigneeField, useCaseStaff } from "../work/assignees";
 import { ChildPage } from "./ChildPage";
 
@@ -52,7 +51,6 @@ interface Props {
 export function ActionForm({ name, post, question, opening = "", button }: Props): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
-  const { asOf, tasks } = useOverview();
   const staff = useCaseStaff(caseId);
   const holder = (wanted: string): string | undefined =>
     staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
@@ -67,13 +65,6 @@ export function ActionForm({ name, post, question, opening = "", button }: Props
     ["description", "assigneeId"],
   );
 
-  function doubts({ description, dueOn }: Api["ActionCreation"]): string[] {
-    const plain = (text?: string | null): string => (text ?? "").replace(/\s/g, "").toLowerCase();
-    const isRepeated = tasks?.some(({ details }) => plain(details.description) === plain(opening + description));
-    const repeat = isRepeated ? ["The child already has an open action in the same words."] : [];
-    return [...repeat, ...doubtsOfDueDate(dueOn, asOf)];
-  }
-
   async function save({ assigneeId, ...answers }: Api["ActionCreation"], header: Guards): Promise<Saved> {
     if (!assigneeId) throw mistake("/assigneeId", "Choose a person.");
     const [code, words] = posts.find(([offered]) => offered === assigneeId) ?? [];
@@ -81,10 +72,10 @@ export function ActionForm({ name, post, question, opening = "", button }: Props
     const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
     const description = opening + answers.description;
     const action = { ...answers, description, caseId, responsibleRole, assigneeId: code ? undefined : assigneeId };
-    const { warnings, assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
+    const { assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
     const message = `The action is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
-    return { to, message, warnings: unasked(warnings) };
+    return { to, message };
   }
 
-  return <Form name={name} schema={schema} button={button} cancel={to} doubts={doubts} save={save} />;
+  return <Form name={name} schema={schema} button={button} cancel={to} asksIfUnusual save={save} />;
 }

@@ -6,11 +6,10 @@ import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
-import { day, daysBefore, joined, nameOf, prose } from "../../format";
+import { day, joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object } from "../../forms/schema";
 import { useAssigneeField, useCaseStaff } from "./assignees";
-import { doubtsOfDueDate, unasked } from "./doubts";
 
 export function ChangeTask(): ReactElement {
   const task = useTask();
@@ -28,22 +27,20 @@ export function ChangeTask(): ReactElement {
     remindOn: date("Send a reminder on"),
   });
 
-  // The server's day need not be this computer's.
-  const today = daysBefore(task.followUp.createdAt, -(task.openDays ?? 0));
-
   async function save(answers: Api["FollowUpUpdate"], header: Guards, before: Api["FollowUpUpdate"]): Promise<Saved> {
     if (isAskedByOther && answers.dueOn && answers.dueOn > dueOn && !answers.reason) {
       throw mistake("/reason", "Say why it is put off.");
     }
     const changes: Api["FollowUpUpdate"] = {
       ...answers,
+      dueOn: answers.dueOn === before.dueOn ? undefined : answers.dueOn,
       remindOn: answers.remindOn === before.remindOn ? undefined : answers.remindOn,
       clear: before.remindOn && !answers.remindOn ? ["remindOn"] : undefined,
     };
     const params = { path: { followUpId: task.id }, header };
     const { warnings } = await body(api.PATCH("/follow-ups/{followUpId}", { params, body: changes }));
     const reminder = changes.remindOn ? ` Its reminder is on ${day(changes.remindOn)}.` : "";
-    return { to, message: `The task is changed.${reminder}`, warnings: unasked(warnings) };
+    return { to, message: `The task is changed.${reminder}`, warnings };
   }
 
   return (
@@ -59,7 +56,7 @@ export function ChangeTask(): ReactElement {
           etag={task.etag}
           button="Save"
           cancel={to}
-          doubts={(answers) => (answers.dueOn === dueOn ? [] : doubtsOfDueDate(answers.dueOn, today))}
+          asksIfUnusual
           save={save}
         />
       </Offered>
