@@ -295,6 +295,10 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     }
     if is_before_1_4 {
         remove_corrections(&mut found, release);
+    } else {
+        // A grant to a person whose roles are not known has a warning.
+        let is_warning = |it: &mut String| it.contains(r#"[] is now [{"code":"access_in_doubt""#);
+        assert_eq!(found.extract_if(.., is_warning).count(), 1);
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
     if let Some(case) = sealed {
