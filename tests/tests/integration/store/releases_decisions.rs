@@ -30,7 +30,9 @@ pub(super) fn align_decisions(path: &str, then: &mut Value, now: &mut Value) {
 fn without_additions(now: &mut Value) {
     let is_new = |it: &Value| {
         let operation = it.get("operation").unwrap_or(it);
-        ["setBookingCarers", "sendMinutesBack"].iter().any(|name| operation == name)
+        ["setBookingCarers", "sendMinutesBack", "withdrawExceptionReport"]
+            .iter()
+            .any(|name| operation == name)
             || it["code"] == "carers_not_named"
             || it["kind"] == "earlier_decision"
     };
