@@ -37,13 +37,18 @@ export async function inspect(page, name, picture) {
     `${name}: axe found violations`,
   );
 
-  const words = await page.getByRole("main").innerText();
+  plain(await page.getByRole("main").innerText(), name);
+  assert.deepEqual(await missedByTab(page), [], `${name}: the Tab key misses controls, or does not mark them`);
+}
+
+/** Returns a text for staff, which must have no code, name of a field or unwritten date. @type {(words: string, name: string) => string} */
+export function plain(words, name) {
   assert.doesNotMatch(
     words,
-    /\b\d{4}-\d\d-\d\d\b|\bundefined\b|\bnull\b|\[object|\b[a-z]+(_[a-z]|[A-Z])/,
+    /\b\d{4}-\d\d-\d\d\b|\bundefined\b|\bnull\b|\[object|`|\b[a-z]+(_[a-z]|[A-Z])/,
     `${name} shows a code or an unwritten date`,
   );
-  assert.deepEqual(await missedByTab(page), [], `${name}: the Tab key misses controls, or does not mark them`);
+  return words;
 }
 
 /** Presses Tab from the heading on, and returns the controls that did not visibly get the focus. @type {(page: Page) => Promise<string[]>} */

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { fillIn } from "./fill.js";
+import { plain } from "./inspect.js";
 
 /** @typedef {import("playwright-core").Browser} Browser */
 /** @typedef {import("playwright-core").Page} Page */
@@ -146,13 +147,14 @@ export class User {
       [],
       `"${button}" was refused`,
     );
+    plain(await this.page.locator(".govuk-notification-banner").innerText(), `The answer to "${button}"`);
     return this.page.locator(".govuk-notification-banner__heading").innerText();
   }
 
   /** Submits the form, and returns what it asks the user to check first. @type {(button: string) => Promise<string>} */
   async doubts(button) {
     await this.press(button);
-    return this.main.locator(".doubts").innerText();
+    return plain(await this.main.locator(".doubts").innerText(), `The question after "${button}"`);
   }
 
   /** @type {(button: string) => Promise<{ name: string, content: Buffer }>} */
