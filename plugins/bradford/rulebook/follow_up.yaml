@@ -103,9 +103,9 @@ trackers:
       additionalProperties: false
       properties:
         decision: {type: string, minLength: 1, maxLength: 4000, description: 'A note on the decision, which the entry already shows'}
-        decidedOn: {type: string, format: date, readOnly: true, description: Day of the decision}
-        requestType: {type: string, pattern: '^[a-z0-9_]{1,80}$', readOnly: true, description: What the case brought to the panel}
-        outcome: {type: string, pattern: '^[a-z0-9_]{1,80}$', readOnly: true, description: The outcome}
+        decidedOn: {type: string, format: date, deprecated: true, description: Day of the decision}
+        requestType: {type: string, pattern: '^[a-z0-9_]{1,80}$', deprecated: true, description: What the case brought to the panel}
+        outcome: {type: string, pattern: '^[a-z0-9_]{1,80}$', deprecated: true, description: The outcome}
         enteredOn: {type: string, format: date, description: Day on which it was entered here}
         assignedTo: {type: string, maxLength: 200, description: 'Who carries it out, where it is not the team manager'}
         targetDate: {type: string, format: date, description: 'Day by which it is to be carried out, if not the decision''s own'}

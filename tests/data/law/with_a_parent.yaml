@@ -9,6 +9,7 @@ steps:
   finds: { ENG-PARENT-01: parent_placement_not_approved, ENG-PARENT-02: parent_placement_conditions_not_met }
 # A mistyped year is no approval.
 - social_worker putCaseFact: { fact: parentPlacementApprovedOn, value: 2062-03-09 }
+  status: 422
 - team_manager listExceptions:
   finds: { ENG-PARENT-01: parent_placement_not_approved }
 - social_worker putCaseFact: { fact: parentPlacementApprovedOn, value: 2026-03-09 }

@@ -20,7 +20,8 @@ impl Driver {
     pub(super) async fn trust(&self, child: Child) -> Outcome {
         for person in TRUSTED {
             let grant = json!({ "person": person.subject(), "reason": "Keeps the records." });
-            self.server.post(Head, &(self.path(child) + "/access"), grant).send().await?;
+            // Access that they have already is refused.
+            self.server.post(Head, &(self.path(child) + "/access"), grant).allowing(&[422]).await?;
         }
         Ok(())
     }

@@ -1,5 +1,7 @@
 //! Invariant 9 for a correction: if the outcome and the carers stay, each task stays once, and nothing is withdrawn.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use crate::driver::Driver;
@@ -17,6 +19,8 @@ pub struct Before {
     tasks: Vec<Value>,
     /// Whether approved minutes have the decision, in any version.
     is_minuted: bool,
+    /// The codes of the tasks that have filed its note, unless one is open again.
+    filed: BTreeSet<String>,
 }
 
 impl Before {
@@ -35,7 +39,15 @@ impl Before {
         {
             is_minuted = ledger.on_booking(&request.id, on).iter().any(|it| it.kind == old.kind);
         }
-        Ok(Self { tasks: tasks_of(driver, old).await?, is_minuted })
+        let query = format!("decisionId={}&filing=true&status=open&status=completed", old.id);
+        let mut notes = server.tasks(Officer, &query).await?;
+        notes.retain(|it| it["details"]["revision"].is_null());
+        let codes = |is_done: bool| -> BTreeSet<String> {
+            let own = notes.iter().filter(|it| it["completedOn"].is_string() == is_done);
+            own.map(|it| text(&it["code"]).to_owned()).collect()
+        };
+        let filed = &codes(true) - &codes(false);
+        Ok(Self { tasks: tasks_of(driver, old).await?, is_minuted, filed })
     }
 
     /// The id of the latest action with these words.
@@ -98,6 +110,7 @@ impl Before {
         if self.is_minuted && !self.has_open(CORRECT_MINUTES, old) {
             wanted.push(CORRECT_MINUTES);
         }
+        wanted.extend(self.filed.iter().map(String::as_str));
         added.sort_unstable();
         wanted.sort_unstable();
         if added != wanted {

@@ -88,10 +88,9 @@ pub struct ExceptionReportWithdraw {
     #[rule(len(1, 1900))]
     #[schema(example = "It was meant for another child.")]
     pub reason: String,
-    /// Whether its writer gets the task to correct it. Requires the permission `exceptions.accept`.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub send_back: bool,
+    /// Whether its writer gets the task to correct it. Requires the permission `exceptions.accept`. Default: false.
+    #[schema(example = false)]
+    pub send_back: Option<bool>,
 }
 
 /// A new signature.
@@ -246,6 +245,7 @@ async fn withdraw_exception_report(
     state: State,
 ) -> Reply<Tagged<ExceptionReportView>> {
     let ExceptionReportWithdraw { reason, send_back } = body.0;
+    let send_back = send_back.unwrap_or_default();
     let context = match send_back {
         true => who.also::<scope::ExceptionsAccept>(&state).await?.context()?,
         false => who.context()?,

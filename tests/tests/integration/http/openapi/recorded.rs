@@ -45,8 +45,10 @@ const REPLACED: [(&str, &str); 14] = [
 
 /// Ids, hashes and version numbers, which differ between runs or builds.
 static VARYING: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r"[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f-]{27}|^[0-9]+\.[0-9]+\.[0-9]+$")
-        .expect("a pattern")
+    Regex::new(
+        r"[0-9a-f]{64}|v[0-9]+-[0-9a-f]{16}|[0-9a-f]{8}-[0-9a-f-]{27}|^[0-9]+\.[0-9]+\.[0-9]+$",
+    )
+    .expect("a pattern")
 });
 
 /// Takes each exchange under the name of its operation or error.

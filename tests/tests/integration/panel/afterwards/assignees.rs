@@ -37,8 +37,8 @@ on_both_databases!(
         let (office, it) = staffed(database).await;
         let manager = office.user("manager", Role::TeamManager);
         let give = async |user: &str| {
-            let action =
-                json!({ "caseId": it.case, "description": "Ask the aunt.", "assigneeRef": user });
+            let words = format!("Ask the aunt, {user}.");
+            let action = json!({ "caseId": it.case, "description": words, "assigneeRef": user });
             manager.post("/actions", action).created().await
         };
         for (user, role, arrives) in [

@@ -24,7 +24,7 @@ const LISTS: &str = "- head_of_service listOverdueChildren: { list: overdue }
 
 /// The words with which a title can begin.
 const FIRST_WORDS: &str = "Add Agree Allocate Appoint Approve Arrange Ask Assess Book Bring Carry Change Check Complete Confirm
-    Consider Correct Discuss E-mail Enter Fill Find Get Give Go Hold Inform Invite Look Move Obtain Offer Pass Present Provide Put
+    Consider Correct Decide Discuss E-mail Enter Fill Find Get Give Go Hold Inform Invite Look Move Obtain Offer Pass Present Provide Put
     Recommend Record Refer Report Restrict Review Say Search Send Sign Submit Talk Tell Update Visit Withdraw Write";
 
 /// What is wrong with the texts of the tasks in one list.

@@ -21,22 +21,27 @@ async fn exported(world: &World, child: char, address: &str, accept: &str) -> St
 }
 
 /// The texts of the stories that are never stored: the two updates change nothing.
-const NOT_HELD: [&str; 3] = [
+const NOT_HELD: [&str; 4] = [
+    "`name` from searchCases",
     "`why` from updateTrackerEntry",
     "`why` from updateFormSubmission",
     "`meetingRef` from transferTrackerEntry",
 ];
 
 /// The operations of which the stories withdraw some texts. `choosing.rs` checks what a copy does with those.
-const PARTLY_WITHDRAWN: [&str; 9] = [
+const PARTLY_WITHDRAWN: [&str; 13] = [
     "`description` from correctDecision",
     "cancelFollowUp",
     "completeTask (action)",
     "completeTask (cancelled action)",
+    "createExceptionReport",
     "putCaseFact",
     "recordDecision",
+    "reopenFollowUp",
+    "signOffExceptionReport",
     "withdrawCaseFact",
     "withdrawDecision",
+    "withdrawExceptionReport",
     "withdrawPaper",
 ];
 

@@ -7,13 +7,22 @@ import { Summary } from "../../components/Summary";
 import { joined } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { answersOf, object, oneOf, type Values } from "../../forms/schema";
+import { answersOf, object, oneOf, type Schema, type Values } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 type Section = Api["TrackerSectionView"];
 
 const codeOf = ({ tracker, section }: Section): string => joined([tracker, section], "/");
 const nameOf = ({ trackerTitle, title, section }: Section): string => joined([trackerTitle, section && title], ": ");
+
+/** A deprecated field keeps its value, and is not shown. */
+function asked({ schema }: { schema: Schema }): Schema {
+  const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => [
+    name,
+    typeof field === "object" && "deprecated" in field ? { ...field, readOnly: true } : field,
+  ]);
+  return { ...schema, properties: Object.fromEntries(fields) };
+}
 
 export function Tracker(): ReactElement {
   const sections = useRead("sections", () => all((query) => api.GET("/tracker-sections", { params: { query } })));
@@ -48,7 +57,7 @@ function Add({ section }: { section: Section }): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
   const schema = object<Api["TrackerEntryRecord"]>(
-    { lead: section.lead.length > 1 && oneOf("Who leads", choices("roles", section.lead)), content: section.schema },
+    { lead: section.lead.length > 1 && oneOf("Who leads", choices("roles", section.lead)), content: asked(section) },
     ["lead"],
   );
 
@@ -83,7 +92,7 @@ function Change({ section, entry }: { section: Section; entry: Api["TrackerEntry
       )}
       <Form
         name={entry.id}
-        schema={section.schema}
+        schema={asked(section)}
         stored={stored}
         etag={entry.etag}
         within="/content"
