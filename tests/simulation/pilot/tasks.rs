@@ -141,6 +141,11 @@ impl Pilot {
         let messages = self.office.mailbox.take();
         for task in sent {
             let path = format!("/sittings/{}", text(&task["sittingId"]));
+            let revisions = self.server.list(Administrator, &format!("{path}/minutes")).await?;
+            // No message announces minutes whose correction has begun meanwhile.
+            if revisions.iter().any(|it| it["status"] == "draft") {
+                continue;
+            }
             let sitting = self.server.get(Administrator, &path).send().await?;
             let panel = self
                 .office
