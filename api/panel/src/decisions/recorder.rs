@@ -72,15 +72,17 @@ pub(super) async fn note_posts(
     let other = ratifier.filter(|post| *post != decision.decided_by);
     let named = [Some(decision.decided_by.as_str()), other].into_iter().flatten();
     let is_correction = item.is_some_and(|it| it.decision_id.is_some());
+    // The head of service can correct what the panel decided, but not decide in the place of another post.
+    let head_corrects =
+        |post: &Code| is_correction && means_the_chair(post.as_str()) && posts.is_head();
     let note = |post: Code| match declared.is_some() {
         true => {
             let names_worker = is_worker && post.as_str() != Role::SocialWorker.as_str();
-            Some(OnBehalf { names_worker, ..posts.declared(&post) })
+            let note = posts.declared(&post);
+            let permitted = note.permitted || head_corrects(&post);
+            Some(OnBehalf { names_worker, permitted, ..note })
         }
-        // The head of service can correct what the panel decided, but not decide in the place of another post.
-        false if is_correction && means_the_chair(post.as_str()) && posts.is_head() => {
-            posts.overriding(&post, case)
-        }
+        false if head_corrects(&post) => posts.overriding(&post, case),
         false => posts.on_behalf(&post, Some(case)),
     };
     let notes: Vec<OnBehalf> =
