@@ -73,7 +73,9 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let taken = reports.iter().flat_map(|it| &it.kinds).map(String::as_str);
     // Staff do their tasks before their rows, so a short pilot may not meet these kinds as a row.
     let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
-    assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
+    // Whether a dropped task becomes a row depends on which one staff drop.
+    let by_chance = ["reopen_task"];
+    assert_eq!(taken.chain(by_task).chain(by_chance).collect::<BTreeSet<_>>(), kinds);
 }
 
 #[test]

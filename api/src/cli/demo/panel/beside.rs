@@ -48,7 +48,7 @@ impl Panel<'_> {
         // A person has one term in a post at a time, so the example appoints another.
         if let Some(term) = self.body_of("appointMember") {
             let other =
-                json!({ "role": term["role"], "name": "Kit Harrow", "personRef": "sw-105" });
+                json!({ "role": term.get("role"), "name": "Kit Harrow", "personRef": "sw-105" });
             self.body("appointMember", other);
         }
         self.apologies().await?;
