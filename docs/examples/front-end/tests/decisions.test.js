@@ -121,7 +121,9 @@ describe("a match, and its letter", async () => {
     await user.choose("brother or sister", `With Ash Example on ${written(sitting.heldOn)}`);
     await user.choose("same carers", "Yes");
     assert.match(await user.main.innerText(), /Carers: Sam Moor, as for Ash Example/);
-    await user.save("Book");
+    // No record says that they are siblings.
+    assert.match(await user.doubts("Book"), /No record/);
+    await user.save("Save anyway");
     const { entries } = await stage.call(ADMINISTRATOR, "GET", `${path}/agenda`);
     assert.deepEqual(entries.map((/** @type {any} */ it) => `${it.givenName}: ${it.carers}`).toSorted(), [
       "Ash: Sam Moor",
