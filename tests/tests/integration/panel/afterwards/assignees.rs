@@ -36,8 +36,10 @@ on_both_databases!(
     async fn the_giver_of_a_task_is_warned_exactly_if_it_does_not_arrive(database: &TestDatabase) {
         let (office, it) = staffed(database).await;
         let manager = office.user("manager", Role::TeamManager);
+        // The same words again would get another warning.
+        let given = std::cell::Cell::new(0);
         let give = async |user: &str| {
-            let words = format!("Ask the aunt, {user}.");
+            let words = format!("Ask aunt number {}.", given.replace(given.get() + 1));
             let action = json!({ "caseId": it.case, "description": words, "assigneeRef": user });
             manager.post("/actions", action).created().await
         };

@@ -223,7 +223,15 @@ async fn mail_sends_a_returned_draft_only_when_the_administrator_has_finished() 
     let chair = id(people.iter().find(|it| it["reference"] == "chair").expect("the chair"));
     let email = json!({ "email": "chair@anytown.example" });
     office.clerk().patch(&format!("/people/{chair}"), email).ok().await;
-    let Heard { office, ash, .. } = Heard::by(office).await;
+    let ash = office.booked("Ash", super::MATCH, json!({})).await;
+    office.sit().await;
+    let post = "head_of_service_specialist_services";
+    let present = json!([
+        { "role": post, "capacity": "member", "personRef": "chair" },
+        { "role": "iro_representative", "capacity": "member" },
+    ]);
+    office.clerk().attend(&office.sitting, &json!({ "chair": post, "present": present })).await;
+    office.decide(&ash, "approved", super::timescale()).await;
     let sent_until = async |day: &str| {
         office.on(day);
         office.app.send_mail("derby").await;

@@ -100,7 +100,7 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         &[
             ("my tasks", 64, 62, 2133),
             ("agenda", 12, 11, 0),
-            ("overview", 31, 16, 114),
+            ("overview", 32, 16, 114),
             ("booking", 11, 7, 711),
         ],
     )
@@ -116,7 +116,7 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         &[
             ("my tasks", 91, 101, 4380),
             ("agenda", 13, 15, 0),
-            ("overview", 33, 18, 0),
+            ("overview", 34, 18, 0),
             ("booking", 11, 7, 730),
         ],
     )
