@@ -118,7 +118,10 @@ describe("a match, and its letter", async () => {
 
     await user.open(`/children/${await addFostered(stage, "Lark")}/book`);
     await user.choose(REQUEST, "Permanent fostering match");
-    await user.choose("brother or sister", `With Ash Example on ${written(sitting.heldOn)}`);
+    await user.choose(
+      "brother or sister",
+      `With Ash Example on ${written(sitting.heldOn)} (not recorded as a brother or sister)`,
+    );
     await user.choose("same carers", "Yes");
     assert.match(await user.main.innerText(), /Carers: Sam Moor, as for Ash Example/);
     // No record says that they are siblings.

@@ -134,7 +134,7 @@ async function book(stage, { panel, request }) {
 async function openBooking(stage, role, child, { request }) {
   const user = await stage.signIn(role);
   await user.follow("Find a child");
-  await user.main.getByLabel("Name", { exact: true }).fill(child.split(" ").at(-1) ?? "");
+  await user.main.getByLabel(/^Name/).fill(child.split(" ").at(-1) ?? "");
   await user.press("Search");
   await user.follow(child);
   await user.follow(request);

@@ -125,7 +125,9 @@ test("a social worker books a child together with a sibling", async () => {
       await user.choose("Which carers", "The present carers");
       await user.main.getByLabel("Name", { exact: true }).fill("Robin Heath");
     }
-    assert.equal(await user.save("Book"), "The child is booked.");
+    const isUnlinked = bookings.length > 0;
+    if (isUnlinked) assert.match(await user.doubts("Book"), /No record says that these children are brothers/);
+    assert.equal(await user.save(isUnlinked ? "Save anyway" : "Book"), "The child is booked.");
     bookings.push((await stage.call(WORKER, "GET", `/bookings?caseId=${id}`)).items[0]);
   }
   const [first, second] = await Promise.all(bookings.map(({ id }) => stage.call(WORKER, "GET", `/bookings/${id}`)));

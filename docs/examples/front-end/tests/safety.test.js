@@ -208,7 +208,7 @@ describe("the example front end", () => {
     await user.main.getByText("Sent: 4 papers.").waitFor();
     assert.match(
       await user.main.innerText(),
-      /Updated single assessment: This is not a PDF file.*17 March 2026 at 16:30/s,
+      /Updated single assessment: .* \(not a PDF file\).*17 March 2026 at 16:30/s,
     );
     const { booking, papers } = await read();
     assert.equal(booking.status, "listed");
@@ -279,7 +279,7 @@ describe("the example front end", () => {
       await user.follow(link);
       titles.push(await user.page.title());
     }
-    await user.page.getByLabel("Name", { exact: true }).fill(child.familyName);
+    await user.page.getByLabel(/^Name/).fill(child.familyName);
     await user.press("Search");
     await user.follow(name);
     await user.page.goBack();

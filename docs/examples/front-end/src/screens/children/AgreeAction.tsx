@@ -70,7 +70,7 @@ export function ActionForm({ name, post, question, opening = "", button }: Props
     const [code, words] = posts.find(([offered]) => offered === assigneeId) ?? [];
     // A task stays with its post too, so the default post would give a manager's task to the social worker as well.
     const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
-    const description = opening + answers.description;
+    const description = answers.description && opening + answers.description;
     const action = { ...answers, description, caseId, responsibleRole, assigneeId: code ? undefined : assigneeId };
     const { assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
     const message = `The action is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
