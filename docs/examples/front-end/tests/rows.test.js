@@ -125,6 +125,7 @@ test("a social worker books a child together with a sibling", async () => {
       await user.choose("Which carers", "The present carers");
       await user.main.getByLabel("Name", { exact: true }).fill("Robin Heath");
     }
+    /** @type {boolean} */
     const isUnlinked = bookings.length > 0;
     if (isUnlinked) assert.match(await user.doubts("Book"), /No record says that these children are brothers/);
     assert.equal(await user.save(isUnlinked ? "Save anyway" : "Book"), "The child is booked.");
