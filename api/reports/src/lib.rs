@@ -1,4 +1,6 @@
 //! Figures on a council: its periodic reports and the national datasets.
 
+pub mod audience;
 pub mod council;
 pub mod datasets;
+mod routes_audience;

@@ -75,9 +75,10 @@ pub struct Stability {
 }
 
 impl Timeliness {
-    /// `None` unless the child was adopted in the period.
+    /// `None` unless the child was adopted in the period. `matches` are the days of matches that other records give, such as the
+    /// fact `matched_on`. The first that fits the adoption is used before that of the history.
     #[must_use]
-    pub fn of(history: &CareHistory, period: Period) -> Option<Self> {
+    pub fn of(history: &CareHistory, period: Period, matches: &[NaiveDate]) -> Option<Self> {
         let standing = Standing::on(history, period.to);
         let (episodes, adopted_on) = adoption(&standing, period)?;
         if episodes.iter().all(|episode| group(episode) != Some(PlacementGroup::Adoptive)) {
@@ -86,7 +87,8 @@ impl Timeliness {
         let mut adoptions = history.adoptions.iter().rev();
         let adoption = adoptions.find(|it| it.decided_on.is_none_or(|on| on <= adopted_on));
         let was_fostered = adoption.is_some_and(|it| it.by_former_foster_carer == Some(true));
-        let matched_on = adoption.and_then(|it| it.matched_on).filter(|on| *on <= adopted_on);
+        let mut matches = matches.iter().copied().chain(adoption.and_then(|it| it.matched_on));
+        let matched_on = matches.find(|on| *on <= adopted_on);
         let to_match = placement_order(&episodes)
             .and_then(|ordered_on| Ok(days(ordered_on, matched_on.ok_or(Gap::DayOfMatch)?)));
         Some(Self { to_moving_in: to_moving_in(&episodes, was_fostered), to_match })

@@ -45,7 +45,7 @@ pub(super) fn groups(
     let (mut a1, mut a20) = (Vec::new(), Vec::new());
     for (child, (history, known_to)) in children.iter().zip(&histories) {
         let id = child.case.id;
-        if let Some(adopted) = Timeliness::of(history, period) {
+        if let Some(adopted) = Timeliness::of(history, period, &[]) {
             a10.push((id, adopted.to_moving_in));
             a2.push((id, adopted.to_match));
         }

@@ -54,6 +54,7 @@ rights! {
     ExceptionsAccept = "exceptions.accept", "accept a delay until a review date, and confirm that unusual records are right";
     TrackersWrite = "trackers.write", "add children to trackers, move them between sections, and record reports on them";
     ReportsRead = "reports.read", "read aggregated figures without personal data";
+    ReportsMonthly = "reports.monthly", "read the council's figures for whole months, with small numbers hidden";
     ExceptionsCount = "exceptions.count", "count overdue children; it follows from each of `reports.read` and `exceptions.read`";
     ImportsRead = "imports.read", "read imports and their reports";
     ImportsWrite = "imports.write", "import returns and other data from the council's systems";
@@ -79,6 +80,7 @@ impl Right {
             self,
             Self::PolicyRead
                 | Self::ReportsRead
+                | Self::ReportsMonthly
                 | Self::ExceptionsCount
                 | Self::AuditRead
                 | Self::WebhooksManage
@@ -300,7 +302,7 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
             (RetentionManage, ALL),
             (RecordsRedact, ALL),
         ],
-        Role::PerformanceAnalyst => &[(PolicyRead, ALL), (ReportsRead, ALL)],
+        Role::PerformanceAnalyst => &[(PolicyRead, ALL), (ReportsRead, ALL), (ReportsMonthly, ALL)],
         Role::IntegrationClient => &[
             (PolicyRead, ALL),
             (CasesRead, ALL),
