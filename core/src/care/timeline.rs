@@ -16,6 +16,7 @@ mod booked;
 mod changes;
 mod moves;
 mod plans;
+mod rewind;
 mod seen;
 mod subjects;
 

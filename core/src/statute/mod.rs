@@ -25,6 +25,9 @@ use std::sync::OnceLock;
 use chrono::NaiveDate;
 use serde_json::{Map, Value};
 
+pub use pathway::birthday;
+pub use reviews::review_due_on;
+
 use crate::code::FactName;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::evaluator::{Evaluation, Extent};

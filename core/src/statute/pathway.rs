@@ -15,7 +15,7 @@ const ELIGIBLE: &str = "eligible_child_on";
 pub(super) const ASSESSED: &str = "pathway_assessment_completed_on";
 
 /// The day on which a child reaches an age.
-pub(crate) fn birthday(born: NaiveDate, age: u32) -> Option<NaiveDate> {
+pub fn birthday(born: NaiveDate, age: u32) -> Option<NaiveDate> {
     let day = born.checked_add_months(Months::new(age * 12))?;
     // A child who was born on 29 February is a year older on 1 March.
     if day.years_since(born) == Some(age) { Some(day) } else { day.succ_opt() }

@@ -26,6 +26,15 @@ const FIRST: &str = "first_statutory_review_on";
 const SECOND: &str = "second_statutory_review_on";
 pub(super) const LAST: &str = "last_statutory_review_on";
 
+/// The last day in time for the review with this number, if the one before it, or the start of care, was on the day `after`.
+pub fn review_due_on(number: usize, after: NaiveDate) -> Option<NaiveDate> {
+    match number {
+        ..=1 => working_days::shift(after, FIRST_WITHIN),
+        2 => after.checked_add_months(SECOND_WITHIN),
+        _ => after.checked_add_months(LATER_WITHIN),
+    }
+}
+
 pub(super) struct Reviews {
     /// The day from which they are counted.
     began: Option<NaiveDate>,
@@ -162,7 +171,7 @@ impl Reviews {
 
     /// The last day in time for the first review of regulation 33.
     pub(super) fn first_due(&self) -> Option<NaiveDate> {
-        working_days::shift(self.began?, FIRST_WITHIN)
+        review_due_on(1, self.began?)
     }
 
     fn add_numbered(&self, input: &mut Input<'_>, due: Option<NaiveDate>) -> Series {

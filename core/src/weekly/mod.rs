@@ -4,6 +4,7 @@
 mod circumstances;
 mod course;
 mod losses;
+mod past;
 mod practice;
 mod progress;
 mod rank;
@@ -19,6 +20,7 @@ use chrono::{Days, NaiveDate};
 
 pub use circumstances::{Circumstances, Difference, Present};
 pub use losses::lost_homes;
+pub use past::{PastWait, Retrospect, WaitLimits};
 pub use practice::Practice;
 pub use progress::{Progress, Stage};
 pub use rank::Rank;
@@ -171,10 +173,9 @@ impl Assessment {
         assessment
     }
 
-    /// The reasons that need action now and did not in an earlier assessment.
+    /// The overdue reasons that were not late in an earlier assessment. A delay whose acceptance has ended is not new.
     pub fn new_since(&self, earlier: &Self) -> Vec<Reason> {
-        let is_new = |reason: &&Reason| earlier.overdue.iter().all(|it| it.matter != reason.matter);
-        self.overdue.iter().filter(is_new).cloned().collect()
+        self.overdue.iter().filter(|it| !earlier.is_late(&it.matter)).cloned().collect()
     }
 
     /// The delays of the assessment of an earlier day that have ended. One that has only become unknown has not.

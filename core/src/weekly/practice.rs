@@ -119,10 +119,13 @@ impl Practice {
         timeline: &Timeline,
         as_of: NaiveDate,
     ) -> Wait {
-        Wait::of(progress, &Course { facts, timeline, as_of }, |name| {
-            let id = format!("{PREFIX}{}", name.to_uppercase().replace('_', "-"));
-            Offset::read(self.0.clause(&id.parse().ok()?)?.values.get(LIMIT)?.as_str()?).ok()
-        })
+        Wait::of(progress, &Course { facts, timeline, as_of }, |name| self.limit(name))
+    }
+
+    /// The period of the warning with this name, unless it is turned off.
+    pub(super) fn limit(&self, name: &str) -> Option<Offset> {
+        let id = format!("{PREFIX}{}", name.to_uppercase().replace('_', "-"));
+        Offset::read(self.0.clause(&id.parse().ok()?)?.values.get(LIMIT)?.as_str()?).ok()
     }
 
     /// What the warnings depend on and the child's files do not show, as words that can follow "Not checked:".

@@ -96,7 +96,7 @@ impl Child {
 
 impl<'a> Sheet<'a> {
     /// The care histories and lists of all sources, and the timeline.
-    fn of_sources(
+    pub(super) fn of_sources(
         child: &'a Child,
         dictionary: &'a Dictionary,
         as_of: NaiveDate,
@@ -132,7 +132,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// Each step can read the facts of the steps before it.
-    fn with_records(mut self) -> Result<Self, ServiceError> {
+    pub(super) fn with_records(mut self) -> Result<Self, ServiceError> {
         let plans = self.plan_accounts();
         let records =
             [of_records::events(&self), of_records::forms(&self), of_records::panel(&self)];
