@@ -93,5 +93,6 @@ pub fn with_templates(routes: &mut Routes) {
         .configure(policy::guidance::routes::configure)
         .configure(reports::council::routes::configure)
         .configure(reports::council::routes_figures::configure)
+        .configure(reports::trend::routes::configure)
         .describe(crate::examples::add_responses);
 }
