@@ -6,6 +6,7 @@ const EXTENSIONS: Record<string, string> = {
   "application/msword": ".doc",
   "application/pdf": ".pdf",
   "application/vnd.oasis.opendocument.text": ".odt",
+  "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": ".xlsx",
   "application/vnd.openxmlformats-officedocument.wordprocessingml.document": ".docx",
   "application/zip": ".zip",
   "image/jpeg": ".jpg",
