@@ -74,6 +74,7 @@ import { Changes } from "./screens/week/Changes";
 import { Overview } from "./screens/week/Overview";
 import { Reports } from "./screens/week/Reports";
 import { SetAside } from "./screens/week/SetAside";
+import { UndecidedReasons } from "./screens/week/UndecidedReasons";
 import { WeeklyList } from "./screens/week/WeeklyList";
 import { AllTasks } from "./screens/work/AllTasks";
 import { Asked } from "./screens/work/Asked";
@@ -101,6 +102,7 @@ export default function App(): ReactElement {
           <Route path="all-tasks" element={<AllTasks />} />
           <Route path="weekly-list" element={<WeeklyList />} />
           <Route path="reports" element={<Reports />} />
+          <Route path="reports/reasons" element={<UndecidedReasons />} />
           <Route path="set-aside" element={<SetAside />} />
           <Route path="asked" element={<Asked />} />
           <Route path="cover" element={<Cover />} />

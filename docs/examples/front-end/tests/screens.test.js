@@ -99,6 +99,7 @@ async function visitChildren({ call, signIn }) {
     "/overview",
     "/changes",
     "/reports",
+    "/reports/reasons",
     "/nowhere",
   ]);
   await saveAll(user, "", { "/cover": /cover is arranged/ });

@@ -1,46 +1,86 @@
-import { type ReactElement, useState } from "react";
-import { Link } from "react-router";
-import { all, api } from "../../api/client";
-import { can } from "../../api/council";
+import { type ReactElement, type SyntheticEvent, useState } from "react";
+import { Link, useSearchParams } from "react-router";
+import { all, api, body } from "../../api/client";
+import { can, me } from "../../api/council";
 import { withQuery } from "../../api/files";
-import { usePolicy } from "../../api/read";
+import { usePolicy, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
+import { day } from "../../format";
 import { WeeklyFiles } from "./WeeklyFiles";
 
-type Report = Pick<Api["ReportDefinition"], "code" | "title">;
+type Report = Pick<Api["ReportDefinition"], "code" | "title"> & Partial<Api["ReportDefinition"]>;
 
 /** Every council has this report, although its policy does not list it. */
 const ACTIVITY: Report = { code: "panel_activity", title: "Panel activity" };
 
-interface Period {
-  periodFrom?: string;
-  periodTo?: string;
-}
+type DateName = "periodFrom" | "periodTo";
+
+type Question = Partial<Record<DateName | "team", string>>;
+
+const reach = me.permissions.find(({ permission }) => permission === "cases.read")?.cases ?? [];
+const seesAll = reach.includes("all");
+const ownTeams = reach.includes("team") ? me.teams : [];
+
+/** A manager's own team, because its figures are exact and the council's are not. */
+const FIRST: Question = { team: seesAll ? undefined : ownTeams[0] };
 
 export function useReports(): Api["ReportDefinition"][] {
   return usePolicy("reports", () => all((query) => api.GET("/reports", { params: { query } })));
 }
 
+function useTeams(): string[] {
+  return useRead("teams", async () => {
+    if (!seesAll || !can("exceptions.read")) return ownTeams;
+    const { teams } = await body(api.GET("/weekly-figures"));
+    return teams.flatMap(({ team }) => team ?? []);
+  });
+}
+
+/** Says which periods the user can have, and how exact the numbers are. */
+function advice({ team }: Question): string {
+  if (team) {
+    return "A team's report counts the children who are allocated to it today. It omits sealed and restricted cases.";
+  }
+  if (seesAll) return "The council's report counts every child.";
+  if (can("reports.monthly") && reach.length === 0) {
+    return "Choose whole months. Numbers from 1 to 4 are hidden, and those of more than one month are rounded.";
+  }
+  return "For the whole council, choose whole quarters. Numbers are rounded, and those from 1 to 4 are hidden.";
+}
+
 export function Reports(): ReactElement {
-  const [period, setPeriod] = useState<Period>({});
+  const [search] = useSearchParams();
+  const [question, setQuestion] = useState<Question>({ team: search.get("team") ?? FIRST.team });
+  const [unfinished, setUnfinished] = useState<Partial<Record<DateName, boolean>>>({});
   const listed = useReports();
-  const field = (name: keyof Period, title: string): ReactElement => (
-    <div>
-      <label className="govuk-label" htmlFor={name}>
-        {title}
-      </label>
-      <input
-        className="govuk-input govuk-input--width-10"
-        id={name}
-        type="date"
-        value={period[name] ?? ""}
-        onChange={(event) => setPeriod({ ...period, [name]: event.target.value })}
-      />
-    </div>
-  );
+  const teams = useTeams();
+
+  function field(name: DateName, title: string): ReactElement {
+    // A date that is half typed has no value, and fires no change.
+    function read({ currentTarget: { value, validity } }: SyntheticEvent<HTMLInputElement>): void {
+      setQuestion({ ...question, [name]: value });
+      setUnfinished({ ...unfinished, [name]: validity.badInput });
+    }
+    return (
+      <div>
+        <label className="govuk-label" htmlFor={name}>
+          {title}
+        </label>
+        <input
+          className="govuk-input govuk-input--width-10"
+          id={name}
+          type="date"
+          onChange={read}
+          onKeyUp={read}
+          onBlur={read}
+        />
+      </div>
+    );
+  }
+
   return (
     <Page title="Reports">
       <p>
@@ -53,34 +93,87 @@ export function Reports(): ReactElement {
           <h2>Figures for a period</h2>
         </>
       )}
-      <p>Without dates, each report covers its usual period up to today.</p>
       <div className="filters">
+        {teams.length > 0 && (
+          <div>
+            <label className="govuk-label" htmlFor="team">
+              Team
+            </label>
+            <select
+              className="govuk-select"
+              id="team"
+              value={question.team ?? ""}
+              onChange={(event) => setQuestion({ ...question, team: event.target.value })}
+            >
+              <option value="">The whole council</option>
+              {teams.map((team) => (
+                <option key={team}>{team}</option>
+              ))}
+            </select>
+          </div>
+        )}
         {field("periodFrom", "First day (optional)")}
         {field("periodTo", "Last day (optional)")}
       </div>
-      <ReportRows
-        reports={listed.some(({ code }) => code === ACTIVITY.code) ? listed : [...listed, ACTIVITY]}
-        period={period}
-      />
+      <p>{advice(question)}</p>
+      {Object.values(unfinished).some(Boolean) ? (
+        <p className="govuk-error-message" role="alert">
+          Complete the date, or clear it.
+        </p>
+      ) : (
+        <ReportRows
+          reports={listed.some(({ code }) => code === ACTIVITY.code) ? listed : [...listed, ACTIVITY]}
+          question={question}
+        />
+      )}
     </Page>
   );
 }
 
-export function ReportRows({ reports, period }: { reports: Report[]; period: Period }): ReactElement {
-  const file = ({ code, title }: Report, part: string, format: string, mediaType?: string): ReactElement => (
-    <Download path={withQuery(`/reports/${code}/${part}`, { ...period })} name={code} mediaType={mediaType}>
-      {format}
-      <span className="govuk-visually-hidden">: {title}</span>
-    </Download>
-  );
+export function ReportRows({ reports, question = FIRST }: { reports: Report[]; question?: Question }): ReactElement {
+  const { team, periodFrom, periodTo } = question;
+  // For other users the server chooses the last whole month or quarter.
+  const isExact = seesAll || Boolean(team);
+  const lastDay = ({ usualPeriodTo }: Report): string | undefined =>
+    periodTo || (isExact && !periodFrom && usualPeriodTo) || undefined;
+
+  function file(report: Report, part: string, name: string, mediaType?: string): ReactElement {
+    const path = withQuery(`/reports/${report.code}/${part}`, { team, periodFrom, periodTo: lastDay(report) });
+    // With the key, an error goes when the question changes.
+    return (
+      <Download key={path} path={path} mediaType={mediaType}>
+        {name}
+        <span className="govuk-visually-hidden">: {report.title}</span>
+      </Download>
+    );
+  }
+
+  function period(report: Report): string {
+    const last = day(lastDay(report)) || (isExact ? "today" : "the last whole month or quarter");
+    return `${periodFrom ? `From ${day(periodFrom)}` : "Its usual period"}, up to ${last}`;
+  }
+
   return (
     <Table
       rows={reports}
       empty=""
       columns={{
-        Report: ({ title }) => title,
+        Report: (report) => (
+          <>
+            {report.title}
+            <span className="quiet">{period(report)}</span>
+            {report.reasonFact && isExact && can("cases.write") && (
+              <Link to={withQuery("/reports/reasons", { team })}>See the children, and give the reasons</Link>
+            )}
+          </>
+        ),
         "To print": (report) => file(report, "page", "PDF"),
-        "For a spreadsheet": (report) => file(report, "table", "CSV", "text/csv"),
+        "For a spreadsheet": (report) => (
+          <span className="inline">
+            {file(report, "table", "Figures (CSV)", "text/csv")}
+            {reach.length > 0 && file(report, "children", "Children (CSV)", "text/csv")}
+          </span>
+        ),
       }}
     />
   );

@@ -175,7 +175,7 @@ function Figures({ task }: { task: Api["TaskView"] }): ReactElement {
   const reports = useReports().filter(({ clauses }) => clauses.some(({ id }) => task.followUp.clauses.includes(id)));
   return (
     <>
-      {reports.length > 0 && <ReportRows reports={reports} period={{}} />}
+      {reports.length > 0 && <ReportRows reports={reports} />}
       <p>
         <Link to="/reports">See all reports, also for another period</Link>
       </p>
