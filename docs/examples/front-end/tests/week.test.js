@@ -283,6 +283,38 @@ test("what the server prints is one click away", async () => {
   await officer.leave();
 });
 
+test("a manager gets last month's figures for the team, and gives the reason that a report asks for", async () => {
+  const user = await stage.signIn(MANAGER, "/reports");
+  const monthly = "Figures (CSV) : Permanence decisions of children in long-term care";
+  const { name, content } = await user.download(monthly);
+  assert.equal(name, "decision_indicator-north-2026-02-01-to-2026-02-28.csv");
+  assert.match(content.toString(), /All children in long-term care,\d+,,north,Without sealed/);
+  await inspect(user.page, "reports of a team", process.env.PICTURES && `${process.env.PICTURES}/reports-team`);
+
+  await user.choose("Team", "The whole council");
+  const last = user.main.getByLabel("Last day");
+  await last.fill("2026-02-28");
+  await user.main.getByRole("button", { name: monthly }).click();
+  await user.main.getByText(/whole quarters of a year/).waitFor();
+  await user.choose("Team", "north");
+  assert.equal(await user.main.getByRole("alert").count(), 0, "the error of another question stays");
+  await user.main.getByLabel("First day").pressSequentially("0102");
+  await user.main.getByText("Complete the date, or clear it.").waitFor();
+  assert.equal(await user.main.getByRole("button", { name: monthly }).count(), 0);
+  await user.main.getByLabel("First day").fill("2026-02-01");
+
+  await user.follow("See the children, and give the reasons");
+  await user.follow(user.main.getByRole("link", { name: /^Give the reason/ }).first());
+  await user.main.locator("form").getByRole("textbox").first().fill("The aunt is being assessed.");
+  assert.match(await user.save("Save the fact"), /The fact is saved/);
+  assert.match(await user.main.locator("[data-row]:focus").innerText(), /The aunt is being assessed/);
+  await inspect(user.page, "reasons", process.env.PICTURES && `${process.env.PICTURES}/reports-reasons`);
+  await user.follow(user.main.getByRole("link", { name: "Reports" }));
+  const children = await user.download("Children (CSV) : Children in long-term care without a permanence decision");
+  assert.match(children.content.toString(), /The aunt is being assessed/);
+  await user.leave();
+});
+
 test("a screen takes at most three requests, and reads the facts once", async () => {
   const [{ caseId }] = await rowsOf(MANAGER, "list=missing_data");
   const child = `/children/${caseId}`;
