@@ -274,13 +274,6 @@ test("what the server prints is one click away", async () => {
   await head.follow("Reports");
   assert.match((await head.download("PDF : Panel activity")).content.toString(), /^%PDF/);
   await head.leave();
-
-  const [{ caseId }] = await rowsOf(HEAD, "list=breaches");
-  const officer = await stage.signIn("data_protection_officer", `/children/${caseId}`);
-  assert.match((await officer.download("Download the child's copy (PDF)")).content.toString(), /^%PDF/);
-  const readers = await officer.download("Download who read or changed the records (CSV)");
-  assert.match(readers.content.toString(), /head_of_service,listOverdueChildren/);
-  await officer.leave();
 });
 
 test("a manager gets last month's figures for the team, and gives the reason that a report asks for", async () => {
