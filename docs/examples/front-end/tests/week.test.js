@@ -1,6 +1,7 @@
 // Managers, reviewing officers and the data protection officer run their week in a council with England's proportions.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { inflateRawSync } from "node:zlib";
 import { inspect } from "./support/inspect.js";
 import { startStage } from "./support/stage.js";
 
@@ -35,6 +36,13 @@ async function requestsOf(user, step) {
   return user.addresses.slice(before).filter((address) => address.includes("/v1/"));
 }
 
+/** The XML of one part of a workbook. @type {(workbook: Buffer, name: string) => string} */
+function partOf(workbook, name) {
+  const at = workbook.indexOf(name);
+  const extraLength = workbook.readUInt16LE(at - 2);
+  return inflateRawSync(workbook.subarray(at + name.length + extraLength)).toString();
+}
+
 test("each figure of the first screen leads to its children", async () => {
   const { figures, teams } = await stage.call(HEAD, "GET", "/weekly-figures");
   const user = await stage.signIn(HEAD);
@@ -47,8 +55,10 @@ test("each figure of the first screen leads to its children", async () => {
     assert.match(await user.main.locator(".tabs [aria-current]").innerText(), new RegExp(`\\(${children}\\)$`), label);
     await user.follow("Overview");
   }
-  const [{ team, workers }] = teams;
+  const [{ team, workers, earlier: lastWeek }] = teams;
   const [{ socialWorkerName, counts }] = workers;
+  const ofTeam = user.main.getByRole("row").filter({ has: user.page.getByRole("link", { name: team, exact: true }) });
+  assert.match(await ofTeam.innerText(), new RegExp(`Last week: ${lastWeek.inCare}\\s`));
   await user.follow(team);
   await user.follow(`${counts.waitingLongest}: Waiting too long, ${socialWorkerName}`);
   const rows = await user.main.locator("[data-row]").allInnerTexts();
@@ -200,6 +210,26 @@ test("a slow step that is left unticked stays on the list", async () => {
   await user.leave();
 });
 
+test("the rules that are set aside have a long wait, also for a period", async () => {
+  const [{ caseId, reason }] = await rowsOf(HEAD, "list=waiting_longest&team=east");
+  const report = { code: reason.code, reasons: "No home is free.", plan: "Search.", acceptedUntil: "2026-06-01" };
+  await stage.call(HEAD, "POST", `/cases/${caseId}/exception-reports`, report);
+  const user = await stage.signIn(HEAD, "/set-aside");
+  const row = user.main.getByRole("row").filter({ hasText: `Warning of a long wait, ${reason.clauses[0]}` });
+  assert.equal(await row.count(), 1);
+  const show = user.main.getByRole("button", { name: "Show the period" });
+  await user.main.getByLabel("First day").fill("2026-02-01");
+  await user.follow(show);
+  assert.match(await user.main.innerText(), /1 February 2026 to 2 March 2026/);
+  assert.equal(await row.count(), 1);
+  await inspect(user.page, "a period's rules", process.env.PICTURES && `${process.env.PICTURES}/set-aside`);
+  await user.main.getByLabel("First day").fill("2020-02-01");
+  await user.main.getByLabel("Last day").fill("2020-02-29");
+  await user.follow(show);
+  assert.match(await user.main.innerText(), /No rule was set aside in this period/);
+  await user.leave();
+});
+
 test("a child's page names their sibling", async () => {
   const all = await rowsOf(HEAD, "list=in_care&limit=200");
   const { caseId, siblings } = all.find((row) => row.siblings.length > 0);
@@ -256,19 +286,17 @@ test("the administrator arranges cover, and ends it", async () => {
 test("what the server prints is one click away", async () => {
   const head = await stage.signIn(HEAD, "/weekly-list?list=in_care");
   const { inCare } = (await stage.call(HEAD, "GET", "/weekly-figures")).counts;
-  const lines = (await head.download("Download this list (CSV)")).content.toString().split("\r\n");
+  const { name, content } = await head.download("Download this list (Excel)");
   assert(inCare > 200, "the list has one page");
   assert.deepEqual(
-    [
-      lines.filter((line) => /^[0-9a-f-]{36},/.test(line)).length,
-      lines.filter((line) => line.includes("caseId,")).length,
-    ],
-    [inCare, 1],
+    [name, partOf(content, "xl/worksheets/sheet1.xml").match(/<row /g)?.length],
+    ["list-in-care.xlsx", inCare + 1],
   );
+  assert.doesNotMatch(partOf(content, "xl/sharedStrings.xml"), />[^<]*([a-z]_[a-z0-9]|[{}])/, "a cell has a code");
   await head.open("/overview?team=east");
   const page = (await head.download("Download the weekly page, to print")).content.toString();
   assert.deepEqual(
-    ["Breaches of the law", "(east)|>east", "north"].map((it) => new RegExp(it).test(page)),
+    ["Breaches of the law", "<h1>[^<]*: team east</h1>", "north"].map((it) => new RegExp(it).test(page)),
     [true, true, false],
   );
   await head.follow("Reports");
