@@ -63,7 +63,7 @@ pub use idempotency::Idempotency;
 pub use merge_patch::{Changes, Clearable, MERGE_PATCH_JSON};
 pub use operations::{NotOffered, Operations, Permissions, Restrict, UnofferedOperation};
 pub use page::{Listing, Page, PageRequest, default_limit, is_limit, wants_fixed_columns};
-pub use parameters::{Path, Query};
+pub use parameters::{Filtered, Path, Query};
 pub use partial::{PartReader, Partial};
 pub use patch::Patch;
 pub use permanence_service::FromObject;

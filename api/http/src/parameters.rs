@@ -21,6 +21,8 @@ use crate::openapi::{Sketch, Takes};
 use crate::page::{ROWS, wants_table};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
+const UNKNOWN_PARAMETER: &str = "unknown_parameter";
+
 /// Query parameters. Unknown parameters are rejected, and so are repeated ones that are not lists.
 #[derive(Debug, Clone)]
 pub struct Query<T>(pub T);
@@ -38,14 +40,63 @@ impl<T: DeserializeOwned + Validate> FromRequest for Query<T> {
     type Future = Ready<Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        ready(read_query(request).map(Self).map_err(|errors| {
-            Problem::new(ProblemCode::BadQuery, "The query string is invalid.").with(errors)
-        }))
+        ready(read_query(request, |_| true).map(Self).map_err(bad_query))
     }
 }
 
-fn read_query<T: DeserializeOwned + Validate>(request: &HttpRequest) -> Result<T, Vec<FieldError>> {
+/// For a [`Query`]: the parameters of one operation, and the filters that it shares with others.
+#[derive(Debug, Clone)]
+pub struct Filtered<T, F> {
+    pub own: T,
+    pub filters: F,
+}
+
+impl<T, F> FromRequest for Query<Filtered<T, F>>
+where
+    T: DeserializeOwned + Validate,
+    F: DeserializeOwned + Validate + IntoParams,
+{
+    type Error = Problem;
+    type Future = Ready<Result<Self, Problem>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let names: Vec<String> = F::into_params(|| None).into_iter().map(|it| it.name).collect();
+        let is_filter = |name: &str| names.iter().any(|it| it == name);
+        let own = read_query(request, |name| !is_filter(name)).map_err(|mut errors| {
+            for error in errors.iter_mut().filter(|it| it.code == UNKNOWN_PARAMETER) {
+                error.message = format!("{} Filters: {}.", error.message, names.join(", "));
+            }
+            errors
+        });
+        ready(match (own, read_query(request, is_filter)) {
+            (Ok(own), Ok(filters)) => Ok(Self(Filtered { own, filters })),
+            (own, filters) => {
+                Err(bad_query(own.err().into_iter().chain(filters.err()).flatten().collect()))
+            }
+        })
+    }
+}
+
+impl<T: IntoParams + ToSchema, F: IntoParams + ToSchema> Takes for Query<Filtered<T, F>> {
+    fn describe(sketch: &mut Sketch) {
+        Query::<T>::describe(sketch);
+        Query::<F>::describe(sketch);
+        // As in every other list, those of paging come last.
+        sketch.parameters.sort_by_key(|it| matches!(it.name.as_str(), "cursor" | "limit"));
+    }
+}
+
+fn bad_query(errors: Vec<FieldError>) -> Problem {
+    Problem::new(ProblemCode::BadQuery, "The query string is invalid.").with(errors)
+}
+
+/// Reads the parameters whose names pass a test.
+fn read_query<T: DeserializeOwned + Validate>(
+    request: &HttpRequest,
+    is_wanted: impl Fn(&str) -> bool,
+) -> Result<T, Vec<FieldError>> {
     let pairs = form_urlencoded::parse(request.query_string().as_bytes()).into_owned();
+    let pairs = pairs.filter(|(name, _)| is_wanted(name));
     let parameters = Parameters { is_table: wants_table(request), ..Parameters::of(pairs) };
     let (is_table, rows) = (parameters.is_table, parameters.limit().unwrap_or(ROWS));
     let query: T = parameters.read(Place::Query)?;
@@ -142,7 +193,7 @@ impl de::Error for Fault {
 
     fn unknown_field(field: &str, expected: &'static [&'static str]) -> Self {
         let message = format!("This parameter does not exist. Allowed: {}.", expected.join(", "));
-        Self { name: Some(field.to_owned()), ..Self::new("unknown_parameter", message) }
+        Self { name: Some(field.to_owned()), ..Self::new(UNKNOWN_PARAMETER, message) }
     }
 
     fn missing_field(field: &'static str) -> Self {
@@ -372,7 +423,7 @@ mod tests {
         ] {
             let request = TestRequest::with_uri(&format!("/notes{query}"));
             let request = request.insert_header(("accept", accept)).to_http_request();
-            let read = read_query::<Paged>(&request).ok().map(|paged| paged.limit);
+            let read = read_query::<Paged>(&request, |_| true).ok().map(|paged| paged.limit);
             assert_eq!(read, limit, "{accept} {query}");
         }
     }

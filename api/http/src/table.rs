@@ -72,7 +72,18 @@ const APPENDED: &[(&str, &str)] = &[
     ("TaskView", "filing.owners"),
     ("TaskView", "filing.reference"),
     ("TaskView", "filing"),
+];
+
+/// The same for columns that also follow the members of open objects, such as `content.nextStep`.
+const AFTER_MEMBERS: &[(&str, &str)] = &[
     ("TrackerEntryView", "decisions"),
+    ("TrackerEntryView", "joinedByCondition"),
+    ("TrackerEntryView", "noLongerFits"),
+    ("TrackerEntryView", "fittingSections"),
+    ("TrackerSectionView", "hasCondition"),
+    ("TrackerSectionView", "noLongerFitting"),
+    ("TrackerSectionView", "lastMeetingOn"),
+    ("TrackerSectionView", "asOf"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.
@@ -86,6 +97,8 @@ pub(super) struct Columns {
     open: BTreeSet<String>,
     /// Objects that can be null or empty. Each keeps an empty column, which spreadsheets may refer to.
     absent: Vec<String>,
+    /// The number of columns at the end that follow the members of open objects.
+    after_members: usize,
 }
 
 impl Columns {
@@ -98,8 +111,10 @@ impl Columns {
         columns.names.append(&mut columns.absent);
         let item = T::name();
         columns.names.sort_by_key(|name| {
-            APPENDED.iter().position(|it| it.0 == item && it.1 == name.as_str())
+            let mut last = APPENDED.iter().chain(AFTER_MEMBERS);
+            last.position(|it| it.0 == item && it.1 == name.as_str())
         });
+        columns.after_members = AFTER_MEMBERS.iter().filter(|it| it.0 == item).count();
         columns
     }
 
@@ -149,7 +164,8 @@ impl Columns {
             let found: BTreeSet<&str> =
                 rows.iter().flat_map(BTreeMap::keys).map(String::as_str).collect();
             let further: Vec<&str> = found.into_iter().filter(|it| !names.contains(it)).collect();
-            names.extend(further);
+            let place = names.len().saturating_sub(self.after_members);
+            names.splice(place..place, further);
         }
         let line = |row: &BTreeMap<String, Cell>| {
             names.iter().map(|name| row.get(*name).cloned().unwrap_or(Cell::Empty)).collect()
