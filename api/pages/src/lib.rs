@@ -23,4 +23,4 @@ pub use pdf::{PdfError, PdfFile, pdf, pdf_file};
 pub use spreadsheet::{Cell, csv, is_formula};
 pub use template::{TemplateError, fill};
 pub use template_tags::check_names;
-pub use workbook::{Sheet, WorkbookError, workbook, workbook_frozen_to};
+pub use workbook::{Sheet, WorkbookError, titled_workbook, workbook};

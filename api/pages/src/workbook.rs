@@ -15,6 +15,8 @@ const LINE_HEIGHT: u16 = 15;
 const MAX_LINES: u16 = 27;
 /// The last column that is printed; more would be too small to read.
 const LAST_PRINTED: u16 = 10;
+/// Length from which a page's header is cut; the format allows 255 characters.
+const MAX_HEADER: usize = 240;
 /// Excel's number for A4 paper.
 const A4: u8 = 9;
 
@@ -38,21 +40,39 @@ pub struct WorkbookError(#[from] XlsxError);
 ///
 /// If a table exceeds the limits of the format.
 pub fn workbook(sheets: &[Sheet]) -> Result<Vec<u8>, WorkbookError> {
-    workbook_frozen_to(sheets, "")
+    titled_workbook(sheets, "", "")
 }
 
-/// The same, with the columns up to this heading frozen. A sheet without it has its first column frozen.
+/// The same, with a title above each printed page, and the columns up to the heading `frozen_to` frozen. A sheet without that
+/// heading has its first column frozen.
 ///
 /// # Errors
 ///
 /// As [`workbook`].
-pub fn workbook_frozen_to(sheets: &[Sheet], heading: &str) -> Result<Vec<u8>, WorkbookError> {
-    let mut workbook = Workbook::new();
+pub fn titled_workbook(
+    sheets: &[Sheet],
+    title: &str,
+    frozen_to: &str,
+) -> Result<Vec<u8>, WorkbookError> {
+    let (mut workbook, header) = (Workbook::new(), header(title));
     for sheet in sheets {
-        let frozen = (1_u16..).zip(&sheet.head).find(|it| *it.1 == heading).map_or(1, |it| it.0);
-        write(workbook.add_worksheet().set_freeze_panes(1, frozen)?, sheet)?;
+        let frozen = (1_u16..).zip(&sheet.head).find(|it| *it.1 == frozen_to).map_or(1, |it| it.0);
+        write(workbook.add_worksheet().set_header(&header).set_freeze_panes(1, frozen)?, sheet)?;
     }
     Ok(workbook.save_to_buffer()?)
+}
+
+/// In a page's header, an ampersand begins a command.
+fn header(title: &str) -> String {
+    let mut header = String::from(if title.is_empty() { "" } else { "&L" });
+    for letter in title.chars().filter(|it| !it.is_control()) {
+        if header.len() > MAX_HEADER {
+            header.push('…');
+            break;
+        }
+        header.extend(std::iter::repeat_n(letter, if letter == '&' { 2 } else { 1 }));
+    }
+    header
 }
 
 fn write(out: &mut Worksheet, sheet: &Sheet) -> Result<(), XlsxError> {
@@ -86,7 +106,7 @@ fn write(out: &mut Worksheet, sheet: &Sheet) -> Result<(), XlsxError> {
             }?;
         }
         // Not every program fits a row to its wrapped texts.
-        let lines = cells.iter().map(|cell| width(cell).div_ceil(MAX_WIDTH)).fold(1, usize::max);
+        let lines = cells.iter().map(height).fold(1, usize::max);
         let lines = u16::try_from(lines).unwrap_or(MAX_LINES).min(MAX_LINES);
         out.set_row_height(row, lines * LINE_HEIGHT)?;
         last_row = row;
@@ -102,11 +122,23 @@ fn excel_date(day: NaiveDate) -> Option<ExcelDateTime> {
     ExcelDateTime::from_ymd(day.year().try_into().ok()?, month, of_month).ok()
 }
 
-fn width(cell: &Cell) -> usize {
+/// The number of lines of a cell in a column of the greatest width.
+fn height(cell: &Cell) -> usize {
     match cell {
         Cell::Text(text) | Cell::Value(text) => {
-            text.lines().map(|line| line.chars().count() + 3).max().unwrap_or(0)
+            text.lines().map(|line| line_width(line).div_ceil(MAX_WIDTH)).sum()
         }
+        _ => 1,
+    }
+}
+
+fn line_width(line: &str) -> usize {
+    line.chars().count() + 3
+}
+
+fn width(cell: &Cell) -> usize {
+    match cell {
+        Cell::Text(text) | Cell::Value(text) => text.lines().map(line_width).max().unwrap_or(0),
         Cell::Day(_) => 12,
         Cell::Number(_) | Cell::Empty => 0,
     }

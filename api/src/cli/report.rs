@@ -24,6 +24,7 @@ use permanence_drift::weekly::changes::Changes;
 use permanence_drift::weekly::lists::{Entry, ListKind, Weekly};
 use permanence_drift::weekly::notes::{Delay, Notes};
 use permanence_drift::weekly::page::{NameStyle, PageOne};
+use permanence_drift::weekly::sheet::AGE;
 use permanence_drift::weekly::snapshot::Snapshot;
 use permanence_imports::record::ImportIssue;
 use permanence_imports::summary::{counted, place};
@@ -158,7 +159,8 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
     for output in &options.out {
         let bytes = match output.format {
             Format::Workbook => {
-                permanence_pages::workbook_frozen_to(&sheets::all(&report, &page)?, sheets::AGE)?
+                let title = format!("{}. {}", report.council_name(), report.lists.dates());
+                permanence_pages::titled_workbook(&sheets::all(&report, &page)?, &title, AGE)?
             }
             Format::Page => permanence_pages::html_overview(
                 &page::page(&report, &page),
@@ -243,6 +245,7 @@ impl Report {
             lists,
             policy,
             council: self.council.as_deref(),
+            filters: None,
             cautions: self.warnings(),
             changes,
             notes,

@@ -11,7 +11,7 @@ pub enum ListKind {
     Overdue,
     /// A time limit ends within `weeks`, or has just ended after the last day of the data.
     DueSoon,
-    /// A matter is overdue that was not on the day `since`.
+    /// A matter is overdue that was neither overdue nor accepted on the day `since`.
     New,
     /// A matter that was overdue on the day `since` has ended.
     Resolved,
@@ -38,6 +38,26 @@ pub enum ListKind {
 }
 
 impl ListKind {
+    /// Its name for readers, short enough for a sheet of a workbook.
+    pub(super) const fn label(self) -> &'static str {
+        match self {
+            Self::Overdue => "Overdue",
+            Self::DueSoon => "Due soon",
+            Self::New => "Newly overdue",
+            Self::Resolved => "Resolved",
+            Self::Accepted => "Delay accepted",
+            Self::MissingData => "Missing data",
+            Self::NotInFiles => "No longer in the data",
+            Self::Tracker => "Children by stage",
+            Self::WaitingLongest => "Waiting too long",
+            Self::Questions => "Questions",
+            Self::Breaches => "Breaches of the law",
+            Self::InCare => "Children in care",
+            Self::NoPermanentHome => "No permanent home",
+            Self::ToDo => "My next steps",
+        }
+    }
+
     /// Whether its rows are picked from those of other lists for each request, the gravest first.
     pub(super) const fn is_combined(self) -> bool {
         matches!(self, Self::Breaches | Self::InCare | Self::NoPermanentHome | Self::ToDo)

@@ -38,7 +38,7 @@ pub struct Weekly {
     /// What the reader sees of the work that the steps follow.
     pub(super) sight: Sight,
     pub(super) families: Families,
-    /// The names of the social workers. Only a server's page has them.
+    /// The names of the social workers. Only a server's figures and downloads have them.
     pub(super) names: Names,
     /// The cases into which a duplicate was merged after the day `since`.
     pub(super) merged: HashSet<CaseId>,
@@ -201,6 +201,18 @@ impl Weekly {
         self.parts.iter().flat_map(|part| &part.all).map(|it| &*it.child)
     }
 
+    /// Every case, with what the lists had about it on the day `since`, if the council had records then.
+    pub(super) fn children_and_earlier(&self) -> impl Iterator<Item = (&Entry, Option<&Listed>)> {
+        let all = self.parts.iter().flat_map(|part| &part.all);
+        all.map(|it| (&*it.child, it.compared.as_ref().and_then(|it| it.before.as_ref())))
+    }
+
+    /// The name of a child's social worker, or else their id.
+    pub(super) fn worker_of<'a>(&'a self, child: &'a Entry) -> Option<&'a str> {
+        let id = child.case.social_worker.as_deref()?;
+        Some(self.names.by_reference(id).unwrap_or(id))
+    }
+
     pub fn snapshot(&self) -> Snapshot {
         let listed = |it: &Entry| Listed {
             last_row: it.last_row.as_deref().cloned(),
@@ -212,11 +224,9 @@ impl Weekly {
 
     /// That of the day `since`, if the council had records then.
     pub(super) fn earlier(&self) -> Option<Snapshot> {
-        let all = self.parts.iter().flat_map(|part| &part.all);
-        let mut known = all
-            .filter_map(|it| {
-                Some((&*it.child.case.reference, it.compared.as_ref()?.before.clone()?))
-            })
+        let mut known = self
+            .children_and_earlier()
+            .filter_map(|(child, before)| Some((&*child.case.reference, before?.clone())))
             .peekable();
         known.peek()?;
         Some(Snapshot::of(self.since?, known))

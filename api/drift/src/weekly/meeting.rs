@@ -1,29 +1,43 @@
-//! The rows of any list as a meeting needs them: the gravest child first, and in each row the gravest reason.
+//! Chooses the rows of a request: in a list's own order, or as a meeting needs them, with the gravest child and reason first.
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Reason, WaitState};
+use permanence_core::weekly::{Rank, Reason, WaitState};
+use permanence_store::ids::CaseId;
+use serde::{Deserialize, Serialize};
 
-use super::gravity::{BY_DEADLINE, BY_GRAVITY, Urgency};
+use super::gravity::{self, BY_DEADLINE, BY_GRAVITY, Urgency};
 use super::lists::{Entry, ListKind, Row, Weekly};
 use super::reader::Reader;
 
-/// The place of a row, which is also its cursor: whether it is a colleague's, its main reason's urgency, and the reference.
-pub(super) type RowKey = (bool, Urgency, String);
+/// The place of a row, which is also its cursor. It ends with the child's reference.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(untagged)]
+pub(super) enum RowKey {
+    Own(Rank, String),
+    /// Whether the step is a colleague's, and the urgency of the main reason.
+    Gravity(bool, Urgency, String),
+}
 
 /// Which rows and reasons a request asks for.
-pub(super) struct Wanted<'a> {
+pub(super) struct RowChoice<'a> {
     pub list: ListKind,
     pub fact: Option<&'a str>,
     pub matter: Option<&'a str>,
     /// Only for the list `to_do`.
     pub reader: Option<&'a Reader>,
     pub policy: &'a Policy,
-    /// Whether the families of the lists are loaded.
-    pub has_siblings: bool,
+    pub sibling_of: Option<CaseId>,
+    /// `matter` and `sibling_of` need this order, and its rows have their siblings.
+    pub is_by_gravity: bool,
 }
 
-impl Wanted<'_> {
+impl RowChoice<'_> {
+    /// The order of the rows, in words.
+    pub(super) const fn order(&self) -> &'static str {
+        if self.is_by_gravity { gravity::RULE } else { Rank::RULE }
+    }
+
     fn admits(&self, reason: &Reason) -> bool {
         self.fact.is_none_or(|fact| reason.missing.iter().any(|it| it == fact))
             && self.matter.is_none_or(|matter| reason.matter == *matter)
@@ -31,22 +45,48 @@ impl Wanted<'_> {
 }
 
 impl Weekly {
-    pub(super) fn gravest_first<'a>(&'a self, wanted: &Wanted<'_>) -> Vec<(RowKey, Row<'a>)> {
-        let rows = match wanted.fact {
-            _ if wanted.list.is_combined() => self.rows_with(|child| self.combined(child, wanted)),
-            Some(fact) => self.lacking(wanted.list, fact),
-            None => self.rows(wanted.list),
+    /// The first of the chosen rows after a key.
+    pub(super) fn chosen_rows<'a>(
+        &'a self,
+        choice: &RowChoice<'_>,
+        after: Option<&RowKey>,
+        limit: usize,
+    ) -> Vec<(RowKey, Row<'a>)> {
+        let in_own_order = |rows: Vec<Row<'a>>| -> Vec<(RowKey, Row<'a>)> {
+            let key = |(rank, reference): (Rank, &str)| RowKey::Own(rank, reference.to_owned());
+            rows.into_iter().map(|row| (key(row.key()), row)).collect()
         };
-        let order = if wanted.list == ListKind::ToDo { &BY_DEADLINE } else { &BY_GRAVITY };
+        let all = match (choice.fact, after) {
+            _ if choice.is_by_gravity => self.gravest_first(choice),
+            (Some(fact), _) => in_own_order(self.lacking(choice.list, fact)),
+            (None, Some(RowKey::Own(rank, reference))) => {
+                in_own_order(self.rows_after(choice.list, Some(&(*rank, reference.clone())), limit))
+            }
+            (None, _) => in_own_order(self.rows_after(choice.list, None, limit)),
+        };
+        let is_sibling = |row: &Row<'_>| {
+            choice.sibling_of.is_none_or(|id| self.siblings(row.child).any(|it| it.case.id == id))
+        };
+        let rest = all.into_iter().filter(|(key, row)| Some(key) > after && is_sibling(row));
+        rest.take(limit).collect()
+    }
+
+    fn gravest_first<'a>(&'a self, choice: &RowChoice<'_>) -> Vec<(RowKey, Row<'a>)> {
+        let rows = match choice.fact {
+            _ if choice.list.is_combined() => self.rows_with(|child| self.combined(child, choice)),
+            Some(fact) => self.lacking(choice.list, fact),
+            None => self.rows(choice.list),
+        };
+        let order = if choice.list == ListKind::ToDo { &BY_DEADLINE } else { &BY_GRAVITY };
         let placed = rows.into_iter().filter_map(|mut row| {
             let (child, as_of) = (row.child, self.window.as_of);
-            let own = row.reasons().filter(|it| wanted.admits(it));
+            let own = row.reasons().filter(|it| choice.admits(it));
             let own = own.map(|it| (child.urgency(it, as_of, order), it));
             let mut own = own.sorted_by_key(|(urgency, _)| *urgency);
             let (urgency, main) = own.next()?;
             (row.main, row.further) = (main, own.map(|(_, it)| it).collect());
-            let is_colleagues = self.is_readers(child, main, wanted) == Some(false);
-            Some(((is_colleagues, urgency, child.case.reference.clone()), row))
+            let is_colleagues = self.is_readers(child, main, choice) == Some(false);
+            Some((RowKey::Gravity(is_colleagues, urgency, child.case.reference.clone()), row))
         });
         placed.sorted_by(|one, other| one.0.cmp(&other.0)).collect()
     }
@@ -56,15 +96,15 @@ impl Weekly {
         &self,
         child: &Entry,
         reason: &Reason,
-        wanted: &Wanted<'_>,
+        choice: &RowChoice<'_>,
     ) -> Option<bool> {
-        let reader = wanted.reader?;
+        let reader = choice.reader?;
         let step = self.step(child, reason).filter(|it| !it.waits_for_panel());
         let mut posts = step.into_iter().flat_map(|it| it.usual_owner.iter().chain([&it.owner]));
-        Some(posts.any(|post| reader.holds(post, child, wanted.policy)))
+        Some(posts.any(|post| reader.holds(post, child, choice.policy)))
     }
 
-    fn combined<'a>(&self, child: &'a Entry, wanted: &Wanted<'_>) -> Vec<&'a Reason> {
+    fn combined<'a>(&self, child: &'a Entry, choice: &RowChoice<'_>) -> Vec<&'a Reason> {
         let on = |is_wanted: &dyn Fn(ListKind, &Reason) -> bool| -> Vec<&'a Reason> {
             child
                 .listed_reasons()
@@ -73,15 +113,15 @@ impl Weekly {
                 .collect()
         };
         let tracked = &child.tracked;
-        match wanted.list {
+        match choice.list {
             ListKind::Breaches => {
                 on(&|list, it| list == ListKind::Overdue && tracked.is_breach(it))
             }
             ListKind::ToDo => {
                 let own = on(&|list, it| {
-                    list != ListKind::Accepted && self.is_readers(child, it, wanted) == Some(true)
+                    list != ListKind::Accepted && self.is_readers(child, it, choice) == Some(true)
                 });
-                match own.is_empty() && wanted.reader.is_some_and(|it| it.has_child(&child.case)) {
+                match own.is_empty() && choice.reader.is_some_and(|it| it.has_child(&child.case)) {
                     true => on(&|list, _| list == ListKind::Overdue),
                     false => own,
                 }

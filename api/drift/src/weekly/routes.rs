@@ -2,29 +2,21 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_cases::offers::asks_as_officer;
-use permanence_core::weekly::{Rank, Stage, Window};
+use permanence_core::rulebook::Policy;
+use permanence_core::weekly::Window;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
-use permanence_http::values::number;
-use permanence_http::{Listing, Page, Query, Reply, Routes};
-use permanence_panel::follow_ups::requests::count_news;
-use permanence_panel::people::names::Names;
-use permanence_service::rights::{Right, Role};
+use permanence_http::{Filtered, Listing, Query, Reply, Routes};
 use permanence_store::ids::CaseId;
-use serde::Serialize;
 use uuid::Uuid;
 
-use super::agreed::Agreed;
-use super::families::Families;
-use super::gravity;
-use super::lists::{ListKind, Row, Weekly};
-use super::meeting::{RowKey, Wanted};
+use super::filters::ChildFilters;
+use super::lists::{ListKind, Weekly};
+use super::meeting::RowChoice;
 use super::page::NameStyle;
 use super::reader::Reader;
-use super::routes_filters::Children;
-use super::service::add_for_page;
-use super::views::OverdueChild;
+use super::routes_filters::{lists_of, reader_of};
+use super::routes_forms::{missing_facts, page_of_rows, weekly_page, workbook};
 use super::views_answer::WeeklyAnswer;
 use crate::weekly::caseload::A_WEEK;
 
@@ -40,27 +32,20 @@ pub enum ListOrder {
     Gravity,
 }
 
-/// Filters of the weekly list.
+/// The list to return, and its form.
 #[dto(query, paged)]
 pub struct ListOverdueChildren {
     /// The list to return. Default: `overdue`, or `missing_data` with `fact`.
     pub list: Option<ListKind>,
     /// The day of the list. Default: today.
     pub as_of: Option<NaiveDate>,
-    /// Compares the list with that of the end of this earlier day. Default for `new`, `resolved` and `pageOne`: a week before.
+    /// Compares the list with that of the end of this earlier day. Default for `new`, `resolved`, `pageOne` and `workbook`: a
+    /// week before.
     pub since: Option<NaiveDate>,
     /// Number of weeks in which a time limit is due soon. Default: 4.
     #[rule(range(1, 13))]
     #[schema(example = 4)]
     pub weeks: Option<u8>,
-    /// Only children of this social worker. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["sw-104"]))]
-    pub social_worker: Vec<String>,
-    /// Only children of this team. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["north"]))]
-    pub team: Vec<String>,
     /// Only children for whom this fact of `summary.missingFacts` is missing.
     #[rule(len(1, 200))]
     #[schema(example = "matchedOn")]
@@ -74,24 +59,13 @@ pub struct ListOverdueChildren {
     #[serde(default)]
     #[schema(example = false)]
     pub page_one: bool,
-    /// With `pageOne`: what to show beside each reference. Default: nothing.
+    /// Whether to return the whole list as a workbook for people to read, in place of a page of it. The response is then always
+    /// an `.xlsx` file.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub workbook: bool,
+    /// With `pageOne` or `workbook`: what to show beside each reference. Default: nothing.
     pub names: Option<NameStyle>,
-    /// Only children at this stage. Repeat the parameter for several.
-    #[rule(items(0, 20))]
-    pub stage: Vec<Stage>,
-    /// Only the caller's children: those whose case names them in any post, such as reviewing officer, those for whom they cover
-    /// a colleague, and those of the teams that they manage.
-    #[serde(default)]
-    #[schema(example = false)]
-    pub mine: bool,
-    /// Only children who have no social worker.
-    #[serde(default)]
-    #[schema(example = false)]
-    pub without_worker: bool,
-    /// Only children who have no team.
-    #[serde(default)]
-    #[schema(example = false)]
-    pub without_team: bool,
     /// Only the reasons about this matter, the gravest first. It does not change `summary`.
     #[rule(len(1, 80))]
     #[schema(example = "statutory_review")]
@@ -122,6 +96,9 @@ pub struct ListOverdueChildren {
 /// With `fillIn` the response is always CSV and has no pages: one row for each child and missing fact, with the columns
 /// `reference`, `fact`, `label`, `expectedForm` and an empty `value`. `createImport` reads that file once it is filled in.
 ///
+/// With `workbook` the response is an `.xlsx` file with every row of the list in words, and a sheet that names the list and its
+/// filters. Its columns can change, so a program should read JSON or CSV.
+///
 /// `since` compares with the records as they were on that day, so a review held in May and entered in June is resolved in June.
 /// If the server had no records then, or `asOf` is in the past, the earlier list is calculated from today's records.
 ///
@@ -141,86 +118,67 @@ pub struct ListOverdueChildren {
 #[op(get "/v1/councils/{council}/overdue-children", tag = "Drift", also(422, 503))]
 async fn list_overdue_children(
     who: Authz<scope::ExceptionsRead>,
-    query: Query<ListOverdueChildren>,
+    query: Query<Filtered<ListOverdueChildren, ChildFilters>>,
     listing: Listing,
 ) -> Reply<WeeklyAnswer> {
-    let usual = if query.fact.is_some() { ListKind::MissingData } else { ListKind::Overdue };
-    let list = query.list.unwrap_or(usual);
+    let Filtered { own: query, filters } = &query.0;
     query.check()?;
-    let is_by_gravity = list.is_combined() || query.picks_rows();
-    let (after, after_key): (Option<(Rank, String)>, Option<RowKey>) = match is_by_gravity {
-        true => (None, listing.after(&query.0)?),
-        false => (listing.after(&query.0)?, None),
-    };
+    let after = listing.after(query)?;
     let (context, as_of) = (who.context()?, query.as_of.unwrap_or_else(|| who.services().today()));
-    let compares = query.page_one || matches!(list, ListKind::New | ListKind::Resolved);
-    let since = query.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares));
-    let reader = match query.mine || list == ListKind::ToDo {
-        true => Some(Box::pin(Reader::load(&context, who.principal().clone())).await?),
-        false => None,
-    };
-    let children = Children {
-        social_worker: &query.social_worker,
-        team: &query.team,
-        stage: &query.stage,
-        without_worker: query.without_worker,
-        without_team: query.without_team,
-        of: reader.as_ref().filter(|_| query.mine),
-    };
     let window = Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) };
-    let mut lists = Box::pin(children.lists(&who, window, since)).await?;
-    let (policy, fact) = (context.policy(as_of)?, query.fact.as_deref());
-    if let Some(fact) = fact
-        && lists.missing.iter().all(|missing| missing.name != fact)
-        && policy.dictionary().by_wire_name(fact).is_none()
-    {
-        let message = "The council has no fact with this name.";
-        return Err(Problem::bad_query("/fact", "unknown_fact", message));
-    }
+    let reader = reader_of(&who, filters.mine || query.list() == ListKind::ToDo).await?;
+    let since = query.compared_with(as_of);
+    let lists = Box::pin(lists_of(&who, filters, reader.as_ref(), window, since)).await?;
+    let choice = query.choice(reader.as_ref(), context.policy(as_of)?);
+    refuse_unknown_fact(&lists, &choice)?;
     if query.fill_in {
-        return Ok(WeeklyAnswer::fill_in(&lists, fact));
+        Box::pin(missing_facts(&who, lists, choice.fact)).await
+    } else if query.page_one {
+        Box::pin(weekly_page(&who, lists, filters, query.names)).await
+    } else if query.workbook {
+        Box::pin(workbook(&who, lists, filters, &choice, query.names)).await
+    } else {
+        Box::pin(page_of_rows(&who, lists, &choice, &listing, after, query.limit.into())).await
     }
-    if query.page_one {
-        add_for_page(&context, &mut lists).await?;
-        let listed = lists.children().filter(|it| it.is_on_a_list()).map(|it| it.case.id);
-        let agreed = Box::pin(agreed(&who, listed.collect())).await?;
-        let names = Names::load(&context, [], agreed.assignees(), []).await?;
-        let notes = agreed.notes(&lists, &names, policy);
-        return Ok(WeeklyAnswer::page_one(&lists, &notes, policy, query.names));
-    }
-    let reader = reader.as_ref().filter(|_| list == ListKind::ToDo);
-    let wanted = Wanted {
-        list,
-        fact,
-        matter: query.matter.as_deref(),
-        reader,
-        policy,
-        has_siblings: is_by_gravity,
+}
+
+fn refuse_unknown_fact(lists: &Weekly, choice: &RowChoice<'_>) -> Reply<()> {
+    let is_known = |fact: &str| {
+        lists.missing.iter().any(|missing| missing.name == fact)
+            || choice.policy.dictionary().by_wire_name(fact).is_some()
     };
-    let (listing, limit) = (listing.complete(lists.is_complete), usize::from(query.limit));
-    if is_by_gravity {
-        lists.families = Box::pin(Families::load(&context, &lists)).await?;
-        let mut rows = lists.gravest_first(&wanted);
-        rows.retain(|(key, _)| Some(key) > after_key.as_ref());
-        if let Some(id) = query.sibling_of.map(CaseId::from) {
-            rows.retain(|(_, row)| lists.siblings(row.child).any(|it| it.case.id == id));
-        }
-        let page = Box::pin(page_of(&who, (&lists, &wanted), rows, (&listing, limit))).await?;
-        let news = Box::pin(news(&who, list)).await?;
-        return Ok(WeeklyAnswer::page(page, &lists, gravity::RULE, news));
+    if choice.fact.is_none_or(is_known) {
+        return Ok(());
     }
-    let rows = match fact {
-        Some(fact) => lists.lacking(list, fact),
-        None => lists.rows_after(list, after.as_ref(), limit + 1),
-    };
-    let after = after.as_ref().map(|(rank, reference)| (*rank, reference.as_str()));
-    let rows = rows.into_iter().map(|row| (row.key(), row)).filter(|(key, _)| Some(*key) > after);
-    let page =
-        Box::pin(page_of(&who, (&lists, &wanted), rows.collect(), (&listing, limit))).await?;
-    Ok(WeeklyAnswer::page(page, &lists, Rank::RULE, None))
+    Err(Problem::bad_query("/fact", "unknown_fact", "The council has no fact with this name."))
 }
 
 impl ListOverdueChildren {
+    fn list(&self) -> ListKind {
+        let usual = if self.fact.is_some() { ListKind::MissingData } else { ListKind::Overdue };
+        self.list.unwrap_or(usual)
+    }
+
+    fn compared_with(&self, as_of: NaiveDate) -> Option<NaiveDate> {
+        let compares = self.page_one
+            || self.workbook
+            || matches!(self.list(), ListKind::New | ListKind::Resolved);
+        self.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares))
+    }
+
+    fn choice<'a>(&'a self, reader: Option<&'a Reader>, policy: &'a Policy) -> RowChoice<'a> {
+        let list = self.list();
+        RowChoice {
+            list,
+            fact: self.fact.as_deref(),
+            matter: self.matter.as_deref(),
+            reader: reader.filter(|_| list == ListKind::ToDo),
+            policy,
+            sibling_of: self.sibling_of.map(CaseId::from),
+            is_by_gravity: list.is_combined() || self.picks_rows(),
+        }
+    }
+
     fn picks_rows(&self) -> bool {
         self.matter.is_some() || self.sibling_of.is_some() || self.sort.is_some()
     }
@@ -237,8 +195,12 @@ impl ListOverdueChildren {
                     "The weekly page has all lists: leave out `list`, `fact` and `fillIn`.",
                 )
             }
-            () if self.names.is_some() && !self.page_one => {
-                ("/names", "Only the weekly page has this choice: add `pageOne=true`.")
+            () if self.workbook && (self.page_one || self.fill_in || self.cursor.is_some()) => (
+                "/workbook",
+                "The workbook is one whole list: leave out `pageOne`, `fillIn` and `cursor`.",
+            ),
+            () if self.names.is_some() && !(self.page_one || self.workbook) => {
+                ("/names", "Only a file has this choice: add `pageOne=true` or `workbook=true`.")
             }
             () if self.picks_rows() && (self.page_one || self.fill_in) => (
                 if self.page_one { "/pageOne" } else { "/fillIn" },
@@ -248,51 +210,4 @@ impl ListOverdueChildren {
         };
         Err(Problem::bad_query(pointer, "invalid_value", message))
     }
-}
-
-/// The agreed actions on these cases that the caller may read as tasks.
-async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<Agreed> {
-    match who.if_permitted::<scope::PanelRead>().await?.filter(|_| !ids.is_empty()) {
-        Some(reader) => Ok(Agreed::load(&reader.context()?, ids).await?),
-        None => Ok(Agreed::default()),
-    }
-}
-
-/// For the caller's own list, how many of their requests have news.
-async fn news(who: &Authz<scope::ExceptionsRead>, list: ListKind) -> Reply<Option<u32>> {
-    if list != ListKind::ToDo {
-        return Ok(None);
-    }
-    match who.if_permitted::<scope::PanelRead>().await? {
-        Some(reader) => Ok(Some(number(count_news(&reader.context()?).await?))),
-        None => Ok(None),
-    }
-}
-
-/// The first of some sorted rows, each of which comes with its cursor.
-async fn page_of<K: Serialize>(
-    who: &Authz<scope::ExceptionsRead>,
-    (lists, wanted): (&Weekly, &Wanted<'_>),
-    mut rows: Vec<(K, Row<'_>)>,
-    (listing, limit): (&Listing, usize),
-) -> Reply<Page<OverdueChild>> {
-    let has_more = rows.len() > limit;
-    rows.truncate(limit);
-    let cases = || rows.iter().map(|(_, row)| &row.child.case);
-    let agreed = agreed(who, cases().map(|it| it.id).collect()).await?;
-    let workers: Vec<String> = cases().filter_map(|it| it.social_worker.clone()).collect();
-    let (context, today) = (who.context()?, who.services().today());
-    // The cases of the lists lack the people whom they name.
-    let is_officer = context.caller.rights.has_role(Role::IndependentReviewingOfficer);
-    let whole: Vec<CaseId> = cases().map(|it| it.id).filter(|_| is_officer).collect();
-    let names = Names::load(&context, whole, agreed.assignees(), workers).await?;
-    let views = rows.iter().map(|(_, row)| {
-        let mut view = OverdueChild::new(row, (lists, wanted), &names, &agreed);
-        let case = names.case(row.child.case.id);
-        if case.is_some_and(|it| asks_as_officer(&context.caller, it, today)) {
-            view.operations.add("createAction", Right::FormsWrite);
-        }
-        view
-    });
-    listing.page(views, rows.last().filter(|_| has_more).map(|(key, _)| key))
 }

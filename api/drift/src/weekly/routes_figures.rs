@@ -4,12 +4,13 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::weekly::Window;
 use permanence_http::auth::{Authz, scope};
-use permanence_http::{Json, Listing, Page, Query, Reply, Routes};
+use permanence_http::{Filtered, Json, Listing, Page, Query, Reply, Routes};
 
 use super::caseload::A_WEEK;
 use super::changes::{ChangeKind, Changes};
+use super::filters::ChildFilters;
 use super::lists::Weekly;
-use super::routes_filters::Children;
+use super::routes_filters::{lists_of, reader_of};
 use super::service::add_for_figures;
 use super::views_figures::{WeeklyChange, WeeklyFigures};
 
@@ -17,19 +18,11 @@ pub(super) fn configure(routes: &mut Routes) {
     routes.add(get_weekly_figures).add(list_weekly_changes);
 }
 
-/// Filters of the figures.
+/// The week of the figures.
 #[dto(query)]
 pub struct GetWeeklyFigures {
     /// The day to compare with. Default: a week ago.
     pub since: Option<NaiveDate>,
-    /// Only children of this social worker. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["sw-104"]))]
-    pub social_worker: Vec<String>,
-    /// Only children of this team. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["north"]))]
-    pub team: Vec<String>,
 }
 
 /// Filters of the changes.
@@ -37,14 +30,6 @@ pub struct GetWeeklyFigures {
 pub struct ListWeeklyChanges {
     /// The day to compare with. Default: a week ago.
     pub since: Option<NaiveDate>,
-    /// Only children of this social worker. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["sw-104"]))]
-    pub social_worker: Vec<String>,
-    /// Only children of this team. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["north"]))]
-    pub team: Vec<String>,
     /// Only changes of this kind. Repeat the parameter for several.
     #[rule(items(0, 50))]
     pub kind: Vec<ChangeKind>,
@@ -56,13 +41,13 @@ pub struct ListWeeklyChanges {
 /// of each stage, team and social worker. It counts only the children whom you may see, and names none.
 ///
 /// To get the children behind a number, call `listOverdueChildren` with the same filters and the number's `list`. For a change,
-/// call `listWeeklyChanges`. Last week's figures are about the children who are in the team today.
+/// call `listWeeklyChanges`. Last week's figures are about the children whom the filters admit today.
 #[op(get "/v1/councils/{council}/weekly-figures", tag = "Drift", also(422, 503))]
 async fn get_weekly_figures(
     who: Authz<scope::ExceptionsRead>,
-    query: Query<GetWeeklyFigures>,
+    query: Query<Filtered<GetWeeklyFigures, ChildFilters>>,
 ) -> Reply<Json<WeeklyFigures>> {
-    let (lists, since) = compared(&who, query.since, &query.social_worker, &query.team).await?;
+    let (lists, since) = compared(&who, query.own.since, &query.filters).await?;
     let (context, earlier) = (who.context()?, lists.earlier());
     let policy = context.policy(lists.window.as_of)?;
     let changes = earlier.as_ref().map(|it| Changes::between(it, &lists, policy));
@@ -77,11 +62,12 @@ async fn get_weekly_figures(
 #[op(get "/v1/councils/{council}/weekly-changes", tag = "Drift", also(422, 503))]
 async fn list_weekly_changes(
     who: Authz<scope::ExceptionsRead>,
-    query: Query<ListWeeklyChanges>,
+    query: Query<Filtered<ListWeeklyChanges, ChildFilters>>,
     listing: Listing,
 ) -> Reply<Page<WeeklyChange>> {
-    let after: Option<(ChangeKind, String)> = listing.after(&query.0)?;
-    let (lists, _) = compared(&who, query.since, &query.social_worker, &query.team).await?;
+    let Filtered { own: query, filters } = &query.0;
+    let after: Option<(ChangeKind, String)> = listing.after(query)?;
+    let (lists, _) = compared(&who, query.since, filters).await?;
     let (context, earlier) = (who.context()?, lists.earlier());
     let policy = context.policy(lists.window.as_of)?;
     let changes = earlier.as_ref().map(|it| Changes::between(it, &lists, policy));
@@ -96,14 +82,13 @@ async fn list_weekly_changes(
 async fn compared(
     who: &Authz<scope::ExceptionsRead>,
     since: Option<NaiveDate>,
-    social_worker: &[String],
-    team: &[String],
+    filters: &ChildFilters,
 ) -> Reply<(Weekly, NaiveDate)> {
     let as_of = who.services().today();
     let since = since.or(as_of.checked_sub_days(A_WEEK)).unwrap_or(as_of);
-    let children = Children { social_worker, team, ..Children::default() };
+    let reader = reader_of(who, filters.mine).await?;
     let window = Window { as_of, weeks: Window::WEEKS };
-    let mut lists = Box::pin(children.lists(who, window, Some(since))).await?;
+    let mut lists = Box::pin(lists_of(who, filters, reader.as_ref(), window, Some(since))).await?;
     Box::pin(add_for_figures(&who.context()?, &mut lists)).await?;
     Ok((lists, since))
 }

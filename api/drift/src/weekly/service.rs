@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::service::visible;
+use permanence_core::identifier::spellings;
 use permanence_core::weekly::{Assessment, Outlook, Reported, Window};
 use permanence_core::{ClauseId, Finding};
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -17,8 +18,10 @@ use permanence_store::ids::CaseId;
 use super::caseload::Selection;
 use super::caseload::group::Group;
 use super::families::Families;
-use super::lists::{Entry, Lists, Weekly};
+use super::filters::ChildFilters;
+use super::lists::{Lists, Weekly};
 use super::notes::Carried;
+use super::reader::Reader;
 use super::refused::refused_rows;
 use super::store::{ReportOn, case_ids, is_of_law, merged_since};
 use crate::steps::sight::Sight;
@@ -50,22 +53,34 @@ pub async fn weekly(
     context: &CouncilContext,
     question: WeeklyQuestion,
 ) -> Result<Weekly, ServiceError> {
-    weekly_of_some(context, question, None::<fn(&Entry) -> bool>).await
+    let cases = selected(context, &question).await?;
+    lists(context, &cases, &question).await
 }
 
-/// The same, for only the children who pass a test.
+/// The same, for only the children whom a request's filters admit.
 pub(super) async fn weekly_of_some(
     context: &CouncilContext,
-    question: WeeklyQuestion,
-    keep: Option<impl Fn(&Entry) -> bool>,
+    filters: &ChildFilters,
+    reader: Option<&Reader>,
+    window: Window,
+    since: Option<NaiveDate>,
 ) -> Result<Weekly, ServiceError> {
-    catch_up(context, About::Council, Extent::Status).await?;
-    let has_closed = question.since.unwrap_or(question.window.as_of) < context.services.today();
-    let mut cases = Selection::of(context, &question, has_closed).await?;
-    if let Some(keep) = keep {
+    let (social_worker, team) = (spellings(&filters.social_worker), spellings(&filters.team));
+    let question = WeeklyQuestion { window, since, social_worker, team };
+    let mut cases = selected(context, &question).await?;
+    if let Some(keep) = filters.test(reader) {
         Box::pin(cases.narrow(keep)).await?;
     }
     lists(context, &cases, &question).await
+}
+
+async fn selected<'a>(
+    context: &'a CouncilContext,
+    question: &WeeklyQuestion,
+) -> Result<Selection<'a>, ServiceError> {
+    catch_up(context, About::Council, Extent::Status).await?;
+    let has_closed = question.since.unwrap_or(question.window.as_of) < context.services.today();
+    Selection::of(context, question, has_closed).await
 }
 
 /// The references of a council's cases.
@@ -131,17 +146,22 @@ pub(super) async fn add_for_figures(
         .list(async move |conn, caller| merged_since(conn, &caller.council, since).await);
     lists.merged = merged.await?;
     lists.refused_rows = refused_rows(context).await?;
+    add_names(context, lists).await
+}
+
+pub(super) async fn add_names(
+    context: &CouncilContext,
+    lists: &mut Weekly,
+) -> Result<(), ServiceError> {
     let workers = lists.children().filter_map(|it| it.case.social_worker.clone()).unique();
     lists.names = Names::load(context, [], [], workers.collect_vec()).await?;
     Ok(())
 }
 
-/// Adds what a server's page needs.
-pub(super) async fn add_for_page(
+pub(super) async fn add_families(
     context: &CouncilContext,
     lists: &mut Weekly,
 ) -> Result<(), ServiceError> {
-    add_for_figures(context, lists).await?;
     lists.families = Families::load(context, lists).await?;
     Ok(())
 }

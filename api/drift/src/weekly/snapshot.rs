@@ -147,6 +147,10 @@ impl Listed {
         }
     }
 
+    pub(super) fn was_overdue(&self) -> bool {
+        self.matters.iter().any(|it| it.topic == Topic::Duty && !it.is_accepted)
+    }
+
     /// Whether the child had a matter of this topic, accepted or not.
     pub(super) fn had(&self, topic: Topic) -> bool {
         self.matters.iter().any(|it| it.topic == topic)

@@ -20,7 +20,7 @@ use super::agreed::{Agreed, note};
 use super::caseload::entry::Entry;
 use super::gravity::{breach, delay};
 use super::lists::{ListKind, Row, Weekly};
-use super::meeting::Wanted;
+use super::meeting::RowChoice;
 use super::notes::Note;
 use super::words::{Basis, plan};
 use crate::steps::sight::Sight;
@@ -75,7 +75,7 @@ pub struct OverdueChild {
     /// The other reasons, one for each matter.
     #[rule(items(0, 200))]
     pub further_reasons: Vec<OverdueReason>,
-    /// Whether a matter is overdue that was not on the day `since`; null without that day.
+    /// Whether a matter is overdue that was neither overdue nor accepted on the day `since`; null without that day.
     pub is_new: Option<bool>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
@@ -280,12 +280,13 @@ impl OverdueReason {
 impl OverdueChild {
     pub(super) fn new(
         row: &Row<'_>,
-        (lists, wanted): (&Weekly, &Wanted<'_>),
+        lists: &Weekly,
+        choice: &RowChoice<'_>,
         names: &Names,
         agreed: &Agreed,
     ) -> Self {
         let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
-        let Wanted { list, policy, .. } = *wanted;
+        let RowChoice { list, policy, .. } = *choice;
         let shown_as = |it: &Reason| if list.is_combined() { row.child.list_of(it) } else { list };
         let is_late = row.reasons().any(|it| shows_delay(shown_as(it)));
         let report = ("createExceptionReport", Right::ExceptionsWrite, is_late);
@@ -334,14 +335,14 @@ impl OverdueChild {
             plan: progress.and_then(|it| Some(it.option.as_ref()?.to_string())),
             last_review_on: progress.and_then(|it| it.last_review_on),
             waiting_for: row.child.tracked.waiting_for(),
-            is_my_step: lists.is_readers(row.child, row.main, wanted),
+            is_my_step: lists.is_readers(row.child, row.main, choice),
             agreed: open.next(),
             further_agreed: open.collect(),
             agreed_and_done: actions(FollowUpState::Completed).collect(),
             agreed_and_dropped: actions(FollowUpState::Cancelled).collect(),
             plan_label: progress.map(|it| plan(it, policy.dictionary().vocabulary())),
-            siblings: wanted
-                .has_siblings
+            siblings: choice
+                .is_by_gravity
                 .then(|| lists.siblings(row.child).map(sibling).take(200).collect()),
         }
     }

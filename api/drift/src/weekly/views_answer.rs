@@ -1,12 +1,14 @@
-//! The forms of the weekly list: a page of rows, the weekly page, or the missing facts as a table that people fill in and import.
+//! The forms of the weekly list: a page of rows, a workbook, the weekly page, or the missing facts as a table to fill in.
 
 use actix_web::body::BoxBody;
+use actix_web::http::header::CONTENT_DISPOSITION;
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_core::rulebook::Policy;
 use permanence_http::openapi::{Answers, Sketch};
 use permanence_http::{
     About, Discloses, Disclosure, Heading, Overview, Page, Permissions, Restrict, Spreadsheet,
 };
+use permanence_store::ids::CaseId;
 use serde_json::json;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::Schema;
@@ -17,6 +19,10 @@ use super::notes::Notes;
 use super::page::{NameStyle, PageOne};
 use super::views::OverdueChild;
 use super::views_summary::OverdueSummary;
+
+const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+pub(crate) struct WorkbookFile(Vec<u8>);
 
 pub(crate) struct FillIn;
 
@@ -36,6 +42,7 @@ impl Heading for FillIn {
 
 pub(crate) enum WeeklyAnswer {
     Page(Page<OverdueChild>),
+    Workbook(About<WorkbookFile>),
     PageOne(About<Overview>),
     FillIn(About<Spreadsheet<FillIn>>),
 }
@@ -57,10 +64,15 @@ impl WeeklyAnswer {
         Self::Page(page)
     }
 
+    pub(super) fn workbook(cases: Vec<CaseId>, bytes: Vec<u8>) -> Self {
+        Self::Workbook(About::cases(cases, WorkbookFile(bytes)))
+    }
+
     pub(super) fn page_one(
         lists: &Weekly,
         notes: &Notes,
         policy: &Policy,
+        filters: Option<String>,
         names: Option<NameStyle>,
     ) -> Self {
         let earlier = lists.earlier();
@@ -70,6 +82,7 @@ impl WeeklyAnswer {
             lists,
             policy,
             council,
+            filters,
             cautions,
             changes: changes.as_ref(),
             notes,
@@ -85,18 +98,31 @@ impl WeeklyAnswer {
         for fact in lists.missing.iter().filter(|fact| only.is_none_or(|name| name == fact.name)) {
             let Some(form) = fact.expected_form.as_deref() else { continue };
             let rows = lists.lacking(ListKind::MissingData, &fact.name);
-            found.extend(rows.into_iter().map(|row| (&row.child.case, fact, form)));
+            found.extend(rows.into_iter().map(|row| (row.child, fact, form)));
         }
-        found.sort_by_key(|(case, ..)| &case.reference);
-        let rows = found.iter().map(|(case, fact, form)| {
+        found.sort_by_key(|(child, ..)| &child.case.reference);
+        let rows = found.iter().map(|(child, fact, form)| {
+            let case = &child.case;
             let own = [&*case.reference, &fact.name, &fact.description, form, ""].map(Into::into);
-            let child = [&case.given_name, &case.family_name, &case.team, &case.social_worker];
-            own.into_iter().chain(child.map(|text| text.as_ref().into())).collect()
+            let about = [&case.given_name, &case.family_name, &case.team].map(Option::as_deref);
+            let about = about.into_iter().chain([lists.worker_of(child)]);
+            own.into_iter().chain(about.map(|text| text.unwrap_or_default().into())).collect()
         });
         let table = Spreadsheet::of("missing-facts", rows);
-        Self::FillIn(About::cases(found.iter().map(|(case, ..)| case.id), table))
+        Self::FillIn(About::cases(found.iter().map(|(child, ..)| child.case.id), table))
     }
 }
+
+impl Responder for WorkbookFile {
+    type Body = BoxBody;
+
+    fn respond_to(self, _: &HttpRequest) -> HttpResponse {
+        let name = (CONTENT_DISPOSITION, "attachment; filename=\"weekly-list.xlsx\"");
+        HttpResponse::Ok().content_type(XLSX).insert_header(name).body(self.0)
+    }
+}
+
+impl Restrict for WorkbookFile {}
 
 impl Responder for WeeklyAnswer {
     type Body = BoxBody;
@@ -104,6 +130,7 @@ impl Responder for WeeklyAnswer {
     fn respond_to(self, request: &HttpRequest) -> HttpResponse {
         match self {
             Self::Page(page) => page.respond_to(request),
+            Self::Workbook(file) => file.respond_to(request),
             Self::PageOne(page) => page.respond_to(request),
             Self::FillIn(table) => table.respond_to(request),
         }
@@ -122,6 +149,7 @@ impl Discloses for WeeklyAnswer {
     fn disclose(&self, found: &mut Disclosure) {
         match self {
             Self::Page(page) => page.disclose(found),
+            Self::Workbook(file) => file.disclose(found),
             Self::PageOne(page) => page.disclose(found),
             Self::FillIn(table) => table.disclose(found),
         }
@@ -129,7 +157,7 @@ impl Discloses for WeeklyAnswer {
 }
 
 impl Answers for WeeklyAnswer {
-    const PRODUCES: &'static [&'static str] = &["application/json", "text/csv", "text/html"];
+    const PRODUCES: &'static [&'static str] = &["application/json", "text/csv", "text/html", XLSX];
 
     fn describe(sketch: &mut Sketch) {
         sketch.page::<OverdueChild>();
@@ -140,5 +168,6 @@ impl Answers for WeeklyAnswer {
             page.required.push("summary".to_owned());
         }
         sketch.list_also_as("text/html");
+        sketch.list_also_as(XLSX);
     }
 }

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::changes::{Change, ChangeKind, Changes};
 use super::lists::{Entry, ListKind, Weekly};
-use super::snapshot::{FIGURES, counts_in};
+use super::snapshot::{FIGURES, Listed, counts_in};
 use super::views::title;
 use super::views_summary::StageCount;
 
@@ -25,6 +25,9 @@ const LISTS: [ListKind; 6] = [
     ListKind::Questions,
     ListKind::Accepted,
 ];
+
+/// A child, with what the lists had about them on the earlier day.
+type OnTwoDays<'a> = (&'a Entry, Option<&'a Listed>);
 
 /// How the children within the caller's scope are doing; identifies no child.
 #[dto]
@@ -58,7 +61,7 @@ pub struct WeeklyFigures {
     pub stages: Vec<StageCount>,
     /// The counts of all these children.
     pub counts: CaseloadCounts,
-    /// Each team that has a child in one of the counts, by name.
+    /// Each team that has a child in one of the counts, today or on the day `since`, by name.
     #[rule(items(0, 10000))]
     pub teams: Vec<TeamCounts>,
 }
@@ -142,6 +145,8 @@ pub struct TeamCounts {
     pub team: Option<String>,
     /// The counts of the team.
     pub counts: CaseloadCounts,
+    /// The same for these children on the day `since`; null if the server had no records then.
+    pub earlier: Option<CaseloadCounts>,
     /// Its social workers, by name.
     #[rule(items(0, 10000))]
     pub workers: Vec<WorkerCounts>,
@@ -160,6 +165,8 @@ pub struct WorkerCounts {
     pub social_worker_name: Option<String>,
     /// The counts of the worker.
     pub counts: CaseloadCounts,
+    /// The same for these children on the day `since`; null if the server had no records then.
+    pub earlier: Option<CaseloadCounts>,
 }
 
 /// One kind of change for one child.
@@ -265,41 +272,64 @@ impl CaseloadCounts {
     fn of<'a>(children: impl IntoIterator<Item = &'a Entry>) -> Self {
         let mut sums = Self::default();
         for child in children {
-            let [in_care, _, waiting, breach, _, accepted] = counts_in(&child.tracked, &child.now);
-            sums.in_care += u32::from(in_care);
-            sums.overdue += u32::from(!child.now.overdue.is_empty());
-            sums.breaches += u32::from(breach);
-            sums.waiting_longest += u32::from(waiting);
-            sums.accepted += u32::from(accepted);
+            sums.add(counts_in(&child.tracked, &child.now), !child.now.overdue.is_empty());
         }
         sums
+    }
+
+    fn today(children: &[OnTwoDays<'_>]) -> Self {
+        Self::of(children.iter().map(|(child, _)| *child))
+    }
+
+    /// `None` without the records of that day.
+    fn earlier(children: &[OnTwoDays<'_>]) -> Option<Self> {
+        let mut sums: Option<Self> = None;
+        for before in children.iter().filter_map(|(_, before)| *before) {
+            sums.get_or_insert_default().add(before.counts, before.was_overdue());
+        }
+        sums
+    }
+
+    fn add(&mut self, figures: [bool; 6], is_overdue: bool) {
+        let [in_care, _, waiting, breach, _, accepted] = figures;
+        self.in_care += u32::from(in_care);
+        self.overdue += u32::from(is_overdue);
+        self.breaches += u32::from(breach);
+        self.waiting_longest += u32::from(waiting);
+        self.accepted += u32::from(accepted);
     }
 }
 
 impl TeamCounts {
     fn all(lists: &Weekly) -> Vec<Self> {
-        let counted =
-            lists.children().filter(|it| CaseloadCounts::of([*it]) != CaseloadCounts::default());
-        let mut teams: BTreeMap<_, Vec<&Entry>> = BTreeMap::new();
-        for child in counted {
-            teams.entry((child.case.team.is_none(), &child.case.team)).or_default().push(child);
+        let counted = lists.children_and_earlier().filter(|child| {
+            let days = [Some(CaseloadCounts::today(&[*child])), CaseloadCounts::earlier(&[*child])];
+            days.iter().flatten().any(|it| *it != CaseloadCounts::default())
+        });
+        let mut teams: BTreeMap<_, Vec<OnTwoDays<'_>>> = BTreeMap::new();
+        for (child, before) in counted {
+            let team = &child.case.team;
+            teams.entry((team.is_none(), team)).or_default().push((child, before));
         }
-        let team = |((_, team), children): ((bool, &Option<String>), Vec<&Entry>)| Self {
+        let teams = teams.into_iter().map(|((_, team), children)| Self {
             team: team.clone(),
-            counts: CaseloadCounts::of(children.iter().copied()),
+            counts: CaseloadCounts::today(&children),
+            earlier: CaseloadCounts::earlier(&children),
             workers: WorkerCounts::all(lists, children),
-        };
-        teams.into_iter().map(team).collect()
+        });
+        teams.collect()
     }
 }
 
 impl WorkerCounts {
-    fn all(lists: &Weekly, children: Vec<&Entry>) -> Vec<Self> {
-        let workers = children.into_iter().into_group_map_by(|it| it.case.social_worker.clone());
+    fn all(lists: &Weekly, children: Vec<OnTwoDays<'_>>) -> Vec<Self> {
+        let workers =
+            children.into_iter().into_group_map_by(|(child, _)| child.case.social_worker.clone());
         let workers = workers.into_iter().map(|(worker, children)| Self {
             social_worker_name: worker_name(lists, worker.as_deref()),
             social_worker: worker,
-            counts: CaseloadCounts::of(children),
+            counts: CaseloadCounts::today(&children),
+            earlier: CaseloadCounts::earlier(&children),
         });
         let place = |it: &Self| {
             let name = it.social_worker_name.as_ref().or(it.social_worker.as_ref());

@@ -10,13 +10,14 @@ use itertools::Itertools as _;
 use permanence_drift::weekly::notes::Delay;
 use permanence_drift::weekly::snapshot::{FIGURES, Matter, Snapshot, Topic};
 use permanence_pages::overview_data;
+use permanence_returns::reference_key;
 use serde::{Deserialize, Serialize};
 
 use super::Report;
 use super::memory::{self, MEMORY};
 use super::sheets::{ABOUT, AS_OF, DATA_UP_TO, NAMED};
 use super::snapshot::{SNAPSHOT, add_last_rows, of_sheet};
-use super::typed::merge::Copy;
+use super::typed::merge::{Copy, merge};
 use super::typed::strays::OwnTexts;
 use super::typed::{Field, Key, Typed, Value, cells};
 use crate::cli::{Failure, hints};
@@ -169,8 +170,15 @@ fn read(path: &Path) -> Result<Earlier, Failure> {
 
 /// Refuses to replace a workbook with typed values that this report does not read.
 pub(super) fn keep_notes(out: &Path, earlier: Option<&Earlier>) -> Result<(), Failure> {
+    // A report of these same copies has joined their notes into new lines.
+    let merged = earlier.map(|it| merge(&it.copies, it.snapshot.on)).unwrap_or_default();
+    let joined = merged.values.iter().flat_map(|((child, _), value)| {
+        value.text.lines().map(|line| (reference_key(child), line))
+    });
     let mut read_lines: HashMap<String, BTreeSet<&str>> = HashMap::new();
-    for (child, line) in earlier.iter().flat_map(|it| &it.copies).flat_map(Copy::lines) {
+    for (child, line) in
+        earlier.iter().flat_map(|it| &it.copies).flat_map(Copy::lines).chain(joined)
+    {
         read_lines.entry(child).or_default().insert(line);
     }
     // The report adds to the reason of a delay that has ended early.

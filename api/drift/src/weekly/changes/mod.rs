@@ -145,9 +145,7 @@ impl<'a> Changes<'a> {
             all.extend(merged.into_iter().chain(one.changes()));
         }
         all.sort_by_key(|it| (it.cause, it.reference));
-        let is_overdue =
-            |it: &&Listed| it.matters.iter().any(|it| it.topic == Topic::Duty && !it.is_accepted);
-        let overdue = earlier.children.values().filter(is_overdue).count();
+        let overdue = earlier.children.values().filter(|it| it.was_overdue()).count();
         Self { since, all, figures: earlier.figures, overdue }
     }
 

@@ -7,6 +7,7 @@ use permanence_pages::{Document, Text, paragraph_within, row_within};
 use super::sheet::{AGREED, ROW_LINES};
 use super::{PageOne, bold, link, plain};
 use crate::weekly::gravity::{breach, gravity};
+use crate::weekly::lists::{Entry, ListKind};
 
 const NAMED: usize = 5;
 
@@ -30,12 +31,21 @@ impl PageOne<'_> {
                 plain(". "),
             ]);
         }
-        summary.push(plain(counts(all.iter().map(|it| it.1))));
+        let (certain, in_doubt): (Vec<_>, Vec<_>) =
+            all.iter().partition(|(child, it)| child.list_of(it) == ListKind::Overdue);
+        let kinds = |some: &[&(&Entry, &Reason)]| counts(some.iter().map(|it| it.1));
+        summary.push(plain(kinds(&certain)));
+        if certain.is_empty() && accepted.is_empty() {
+            summary.push(plain("No legal duty is known to be overdue."));
+        }
+        let mut heading = "Breaches of the law";
+        if !in_doubt.is_empty() {
+            heading = "Breaches of the law, and placements to check";
+            summary.push(plain(format!(" Counted as a question. {}", kinds(&in_doubt))));
+        }
         if !accepted.is_empty() {
             summary.extend([plain(" "), link("Accepted for now", "accepted")]);
             summary.push(plain(format!(". {accepted}")));
-        } else if all.is_empty() {
-            summary.push(plain("No legal duty is known to be overdue."));
         }
         let named =
             lists.families.together(gravest.into_iter().take(NAMED).collect(), |it| it.0.case.id);
@@ -47,7 +57,7 @@ impl PageOne<'_> {
             let cells = [self.child_and_team(child, above), Text(words), Text(self.agreed(child))];
             row_within(cells, &self.step(child, reason), ROW_LINES)
         });
-        page.heading(2, "Breaches of the law").paragraph(paragraph_within(Text(summary), 2));
+        page.heading(2, heading).paragraph(paragraph_within(Text(summary), 2));
         page.table(&["Gravest first", "The breach, and the next step", AGREED], rows.collect());
     }
 }

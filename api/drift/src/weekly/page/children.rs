@@ -12,6 +12,9 @@ use crate::weekly::gravity::delay;
 use crate::weekly::lists::Entry;
 use crate::weekly::words::plan;
 
+/// Stands for what people have typed.
+pub(in crate::weekly) const WITHOUT_NAMES: &str = "Text shown only with names.";
+
 /// Below this age in years, it is given in months.
 const MONTHS_UNTIL: u32 = 2;
 
@@ -142,7 +145,7 @@ impl PageOne<'_> {
         let typed = [&note.who, &note.text].map(|it| one_line(it));
         let words = match self.names {
             Some(_) => typed.iter().filter(|it| !it.is_empty()).join(": "),
-            None => "Text shown only with names.".to_owned(),
+            None => WITHOUT_NAMES.to_owned(),
         };
         day.into_iter().chain([plain(words)]).collect()
     }

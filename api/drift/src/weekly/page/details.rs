@@ -56,6 +56,23 @@ impl PageOne<'_> {
         }
     }
 
+    /// The children with an agreed action whom no other table has, the earliest due date first.
+    pub(super) fn with_other_agreed(&self) -> impl Iterator<Item = &Entry> {
+        let others = self.lists.children().filter(|it| it.matters().next().is_none());
+        let due = others.filter_map(|it| Some((self.notes.get(&it.case.reference)?.by, it)));
+        due.sorted_by_key(|(by, it)| (by.is_none(), *by, &it.case.reference)).map(|(_, it)| it)
+    }
+
+    pub(super) fn add_other_agreed(&self, page: &mut Document) {
+        let row = |child: &Entry| {
+            vec![Text(self.name(child)), team_of(child).into(), Text(self.agreed(child))]
+        };
+        let rows: Vec<Vec<Text>> = self.with_other_agreed().map(row).collect();
+        if !rows.is_empty() {
+            page.heading(2, "Agreed for other children").table(&["Child", "Team", "Agreed"], rows);
+        }
+    }
+
     /// The children whose end of care a manager has lately confirmed. They are on no list, so this is the last check on it.
     pub(super) fn confirmed_ends(&self) -> impl Iterator<Item = &Entry> {
         let from = self.lists.window.as_of.checked_sub_days(CONFIRMED_END_SHOWN);

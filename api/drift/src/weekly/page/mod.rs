@@ -18,6 +18,7 @@ use permanence_store::ids::CaseId;
 
 pub use charts::tally;
 pub use children::NameStyle;
+pub(super) use children::WITHOUT_NAMES;
 
 use super::changes::Changes;
 use super::lists::{ListKind, Row, Weekly};
@@ -31,6 +32,8 @@ pub struct PageOne<'a> {
     /// The edition of the day of the list.
     pub policy: &'a Policy,
     pub council: Option<&'a str>,
+    /// Which children it is about, in words; `None` for the whole council.
+    pub filters: Option<String>,
     pub cautions: Vec<String>,
     pub changes: Option<&'a Changes<'a>>,
     pub notes: &'a Notes,
@@ -42,13 +45,15 @@ pub struct PageOne<'a> {
 
 impl PageOne<'_> {
     pub fn document(&self) -> Document {
-        let title = self.council.map_or(TITLE.to_owned(), |name| format!("{TITLE}: {name}"));
+        let about = self.filters.as_deref().or(self.council);
+        let title = about.map_or(TITLE.to_owned(), |about| format!("{TITLE}: {about}"));
         let teams = self.teams();
         let mut page = Document { blocks: self.sheet(&title), title, footer: FOOTER.to_owned() };
         page.blocks.push(Block::PageBreak);
         self.add_cautions(&mut page);
         self.add_changes(&mut page);
         self.add_accepted(&mut page);
+        self.add_other_agreed(&mut page);
         self.add_confirmed_ends(&mut page);
         self.add_teams(&mut page, &teams);
         self.add_rest(&mut page);
@@ -59,7 +64,8 @@ impl PageOne<'_> {
     pub(super) fn cases(&self) -> BTreeSet<CaseId> {
         let named = self.lists.children().filter(|it| it.matters().next().is_some());
         let changed = self.changes.iter().flat_map(|it| &it.all).filter_map(|it| it.child);
-        named.chain(changed).chain(self.confirmed_ends()).map(|it| it.case.id).collect()
+        let others = self.confirmed_ends().chain(self.with_other_agreed());
+        named.chain(changed).chain(others).map(|it| it.case.id).collect()
     }
 
     /// The clauses that the rows of these lists cite, in the order of their ids.

@@ -9,6 +9,8 @@ use crate::weekly::lists::{ListKind, Row};
 use crate::weekly::snapshot::FIGURES;
 use crate::weekly::words::ORDER_OF_WAITING;
 
+/// The overdue children come before those of them with a breach of the law.
+const OVERDUE_AT: usize = 3;
 const WAITS: usize = 10;
 /// Lost homes come first for up to six months, so in a large council they would fill all rows.
 const LOST_HOMES: usize = 3;
@@ -20,14 +22,18 @@ impl PageOne<'_> {
         let (duties, figures) = (self.lists.duties(), self.figures());
         let now: Vec<Text> = figures.iter().map(|it| it.1.to_string().into()).collect();
         let earlier = figures.iter().map(|it| Some(format!("was {}", it.2?).into())).collect();
+        let names: Vec<&str> = figures.iter().map(|it| it.0).collect();
+        // The filters have taken the council's place in the title.
+        let council = self.council.filter(|_| self.filters.is_some()).map(|it| format!("{it}. "));
         let mut page = Document::default();
         page.heading(1, title)
             .paragraph(format!(
-                "{} Confidential: personal data about children.",
+                "{}{} Confidential: personal data about children.",
+                council.unwrap_or_default(),
                 self.lists.dates()
             ))
             .paragraph(self.first_cautions())
-            .table(&FIGURES, [Some(now), earlier].into_iter().flatten().collect());
+            .table(&names, [Some(now), earlier].into_iter().flatten().collect());
         self.news(&mut page);
         self.breaches(&mut page);
         let mut longest = self.lists.waiting_with_lost_homes(LOST_HOMES);
@@ -54,8 +60,12 @@ impl PageOne<'_> {
         let now = self.lists.figures();
         let earlier = self.changes.and_then(|it| it.figures);
         let all = FIGURES.into_iter().zip(now).enumerate();
-        all.map(|(at, (name, count))| (name, count, earlier.and_then(|it| it.get(at).copied())))
-            .collect()
+        let mut all: Vec<_> = all
+            .map(|(at, (name, count))| (name, count, earlier.and_then(|it| it.get(at).copied())))
+            .collect();
+        let was_overdue = earlier.and(self.changes).map(|it| it.overdue);
+        all.insert(OVERDUE_AT, ("Overdue", self.lists.count(ListKind::Overdue), was_overdue));
+        all
     }
 
     fn longest(&self, page: &mut Document, waiting: &[Row<'_>]) {

@@ -94,8 +94,7 @@ impl PageOne<'_> {
         let above = std::iter::once(None).chain(children.iter().copied().map(Some));
         let row = |(child, above): (&&Entry, _)| {
             let mut name = self.child(child, above);
-            let worker = child.case.social_worker.as_deref();
-            name.extend(worker.map(|it| plain(self.lists.names.by_reference(it).unwrap_or(it))));
+            name.extend(self.lists.worker_of(child).map(plain));
             let (mut cells, agreed) = (cells(child), self.agreed(child));
             if let Some(last) = cells.last_mut().filter(|_| !agreed.is_empty()) {
                 last.0.extend([Run::Break, bold("Agreed"), plain(": ")].into_iter().chain(agreed));

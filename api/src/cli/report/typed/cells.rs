@@ -22,6 +22,7 @@ pub(super) const TYPED: [&str; 9] =
 
 /// A row of a sheet that takes notes or answers. A cell is `None` if the sheet lacks its column.
 pub(in crate::cli::report) struct Row {
+    pub(super) sheet: String,
     /// Its sheet and number.
     pub(super) place: String,
     pub(super) number: u32,
@@ -88,6 +89,7 @@ pub(in crate::cli::report) fn rows(
             [REFERENCE, MATTER].map(|it| cell(it).map(text).unwrap_or_default());
         let matters = matters.split(',').filter_map(|it| Code::new(it.trim()).ok()).collect_vec();
         Row {
+            sheet: name.to_owned(),
             place: format!("sheet {name}, row {number}"),
             number,
             of_law: snapshot.of_law(&reference, &matters),

@@ -12,7 +12,7 @@ use super::{Dropped, Field, Key};
 
 const FORMULA_ERRORS: [&str; 4] = ["#VALUE!", "#NAME?", "#REF!", "#N/A"];
 
-/// A cell that differs from what the report wrote.
+/// A cell that differs from what the report wrote, or that stays beside a changed copy of its row.
 pub(super) struct Edit {
     pub key: Key,
     /// Empty if the cell was cleared.
@@ -46,7 +46,8 @@ pub(super) fn of(copy: &Copy, as_of: NaiveDate) -> Vec<Edit> {
             let was = copy.written.text(&row.reference, field.clone());
             let fault =
                 row.reference.is_empty().then_some("The row lacks its Reference.").or(fault);
-            if text != was || (fault.is_some() && !text.is_empty()) {
+            let is_kept = !text.is_empty() && has_changed_copy(copy, row, &field, as_of);
+            if text != was || is_kept || (fault.is_some() && !text.is_empty()) {
                 let key = (row.reference.clone(), field);
                 let written = copy.written.values.get(&key);
                 all.push(Edit {
@@ -73,6 +74,17 @@ pub(super) fn of(copy: &Copy, as_of: NaiveDate) -> Vec<Edit> {
         ),
     }));
     all
+}
+
+/// Whether the row was copied within its sheet, and the copy has another note. That adds to the note, and does not replace it.
+fn has_changed_copy(copy: &Copy, row: &Row, field: &Field, as_of: NaiveDate) -> bool {
+    let is_twin = |other: &&Row| {
+        other.reference == row.reference && other.sheet == row.sheet && other.number != row.number
+    };
+    let was = copy.written.text(&row.reference, field.clone());
+    let mut cells = copy.rows.iter().filter(is_twin).flat_map(|it| fields(copy, it, as_of));
+    !matches!(field, Field::Until(_) | Field::Answer(_))
+        && cells.any(|(other, text, _)| other == *field && text != was)
 }
 
 /// What each cell of a row is for, with its text and its fault. Beside an accepted delay, the note is the reason for that.

@@ -7,8 +7,9 @@ use permanence_returns::reference_key;
 
 use super::cells::Row;
 use super::edits::{self, Edit};
+use super::notes::joined;
 use super::strays::Stray;
-use super::{Field, Key, Typed, Value, all_lines};
+use super::{Field, Key, Typed, Value};
 
 /// An earlier report as someone has handed it back.
 pub(in crate::cli::report) struct Copy {
@@ -79,12 +80,12 @@ pub(in crate::cli::report) fn merge(copies: &[Copy], as_of: NaiveDate) -> Typed 
     for key in typed.values.keys().filter(is_cut).cloned().collect_vec() {
         typed.drop_value(key, "No copy has its row any more, so the delay has ended.", true);
     }
-    all.sort_by(|one, next| (&one.key, &one.text).cmp(&(&next.key, &next.text)));
+    all.sort_by_cached_key(|it| (it.key.clone(), it.text != it.was, it.text.clone()));
     all.chunk_by(|one, next| one.key == next.key).for_each(|edits| apply(&mut typed, edits));
     typed
 }
 
-/// Takes the edits of one field, in the order of their texts.
+/// Takes the edits of one field, an unchanged text first and then in the order of their texts.
 fn apply(typed: &mut Typed, edits: &[Edit]) {
     let Some(Edit { key, .. }) = edits.first() else { return };
     let before = typed.values.remove(key);
@@ -94,7 +95,9 @@ fn apply(typed: &mut Typed, edits: &[Edit]) {
         unseen.iter().map(|it| it.text.as_str()).chain(edits.iter().map(|it| it.text.as_str()));
     let filled = all.clone().filter(|it| !it.is_empty());
     let (text, why) = match key.1 {
-        Field::Note | Field::Who | Field::Reason(_) => (all_lines(all), None),
+        Field::Note | Field::Who | Field::Reason(_) => {
+            (joined(all, edits.iter().map(|it| it.was.as_str())), None)
+        }
         Field::By => (
             filled.min().unwrap_or_default().to_owned(),
             Some("Another cell has an earlier date for this child, and that counts."),

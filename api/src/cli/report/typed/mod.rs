@@ -6,6 +6,7 @@
 pub(super) mod cells;
 mod edits;
 pub(super) mod merge;
+mod notes;
 pub(super) mod settle;
 pub(super) mod sheets;
 pub(super) mod strays;

@@ -4,6 +4,7 @@ use itertools::Itertools as _;
 use permanence_core::weekly::Reason;
 use permanence_drift::weekly::lists::Entry;
 use permanence_drift::weekly::notes::{Delay, Note};
+use permanence_drift::weekly::sheet::KNOWN_AS;
 use permanence_pages::{Cell, Sheet};
 
 use super::settle::reasons;
@@ -14,7 +15,6 @@ use crate::cli::report::Report;
 pub(in crate::cli::report) const HEAD: [&str; 5] = [NOTE, UNTIL, MATTER, WHO, BY];
 pub(in crate::cli::report) const NOT_CARRIED: &str = "Not carried on";
 pub(super) const LATE: &str = "Late";
-pub(in crate::cli::report) const KNOWN_AS: &str = "Known as";
 
 /// The cells under [`HEAD`] of a row that is about these reasons.
 pub(in crate::cli::report) fn cells(
@@ -37,8 +37,8 @@ pub(in crate::cli::report) fn accepted(report: &Report) -> Sheet {
     let row = |delay: &Delay| {
         let child = report.child(&delay.reference);
         let why = reasons(delay, child).iter().map(|it| &it.message).join(" ");
-        vec![
-            delay.reference.as_str().into(),
+        let name = report.names.map(|_| report.name_of(child));
+        let rest = [
             child.and_then(|it| it.case.team.as_ref()).into(),
             if why.is_empty() { "This week's files do not show it." } else { &why }.into(),
             delay.text.as_str().into(),
@@ -46,9 +46,11 @@ pub(in crate::cli::report) fn accepted(report: &Report) -> Sheet {
             delay.matters.iter().join(", ").as_str().into(),
             Cell::Day(delay.on),
             delay.accepted_until.into(),
-        ]
+        ];
+        [Cell::from(delay.reference.as_str())].into_iter().chain(name).chain(rest).collect()
     };
-    let head = vec![REFERENCE, "Team", "Reason", NOTE, UNTIL, MATTER, NOTED_ON, FORMER_DATE];
+    let rest = ["Team", "Reason", NOTE, UNTIL, MATTER, NOTED_ON, FORMER_DATE];
+    let head = [REFERENCE].into_iter().chain(report.names.map(|_| KNOWN_AS)).chain(rest).collect();
     let rows = report.delays.iter().sorted_by_key(|it| it.accepted_until).map(row).collect();
     Sheet { name: "Accepted", head, rows }
 }

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 
 use calamine::{Data, Range};
+use permanence_drift::weekly::sheet::KNOWN_AS;
 use permanence_pages::{Cell, Sheet};
 use sha2::{Digest as _, Sha256};
 
 use super::cells::{Row, TYPED, text};
-use super::sheets::KNOWN_AS;
 use super::{FACT, REFERENCE};
 use crate::cli::report::memory::{MEMORY, MEMORY_HEAD};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::process::Command;
 
-use calamine::{Data, DataType as _, Reader as _, Xlsx, open_workbook};
+use calamine::{Data, DataType as _, Reader as _, Xlsx};
 use permanence_api::auth::Role;
 use permanence_pages::{Cell, Sheet};
 use serde_json::json;
@@ -115,7 +115,11 @@ pub(super) struct Workbook(pub Vec<Sheet>);
 
 impl Workbook {
     pub fn open(folder: &TempDir) -> Self {
-        let mut book: Xlsx<_> = open_workbook(folder.path().join("week.xlsx")).unwrap();
+        Self::of(std::fs::read(folder.path().join("week.xlsx")).unwrap())
+    }
+
+    pub fn of(bytes: Vec<u8>) -> Self {
+        let mut book = Xlsx::new(std::io::Cursor::new(bytes)).unwrap();
         let cell = |it: &Data| {
             if it.is_datetime() { it.as_date().into() } else { Cell::from(&*it.to_string()) }
         };

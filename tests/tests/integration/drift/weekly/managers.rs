@@ -33,7 +33,7 @@ const STAFF: [(&str, Named, Named, Named); 6] = [
     ("M7", Some("south"), Some("cedar"), None),
 ];
 
-async fn first_week(database: &TestDatabase) -> Day {
+pub(super) async fn first_week(database: &TestDatabase) -> Day {
     let day = on(database, "2026-03-02").await;
     import(&day, CHILDREN, "2026-02-27").await;
     let clerk = day.by(Role::PanelAdministrator).any_version();
@@ -50,23 +50,23 @@ async fn first_week(database: &TestDatabase) -> Day {
     day
 }
 
-async fn second_week(database: &TestDatabase) -> Day {
+pub(super) async fn second_week(database: &TestDatabase) -> Day {
     first_week(database).await;
     let day = on(database, "2026-03-09").await;
     import(&day, &format!("{CHILDREN}{ADMITTED}"), "2026-03-06").await;
     day
 }
 
-async fn case(day: &Day, reference: &str) -> String {
+pub(super) async fn case(day: &Day, reference: &str) -> String {
     id(&day.by(Role::PanelAdministrator).find_case(reference).await)
 }
 
-fn user(day: &Day, name: &str, role: Role) -> Client {
+pub(super) fn user(day: &Day, name: &str, role: Role) -> Client {
     day.app.user(day.council, name, role, &["north"]).any_version()
 }
 
 /// The references on all pages of a list, which is read two at a time.
-async fn listed(reader: &Client, query: &str) -> Vec<String> {
+pub(super) async fn listed(reader: &Client, query: &str) -> Vec<String> {
     let (mut all, mut cursor) = (Vec::new(), String::new());
     loop {
         let page = reader.get(&format!("/overdue-children?{query}&limit=2{cursor}")).ok().await;
@@ -76,7 +76,7 @@ async fn listed(reader: &Client, query: &str) -> Vec<String> {
     }
 }
 
-fn each(list: &Value) -> impl Iterator<Item = &Value> {
+pub(super) fn each(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().unwrap().iter()
 }
 
@@ -133,9 +133,11 @@ on_both_databases!(
         let sheet = head.get("/overdue-children?pageOne=true").await.expect(200).text;
         let cells: Vec<_> =
             sheet.split("<td>").skip(1).filter_map(|it| it.split('<').next()).collect();
-        let now = each(&all["figures"]).map(|it| it["children"].to_string());
-        let earlier = each(&all["figures"]).map(|it| format!("was {}", it["earlier"]));
-        assert_eq!(now.chain(earlier).collect::<Vec<_>>(), cells[..12]);
+        let mut figures: Vec<_> = each(&all["figures"]).collect();
+        figures.insert(3, &all["overdue"]);
+        let now = figures.iter().map(|it| it["children"].to_string());
+        let earlier = figures.iter().map(|it| format!("was {}", it["earlier"]));
+        assert_eq!(now.chain(earlier).collect::<Vec<_>>(), cells[..14]);
         assert_eq!(
             (&all["figures"][0]["children"], &all["figures"][0]["earlier"]),
             (&json!(7), &json!(6))

@@ -163,6 +163,67 @@ fn six_weeks_of_three_managers_lose_no_typed_value() {
 }
 
 #[test]
+fn a_copied_row_adds_to_the_note_and_names_the_later_date() {
+    let folder = first_week();
+    let first = [("Note", "Ring the aunt."), ("Who", "Sam"), ("By when", "2026-03-20")];
+    hand_back(&folder, "north", &first.map(|(column, text)| (WAITING, "K1", column, text)));
+    let (_, mut book) = monday(&folder, "2026-03-09", "");
+    let sheet = book.0.iter_mut().find(|it| it.name == WAITING).unwrap();
+    let row = sheet.rows.iter().find(|it| it[0] == "K1".into()).unwrap().clone();
+    sheet.rows.push(row);
+    book.save(&folder);
+    let second = [("Note", "Book the panel."), ("Who", "Jo"), ("By when", "2026-04-10")];
+    hand_back(&folder, "north", &second.map(|(column, text)| (WAITING, "K1", column, text)));
+    let (_, book) = monday(&folder, "2026-03-16", "");
+    assert_eq!(
+        book.lines("Notes", &NOTE),
+        ["K1 | Ring the aunt.\nBook the panel. | Sam\nJo | 2026-03-20"]
+    );
+    assert_eq!(book.lines("Not carried on", &["Child", "What was typed"]), ["K1 | 2026-04-10"]);
+}
+
+#[test]
+fn two_additions_to_one_note_have_its_old_words_once() {
+    let folder = first_week();
+    let notes = |name: &str, texts: [&str; 3]| {
+        let children = ["K1", "K2", "K3"].into_iter().zip(texts);
+        let cells: Vec<_> = children.map(|(child, text)| (WAITING, child, "Note", text)).collect();
+        hand_back(&folder, name, &cells);
+    };
+    notes("north", ["Ask the aunt.", "Ask legal", "Visit."]);
+    monday(&folder, "2026-03-09", "");
+    notes("north", ["Ask the aunt. Ash rang.", "Ask legal about contact", "Ash went. Visit."]);
+    notes("south", ["Ask the aunt. Bo wrote.", "Ask legal by Friday", "Bo went. Visit."]);
+    let (_, book) = monday(&folder, "2026-03-16", "");
+    assert_eq!(
+        book.lines("Notes", &["Note"]),
+        [
+            "Ask the aunt. Ash rang.\nBo wrote.",
+            "Ask legal about contact\n…by Friday",
+            "Ash went. Visit.\nBo went."
+        ]
+    );
+}
+
+#[test]
+fn with_names_each_sheet_about_children_has_them() {
+    let folder = first_week();
+    let accepted = [("Note", "The hearing is in May."), ("Accepted until", "2026-06-01")];
+    hand_back(&folder, "north", &accepted.map(|(column, text)| (WAITING, "K2", column, text)));
+    add(&folder, "names.csv", "reference,givenName,familyName\nK2,Wren,Example\n");
+    report(&folder, "--as-of 2026-03-09 --since copies --out week.xlsx --names full");
+    for _ in 0..2 {
+        let book = Workbook::open(&folder);
+        for sheet in ["Accepted", MISSING] {
+            let lines = book.lines(sheet, &["Reference", "Known as"]);
+            assert!(lines.contains(&"K2 | Wren Example".to_owned()), "{sheet}: {lines:?}");
+        }
+        assert_eq!(book.lines("Not carried on", &["Child"]), [""; 0]);
+        report(&folder, "--as-of 2026-03-10 --since week.xlsx --out week.xlsx --names full");
+    }
+}
+
+#[test]
 fn an_answer_can_be_taken_back_and_gives_way_to_a_source() {
     let folder = first_week();
     let answer = |text| [(MISSING, "K2", "Value", text), (MISSING, "K3", "Value", "2026-05-01")];

@@ -118,6 +118,29 @@ fn a_placement_in_doubt_is_named_but_not_called_unlawful() {
 }
 
 #[test]
+fn a_placement_in_doubt_is_counted_as_a_question_and_a_revocation_has_its_reason() {
+    let folder = folder_of(
+        "Z1 | 2014-01-01 | Residential | 2026-01-05 S C2 Z1\nR1 | 2015-01-10 | Long-term fostering | 2023-06-01 S E1 U6",
+    );
+    add(
+        &folder,
+        "List 10 2026-02-27.csv",
+        "Child Unique ID,Date of Decision that Child Should be Placed for Adoption,\
+        Date of Decision that Child Should No Longer be Placed for Adoption\nR1,2023-06-01,2024-06-03\n",
+    );
+    report(&folder, "--as-of 2026-03-02 --out week.html");
+    assert!(is_in_order(
+        first_sheet(&html(&folder)),
+        &[
+            "Breaches of the law, and placements to check",
+            "No legal duty is known to be overdue. ",
+            "Counted as a question. Placement may be unlawful: 1.",
+            "Still on a placement order, but the plan is not adoption."
+        ]
+    ));
+}
+
+#[test]
 fn siblings_stand_together_and_names_are_a_choice() {
     let folder = folder_of(CHILDREN);
     add(&folder, "names.csv", "reference,givenName,familyName\nS1,Wren,Example\n");
