@@ -3,5 +3,7 @@
 pub mod listing;
 pub mod routes;
 pub mod service;
+mod set_aside;
 pub mod store;
+mod store_set_aside;
 mod views_set_aside;

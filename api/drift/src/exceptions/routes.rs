@@ -2,8 +2,9 @@
 //! summary, which identifies no child, requires only `exceptions.count`.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
-use chrono::NaiveDate;
+use chrono::{Datelike as _, NaiveDate};
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
 use permanence_core::evaluation::Severity;
@@ -12,6 +13,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Certainty, Finding};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
+use permanence_http::problem::Problem;
 use permanence_http::values::{number, texts};
 use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
 use permanence_service::CouncilContext;
@@ -21,10 +23,11 @@ use uuid::Uuid;
 use super::listing::{self, Found};
 use super::service;
 use super::service::{ExceptionCounts, ExceptionFilter, ExceptionQuestion, ExceptionSort};
+use super::set_aside::set_aside;
 use super::views_set_aside::SetAsideClause;
 use crate::steps::views::{NextStep, sight_of};
 use crate::weekly::caseload::entry::can_be_reported;
-use crate::weekly::service::{WeeklyQuestion, weekly};
+use crate::weekly::service::{WeeklyQuestion, has_open, weekly};
 use crate::weekly::views_summary::OverdueSummary;
 
 pub fn configure(routes: &mut Routes) {
@@ -83,6 +86,40 @@ pub struct ListExceptions {
 pub struct OnDay {
     /// Date as of which the result is computed. Default: today.
     pub as_of: Option<NaiveDate>,
+}
+
+/// The day of the summary, and the period of the rules that are set aside.
+#[dto(query)]
+pub struct GetExceptionSummary {
+    /// Date as of which the result is computed. Default: today.
+    pub as_of: Option<NaiveDate>,
+    /// With a period, `setAside` counts what was accepted or dropped in it. This is its first day. Default: no limit.
+    /// For a caller who may only count, it must be the first day of a quarter.
+    pub period_from: Option<NaiveDate>,
+    /// The last day of that period. Default: `asOf`.
+    pub period_to: Option<NaiveDate>,
+}
+
+impl GetExceptionSummary {
+    fn period(
+        &self,
+        as_of: NaiveDate,
+        only_counts: bool,
+    ) -> Reply<Option<RangeInclusive<NaiveDate>>> {
+        let (from, to) =
+            (self.period_from.unwrap_or(NaiveDate::MIN), self.period_to.unwrap_or(as_of));
+        if from > to {
+            let message = "The period must not begin after its last day.";
+            return Err(Problem::bad_query("/periodFrom", "out_of_range", message));
+        }
+        // Rounding would hide nothing in a period of one day.
+        if only_counts && !(from.day() == 1 && from.month0().is_multiple_of(3)) {
+            let message =
+                "For your role, the period must begin on 1 January, April, July or October.";
+            return Err(Problem::bad_query("/periodFrom", "out_of_range", message));
+        }
+        Ok(self.period_from.or(self.period_to).map(|_| from..=to))
+    }
 }
 
 /// A finding of drift on a case.
@@ -246,13 +283,14 @@ async fn list_exceptions(
 /// `listOverdueChildren`, without identifying a child. Exact numbers count only the children whom the caller may see.
 ///
 /// `setAside` shows which rules may not fit: for each clause, the delays that managers have accepted and the tasks that people
-/// have dropped.
+/// have dropped. It has what is in force on the day, for open cases. With `periodFrom` or `periodTo` it has what was accepted or
+/// dropped in that period, also if the acceptance has ended or the case is closed.
 ///
 /// Callers who may only count get the numbers of the whole council, rounded up.
 #[op(get "/v1/councils/{council}/exceptions/summary", tag = "Drift", also(422, 503))]
 async fn get_exception_summary(
     who: Authz<scope::ExceptionsCount>,
-    query: Query<OnDay>,
+    query: Query<GetExceptionSummary>,
 ) -> Reply<Json<ExceptionSummary>> {
     let reader = who.if_permitted::<scope::ExceptionsRead>().await?;
     let is_rounded = reader.is_none() || (who.reach().council && who.needs_rounding().await?);
@@ -261,15 +299,19 @@ async fn get_exception_summary(
     let context = reader.as_ref().map_or_else(|| who.context(), Authz::context)?;
     let CouncilContext { services, caller, council } = &context;
     let as_of = query.as_of.unwrap_or_else(|| services.today());
+    let period = query.period(as_of, reader.is_none())?;
+    let has_period = period.is_some();
     let counts = service::count_exceptions(services, council, caller, as_of).await?;
-    let cases = service::select(&context, as_of, &ExceptionFilter::default()).await?;
-    let set_aside = SetAsideClause::all(&cases, &context, as_of).await?;
-    drop(cases);
+    let set_aside = Box::pin(set_aside(&context, as_of, period)).await?;
+    let set_aside = SetAsideClause::all(set_aside, &context, as_of)?;
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, set_aside, OverdueSummary::from(&lists), as_of);
-    // A closed case, such as a sealed one, adds to no number.
+    // A closed case, such as a sealed one, adds only to the numbers of a period.
     let omitted = reader.map(|it| it.limits().omitted.clone()).unwrap_or_default();
-    summary.complete = !crate::weekly::service::has_open(&context, omitted).await?;
+    summary.complete = match has_period {
+        true => omitted.is_empty(),
+        false => !has_open(&context, omitted).await?,
+    };
     if is_rounded {
         summary.round();
     }

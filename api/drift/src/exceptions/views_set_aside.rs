@@ -1,17 +1,18 @@
 //! The clauses that staff set aside, by accepting a delay or dropping a task. A rule that is often set aside may be wrong.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::weekly::Practice;
 use permanence_core::{ClauseId, Code, statute};
 use permanence_http::values::number;
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
-use crate::weekly::caseload::Selection;
-use crate::weekly::caseload::group::{Group, SetAsideCounts};
+use super::set_aside::ByClause;
+use crate::weekly::caseload::group::SetAsideCounts;
+use crate::weekly::words::Basis;
 
 /// How often staff have set a clause aside.
 #[dto]
@@ -26,13 +27,15 @@ pub struct SetAsideClause {
     pub says: Option<String>,
     /// Whether it is a duty in law, and not the council's own rule.
     pub is_law: bool,
-    /// Number of delays under it that are accepted on this day.
+    /// Whether it is a duty in law, a rule of the policy, or a warning of a long wait.
+    pub basis: Basis,
+    /// Number of delays under it that are accepted on this day, or that were accepted in the period.
     #[schema(example = 7)]
     pub accepted: u32,
-    /// Number of its tasks that a person has dropped, and no one has reopened.
+    /// Number of its tasks that a person has dropped, in the period if there is one, and that no one has reopened.
     #[schema(example = 3)]
     pub dropped: u32,
-    /// Number of delays under it that are not accepted, for comparison.
+    /// Number of delays under it that are not accepted on this day, for comparison.
     #[schema(example = 2)]
     pub overdue: u32,
     /// Which tasks were dropped, because a clause can have several.
@@ -57,27 +60,16 @@ pub struct DroppedTaskCount {
 }
 
 impl SetAsideClause {
-    /// The clauses that are set aside for at least one of these children.
-    pub(super) async fn all(
-        cases: &Selection<'_>,
+    pub(super) fn all(
+        all: ByClause,
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Vec<Self>, ServiceError> {
-        let mut all: BTreeMap<ClauseId, SetAsideCounts> = BTreeMap::new();
-        for some in cases.sums(|sums| &sums.set_aside, count).await? {
-            for (clause, counts) in some.iter() {
-                let total = all.entry(clause.clone()).or_default();
-                total.accepted += counts.accepted;
-                for (code, count) in &counts.dropped {
-                    *total.dropped.entry(code.clone()).or_default() += count;
-                }
-                total.overdue += counts.overdue;
-            }
-        }
         // A task can be older than the present edition.
         let editions = context.council.policy().editions().iter().rev();
         let policy = context.policy(as_of)?;
-        let editions = [policy].into_iter().chain(editions);
+        let practice = Practice::of(policy);
+        let books = practice.iter().map(Practice::policy).chain([policy]).chain(editions);
         let task = |(code, count): (&Code, &usize)| DroppedTaskCount {
             code: code.to_string(),
             label: label(policy, code.as_str()),
@@ -85,22 +77,23 @@ impl SetAsideClause {
         };
         let view = |(clause, counts): (ClauseId, SetAsideCounts)| {
             let of_law = statute::on(as_of).and_then(|it| it.clause(&clause));
-            let found = of_law.or_else(|| editions.clone().find_map(|it| it.clause(&clause)));
+            let found = of_law.or_else(|| books.clone().find_map(|it| it.clause(&clause)));
             Self {
                 clause: clause.to_string(),
                 says: found.map(|it| it.says.clone()),
                 is_law: of_law.is_some(),
+                basis: match of_law {
+                    Some(_) => Basis::Law,
+                    None if Practice::has(&clause) => Basis::Practice,
+                    None => Basis::Policy,
+                },
                 accepted: number(counts.accepted),
                 dropped: number(counts.dropped.values().sum::<usize>()),
                 overdue: number(counts.overdue),
                 tasks: counts.dropped.iter().map(task).collect(),
             }
         };
-        Ok(all
-            .into_iter()
-            .filter(|(_, it)| it.accepted > 0 || !it.dropped.is_empty())
-            .map(view)
-            .collect())
+        Ok(all.into_iter().map(view).collect())
     }
 
     /// All its numbers.
@@ -113,23 +106,4 @@ impl SetAsideClause {
     pub(super) fn sort(all: &mut [Self]) {
         all.sort_by_key(|it| Reverse(it.accepted + it.dropped));
     }
-}
-
-fn count(group: &Group) -> BTreeMap<ClauseId, SetAsideCounts> {
-    let mut all: BTreeMap<ClauseId, SetAsideCounts> = BTreeMap::new();
-    for entry in group.entries().filter(|entry| entry.is_in_caseload) {
-        for clause in entry.now.accepted.iter().flat_map(|it| &it.clauses) {
-            all.entry(clause.clone()).or_default().accepted += 1;
-        }
-        for clause in entry.now.overdue.iter().flat_map(|it| &it.clauses) {
-            all.entry(clause.clone()).or_default().overdue += 1;
-        }
-        for task in &entry.dropped {
-            for clause in &task.clauses {
-                let dropped = &mut all.entry(clause.clone()).or_default().dropped;
-                *dropped.entry(task.code.clone()).or_default() += 1;
-            }
-        }
-    }
-    all
 }

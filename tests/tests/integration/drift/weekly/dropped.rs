@@ -168,6 +168,16 @@ on_both_databases!(
             counts(HeadOfService).await,
             json!([["DUD-ROUTE-06", 0, 4], ["DUD-ACTION-05", 1, 0]])
         );
+        let in_period = async |query: &str| {
+            let summary =
+                day.get(HeadOfService, &format!("/exceptions/summary?{query}")).ok().await;
+            let all = summary["setAside"].as_array().unwrap().iter();
+            json!(
+                all.map(|it| [&it["clause"], &it["accepted"], &it["dropped"]]).collect::<Vec<_>>()
+            )
+        };
+        assert_eq!(in_period("periodTo=2026-03-08").await, json!([["DUD-ROUTE-06", 0, 4]]));
+        assert_eq!(in_period("periodFrom=2026-03-03").await, json!([["DUD-ACTION-05", 1, 0]]));
         let fees = set_aside(&day, HeadOfService).await.remove(1);
         assert!(text(&fees["says"]).contains("lower fee") && fees["overdue"] == 2, "{fees}");
         assert_eq!(

@@ -3,6 +3,7 @@
 mod causes;
 mod changes;
 mod council;
+mod downloads;
 mod dropped;
 mod files;
 mod law_and_policy;
@@ -15,6 +16,7 @@ mod notes;
 mod other_tools;
 mod report;
 mod second_week;
+mod set_aside;
 mod sheet;
 mod steps;
 mod tracker;
