@@ -11,7 +11,7 @@ use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_core::contract::code::SOCIAL_WORKER;
-use permanence_core::panel::{BookingStatus, SittingStatus};
+use permanence_core::panel::{BookingStatus, Capacity, SittingStatus};
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
@@ -341,9 +341,9 @@ impl Rows {
         Ok(claims)
     }
 
-    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. It does not
-    /// extend a term. A seat covers only open cases whose booking is not withdrawn, and only the items that the person
-    /// attends for.
+    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held and it has a
+    /// member. It does not extend a term. A seat covers only open cases whose booking is not withdrawn, and only the items that
+    /// the person attends for.
     fn seats(&self, today: NaiveDate) -> Vec<Claim> {
         let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
         let items =
@@ -383,8 +383,10 @@ impl Rows {
                         .map(|it| Claim { is_for_other_child, ..seat(it, entry.role.as_str()) }),
                 );
             }
+            // A substitute or a guest can be entered ahead, and a decision can be recorded without attendance.
+            let has_no_member = list.iter().all(|it| it.capacity != Capacity::Member);
             let has_no_final_list = state == SittingStatus::Scheduled.as_str()
-                || (state == SittingStatus::Held.as_str() && list.is_empty());
+                || (state == SittingStatus::Held.as_str() && has_no_member);
             if !has_no_final_list {
                 continue;
             }

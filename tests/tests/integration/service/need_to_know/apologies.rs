@@ -68,6 +68,29 @@ async fn asked(user: &Client) -> Vec<Value> {
 }
 
 on_both_databases!(
+    async fn a_substitute_alone_on_the_list_unseats_no_member(database: &TestDatabase) {
+        let (day, panel) = Panel::on_2_march(database).await;
+        let term = json!({ "role": POST, "name": "Robin Sample", "personRef": "robin" });
+        day.clerk.post("/members", term).created().await;
+        agree(&day, &panel.send(&day).await).await;
+
+        let day = Derby::on(database, "2026-03-25").await;
+        let booking = format!("/bookings/{}", panel.booking);
+        let deferral = json!({ "outcome": "deferred", "rationale": "The carers are ill." });
+        let chair = day.user("chair", Role::PanelChair);
+        appoint(&day, "chair", "2026-01-05", None).await;
+        chair.post(&format!("{booking}/decision"), deferral).created().await;
+        assert_eq!(panel.read(&day.clerk).await["sitting"]["status"], "held");
+        for person in ["robin", "kit"] {
+            member(&day, person).get(&booking).await.expect(200);
+        }
+
+        // A list with a member is the attendance, and Robin was not there.
+        let day = Derby::on(database, "2026-03-26").await;
+        day.attend(&panel.sitting, &[]).await;
+        member(&day, "robin").get(&booking).await.expect(404);
+    }
+
     async fn a_substitute_gets_one_sitting_once_it_is_agreed(database: &TestDatabase) {
         let (day, panel) = Panel::on_2_march(database).await;
         assert_eq!(
