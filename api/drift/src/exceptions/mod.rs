@@ -2,6 +2,7 @@
 
 pub mod listing;
 pub mod routes;
+mod routes_summary;
 pub mod service;
 mod set_aside;
 pub mod store;
