@@ -1,6 +1,6 @@
 //! The sittings that are passed to rules: the stored ones, and after the last of them the dates of the panel's pattern.
 //!
-//! The pattern would count a moved sitting on its old day. The price is that a changed sitting re-evaluates the caseload.
+//! The pattern would count a moved sitting on its old day. The price is that a new, moved or cancelled sitting re-evaluates the caseload.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

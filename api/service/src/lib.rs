@@ -38,6 +38,7 @@ pub mod secrets;
 pub mod signs;
 pub mod small_numbers;
 pub mod store;
+pub mod store_changes;
 pub mod store_padding;
 mod unit;
 

@@ -1,4 +1,4 @@
-//! Queries on a council's records for the shared caches and for policy questions.
+//! Queries on a council's calendar, for policy questions.
 
 use chrono::NaiveDate;
 use diesel::dsl::sql;
@@ -6,77 +6,10 @@ use diesel::prelude::*;
 use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_core::panel::SittingStatus;
-use permanence_store::coverage::{CoverageRow, coverage_in};
-use permanence_store::ids::{CaseId, SittingId};
-use permanence_store::schema::{audit_events, audit_heads, bookings, sitting_days, sittings};
-use permanence_store::{
-    Conn, Limited, Moment, StoreError, last_coverage, load_together, on, written,
-};
+use permanence_store::schema::{audit_events, sitting_days, sittings};
+use permanence_store::{Conn, Limited, Moment, StoreError, on, written};
 
-use crate::audit::kinds::{self, Cache};
-use crate::board::{Changed, Mark};
 use crate::fact_sheet::local_day;
-
-/// With more changes than this, all cases are evaluated again.
-const MAX_CHANGES: i64 = 2_000;
-
-/// Returns the state of the council's records, with the cases that changed after a position in the audit trail. Records of
-/// the council concern all cases, except those of the kinds that the cache ignores.
-pub async fn changes_since(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    since: Option<i64>,
-    cache: Cache,
-) -> Result<Mark, StoreError> {
-    load_together! { conn;
-        imported: CoverageRow = last_coverage!(council.as_str());
-        head: (i64,) = audit_heads::table.find(council.as_str()).select((audit_heads::seq,));
-    }
-    let (coverage, seq) = (coverage_in(imported)?, head.first().map_or(0, |(seq,)| *seq));
-    if since == Some(seq) {
-        return Ok(Mark { seq, coverage, changed: Changed::Cases(Vec::new()) });
-    }
-    let Some(since) = since.filter(|since| *since <= seq) else {
-        return Ok(Mark { seq, coverage, changed: Changed::All });
-    };
-    let rows: Vec<(Option<CaseId>, String)> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::seq.gt(since))
-                .filter(audit_events::document.is_not_null())
-                .order(audit_events::seq.asc())
-                .limit(MAX_CHANGES)
-                .select((audit_events::case_id, audit_events::subject_kind))
-        )
-    )?;
-    let is_full = i64::try_from(rows.len()).is_ok_and(|count| count >= MAX_CHANGES);
-    let is_ignored = |kind| kinds::find(kind).is_some_and(|it| it.ignored_by.contains(&cache));
-    if is_full || rows.iter().any(|(case, kind)| case.is_none() && !is_ignored(kind)) {
-        return Ok(Mark { seq, coverage, changed: Changed::All });
-    }
-    let mut cases: Vec<CaseId> = rows.iter().filter_map(|(case, ..)| *case).collect();
-    if cache != Cache::Findings && !cases.is_empty() {
-        // Siblings on one item share papers.
-        let together = bookings::table
-            .filter(bookings::council.eq(council.as_str()))
-            .filter(bookings::case_id.eq_any(&cases))
-            .filter(bookings::item_id.is_not_null());
-        let held: Vec<SittingId> = on!(conn, load(together.select(bookings::sitting_id)))?;
-        if !held.is_empty() {
-            let booked = bookings::table
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::sitting_id.eq_any(&held))
-                .select(bookings::case_id);
-            let siblings: Vec<CaseId> = on!(conn, load(booked))?;
-            cases.extend(siblings);
-        }
-    }
-    cases.sort_unstable();
-    cases.dedup();
-    Ok(Mark { seq, coverage, changed: Changed::Cases(cases) })
-}
 
 /// The hash of the last audit event of any sitting. Unlike its position, no other state of the database has it.
 pub(crate) async fn calendar_version(

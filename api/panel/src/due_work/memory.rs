@@ -8,7 +8,7 @@ use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::board::{Board, Mark};
-use permanence_service::store::changes_since;
+use permanence_service::store_changes::changes_since;
 use permanence_service::{BookingVersion, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 

@@ -5,7 +5,7 @@ use chrono::NaiveDate;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::board::{Changed, Mark};
 use permanence_service::kept::Lock;
-use permanence_service::store::changes_since;
+use permanence_service::store_changes::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 

@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use permanence_core::care::Coverage;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::board::Changed;
-use permanence_service::store::changes_since;
+use permanence_service::store_changes::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, StoreError};

@@ -6,6 +6,7 @@ use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::ADULT_AGE;
 use permanence_store::ids::CaseId;
+use permanence_store::of_cases::CASES;
 use permanence_store::schema::cases;
 use permanence_store::{Conn, Filters as _, Moment, StoreError, load};
 
@@ -39,10 +40,15 @@ pub(super) async fn case_summaries(
         (CaseId, Shared, (Option<String>, Option<NaiveDate>, Moment, Moment), Option<NaiveDate>);
     let shared = (cases::team, cases::status, cases::restricted);
     let own = (cases::social_worker, cases::closed_on, cases::created_at, cases::updated_at);
-    let of_council = cases::table.filter(cases::council.eq(council.as_str()));
-    let all = of_council.order(shared).select((cases::id, shared, own, cases::date_of_birth));
-    let rows: Vec<Row> =
-        load!(conn, all.into_boxed::<Db>().filter_some(only, |ids| cases::id.eq_any(ids)))?;
+    let batches = only.map_or(vec![None], |ids| ids.chunks(CASES).map(Some).collect());
+    let mut rows: Vec<Row> = Vec::new();
+    for only in batches {
+        let of_council = cases::table.filter(cases::council.eq(council.as_str()));
+        let all = of_council.order(shared).select((cases::id, shared, own, cases::date_of_birth));
+        let batch: Vec<Row> =
+            load!(conn, all.into_boxed::<Db>().filter_some(only, |ids| cases::id.eq_any(ids)))?;
+        rows.extend(batch);
+    }
     let read =
         |(id, (team, status, is_restricted), (worker, closed_on, created, updated), born): Row| {
             let is_adult = born.and_then(|born| today.years_since(born)) >= Some(ADULT_AGE);

@@ -19,9 +19,10 @@ const CHILDREN: usize = 18;
 const ROLES: [Role; 3] = [Role::HeadOfService, Role::TeamManager, Role::SocialWorker];
 
 /// In this order, because some undo the one before.
-const CHANGES: [&str; 19] = [
-    "review", "plan", "team", "worker", "report", "person", "sitting", "new", "close", "reopen",
-    "restrict", "exclude", "merge", "unmerge", "import", "day", "review", "close", "dispose",
+const CHANGES: [&str; 20] = [
+    "review", "plan", "team", "worker", "report", "person", "sitting", "back", "new", "close",
+    "reopen", "restrict", "exclude", "merge", "unmerge", "import", "day", "review", "close",
+    "dispose",
 ];
 
 /// The lists and their counts for each role. A cursor is random, so only its presence is compared.
@@ -141,6 +142,13 @@ impl Office {
                 let path = format!("/sittings/{}", self.sitting);
                 let moved = json!({ "heldOn": "2026-07-16", "reason": why });
                 head(app).edit(&path, moved).await.expect(200);
+            }
+            // The last change of the sitting leaves it in its place, and the one before does not.
+            "back" => {
+                let path = format!("/sittings/{}", self.sitting);
+                let moved = json!({ "heldOn": "2026-04-02", "reason": why });
+                head(app).edit(&path, moved).await.expect(200);
+                head(app).edit(&path, json!({ "location": "Room 2" })).await.expect(200);
             }
             "new" => {
                 let new = json!({ "reference": "N-1", "team": "north", "socialWorker": "sw-1" });

@@ -37,6 +37,7 @@ async fn work_with(children: usize) -> Vec<(String, Work)> {
     let meter = Meter::before(&database);
     let app = meter.server(councils()).await;
     let events = format!("/cases/{}/care-events", id(&cases[0]));
+    let sitting = format!("/sittings/{}", id(&head(&app).all("/sittings?limit=200").await[0]));
     let mut found = Vec::new();
     for role in [Role::HeadOfService, Role::TeamManager] {
         for list in LISTS {
@@ -51,6 +52,10 @@ async fn work_with(children: usize) -> Vec<(String, Work)> {
                 let kind = path.rsplit('/').next().unwrap();
                 found.push((format!("{role:?} {list} {kind}"), work));
             }
+            let room = json!({ "location": format!("Room {}", found.len()) });
+            head(&app).edit(&sitting, room).await.expect(200);
+            let (_, work) = meter.count(user(&app, role).get(list).ok()).await;
+            found.push((format!("{role:?} {list} a sitting's room"), work));
         }
     }
     pages_are_in_order(&app, children).await;

@@ -9,7 +9,7 @@ use diesel::Connection as _;
 use diesel::connection::InstrumentationEvent;
 use diesel::sql_types::BigInt;
 use permanence_api::auth::Role;
-use permanence_api::service::store::changes_since;
+use permanence_api::service::store_changes::changes_since;
 use permanence_api::store::audit::imports::{audit_cases_corrected, audit_changes_of_cases};
 use permanence_api::store::audit::read_journal::{CaseRead, ReadKind};
 use permanence_api::store::audit::record::{Actor, AuditFilter, Event};
