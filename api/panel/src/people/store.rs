@@ -41,13 +41,16 @@ pub async fn person_list_known(
     if ids.is_empty() && references.is_empty() {
         return Ok(Vec::new());
     }
-    load!(
-        conn,
-        people::table
-            .filter(people::council.eq(council.as_str()))
-            .filter(people::id.eq_any(ids).or(people::reference.eq_any(references)))
-            .select(Person::as_select())
-    )
+    load!(conn, {
+        let of_council = people::table.filter(people::council.eq(council.as_str()));
+        let all = of_council.select(Person::as_select()).into_boxed::<Db>();
+        // With an empty list beside `OR`, SQLite reads all of the council's people.
+        match (ids, references) {
+            (_, []) => all.filter(people::id.eq_any(ids)),
+            ([], _) => all.filter(people::reference.eq_any(references)),
+            _ => all.filter(people::id.eq_any(ids).or(people::reference.eq_any(references))),
+        }
+    })
 }
 
 /// The person with this reference, and those for whom they may cover.

@@ -222,7 +222,7 @@ async fn get_task(
             (ListedTask { follow_up, case }, Some(checked))
         }
     };
-    let owner = Owner::of(&context).await?;
+    let owner = Owner::for_tasks(&context, &[&task.follow_up]).await?;
     let (mut views, _) =
         TaskView::all(&context, from_ref(&task), Some(&owner), manager.is_some()).await?;
     let mut view = views.pop().ok_or_else(Problem::not_found)?;

@@ -124,8 +124,17 @@ pub(super) async fn claims_of_person(
             .filter(held_on.nullable().ge(since).or(id.nullable().eq(sitting_id)))
             .select(id)
     };
+    // The subquery reads only the index. Without it, SQLite fetches the row of every case that names anyone.
+    let named = diesel::alias!(cases as named);
+    let people_key = named.field(cases::people_key);
+    let naming = || {
+        named
+            .filter(named.field(cases::council).eq(council.as_str()))
+            .filter(people_key.is_not_null().and(people_key.like(&key)))
+            .select(named.field(cases::id))
+    };
     let mut rows = rows!(conn, council;
-        cases::people_key.is_not_null().and(cases::people_key.like(&key)),
+        cases::id.eq_any(naming()),
         wanted(),
         seats.into_sql::<Bool>(),
         seats,
