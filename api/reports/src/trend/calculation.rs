@@ -58,14 +58,15 @@ async fn batch_after(
     audience: &Audience,
     after: Option<CaseId>,
 ) -> Result<Option<(CaseId, Vec<Child>)>, ServiceError> {
-    let (work, filter) = (context.work(), audience.filter());
-    let read = work.list(async move |conn, caller| {
+    let filter = audience.filter();
+    let read = context.work().list(async move |conn, caller| {
         cases_after(conn, &caller.council, &CaseScope::all(), &filter, after, BATCH_SIZE).await
     });
     let mut cases = read.await?;
     let Some(last) = cases.last().map(|case| case.id) else { return Ok(None) };
     cases.retain(|case| audience.counts(case) && merged_into(case).is_none());
-    let load = work.list(async move |conn, it| children_load(conn, &it.council, cases).await);
+    let load =
+        context.work().list(async move |conn, it| children_load(conn, &it.council, cases).await);
     let mut children = load.await?;
     children.retain(|child| !child.is_stated_carer());
     Ok(Some((last, children)))

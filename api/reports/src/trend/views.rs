@@ -52,7 +52,7 @@ pub struct TrendMeasure {
     pub latest: Option<TrendValue>,
     /// The value twelve months before `latest`, if it has a number.
     pub year_before: Option<TrendValue>,
-    /// Whether the change since then is good for children. It is null if there is no clear change, or neither way is better.
+    /// Whether the change since then is good for children. It is absent if there is no clear change, or neither way is better.
     #[schema(example = true)]
     pub has_improved: Option<bool>,
 }
