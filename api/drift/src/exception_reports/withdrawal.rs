@@ -74,6 +74,7 @@ async fn request_to_correct(
         responsible_role: None,
         assignee: known.await?.pop().filter(|it| !it.has_left(today)),
         due_on: today.checked_add_days(A_WEEK),
+        about_booking: None,
     };
     let operation = Some("createExceptionReport".to_owned());
     let mut details = TaskDetails { operation, ..TaskDetails::default() };

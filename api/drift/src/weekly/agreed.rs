@@ -6,7 +6,7 @@ use chrono::Days;
 use itertools::Itertools as _;
 use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::rulebook::Policy;
-use permanence_panel::follow_ups::record::{FollowUpState, Task};
+use permanence_panel::follow_ups::record::{ABOUT_BOOKING, FollowUpState, Task};
 use permanence_panel::follow_ups::store::recent_actions_of_cases;
 use permanence_panel::people::names::Names;
 use permanence_service::codes::label;
@@ -60,7 +60,8 @@ impl Agreed {
 }
 
 fn is_typed(action: &Task) -> bool {
-    action.code == *OTHER_ACTION || action.details.set_by_panel == Some(true)
+    let is_about_booking = action.details.other.contains_key(ABOUT_BOOKING);
+    (action.code == *OTHER_ACTION && !is_about_booking) || action.details.set_by_panel == Some(true)
 }
 
 /// Whether the server or the person who asked for it has cancelled it. Neither is news for a meeting.

@@ -3,9 +3,8 @@
 use permanence_cases::offers::asks_as_officer;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
-use permanence_http::values::number;
 use permanence_http::{Listing, Reply};
-use permanence_panel::follow_ups::requests::count_news;
+use permanence_panel::follow_ups::requests::{News, count_news};
 use permanence_panel::people::names::Names;
 use permanence_service::rights::{Right, Role};
 use permanence_store::ids::CaseId;
@@ -123,13 +122,13 @@ async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<A
     }
 }
 
-/// For the caller's own list, how many of their requests have news.
-async fn news(who: &Authz<scope::ExceptionsRead>, list: ListKind) -> Reply<Option<u32>> {
+/// For the caller's own list, what others have lately done to tasks.
+async fn news(who: &Authz<scope::ExceptionsRead>, list: ListKind) -> Reply<Option<News>> {
     if list != ListKind::ToDo {
         return Ok(None);
     }
     match who.if_permitted::<scope::PanelRead>().await? {
-        Some(reader) => Ok(Some(number(count_news(&reader.context()?).await?))),
+        Some(reader) => Ok(Some(count_news(&reader.context()?).await?)),
         None => Ok(None),
     }
 }

@@ -5,9 +5,11 @@ use actix_web::http::header::CONTENT_DISPOSITION;
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_core::rulebook::Policy;
 use permanence_http::openapi::{Answers, Sketch};
+use permanence_http::values::number;
 use permanence_http::{
     About, Discloses, Disclosure, Heading, Overview, Page, Permissions, Restrict, Spreadsheet,
 };
+use permanence_panel::follow_ups::requests::News;
 use permanence_store::ids::CaseId;
 use serde_json::json;
 use utoipa::openapi::RefOr;
@@ -53,11 +55,12 @@ impl WeeklyAnswer {
         mut page: Page<OverdueChild>,
         lists: &Weekly,
         order: &str,
-        requests_with_news: Option<u32>,
+        news: Option<News>,
     ) -> Self {
         let summary = OverdueSummary {
             order: order.to_owned(),
-            requests_with_news,
+            requests_with_news: news.map(|it| number(it.requests)),
+            tasks_dropped: news.map(|it| number(it.dropped)),
             ..OverdueSummary::from(lists)
         };
         page.more.insert("summary".to_owned(), json!(summary));

@@ -90,6 +90,11 @@ pub struct OverdueSummary {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 2)]
     pub requests_with_news: Option<u32>,
+    /// Only on the list `to_do`, and 0 unless the caller is a team manager: the number of other tasks about their children that
+    /// someone else has dropped in the last 14 days. `listTasks` with `dropped` returns them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = 1)]
+    pub tasks_dropped: Option<u32>,
 }
 
 /// A clause that was not checked for some children.
@@ -198,6 +203,7 @@ impl From<&Weekly> for OverdueSummary {
             no_permanent_home,
             breaches,
             requests_with_news: None,
+            tasks_dropped: None,
             as_of: lists.window.as_of,
             known_to: lists.known_to(),
             order: Rank::RULE.to_owned(),

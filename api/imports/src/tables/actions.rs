@@ -188,6 +188,7 @@ fn created(
         _ => {}
     }
     let action = OwnAction {
+        about_booking: None,
         description: new.description.clone(),
         responsible_role: new.responsible_role.clone(),
         assignee: at_work(child, new, owner, row).cloned(),

@@ -29,7 +29,7 @@ use crate::papers::record::{Paper, RECORD};
 use crate::people::names::{Names, attendee_names};
 use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
-use crate::sittings::record::Sitting;
+use crate::sittings::record::{Sitting, SittingStatus};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Listed {
@@ -43,6 +43,7 @@ pub struct DatedBooking {
     pub booking: Booking,
     pub decision_id: Option<DecisionId>,
     pub held_on: NaiveDate,
+    pub sitting_status: SittingStatus,
     pub standing: Option<RequestStanding>,
 }
 
@@ -88,14 +89,14 @@ pub async fn dated(
     let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
     let days = sitting_days(conn, council, &sittings).await?;
     let dated = |booking: Booking| {
-        let (held_on, _) = *days
+        let (held_on, sitting_status) = *days
             .get(&booking.sitting_id)
             .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
         let decision_id = decisions.remove(&booking.id);
         let brought = UrgentDecision::of_booking(urgent.iter(), &booking, decision_id, held_on);
         let only_recommends = decision_id.is_some_and(|id| recommending.contains(&id));
         let standing = booking.standing(only_recommends, brought.is_some());
-        Ok(DatedBooking { booking, decision_id, held_on, standing })
+        Ok(DatedBooking { booking, decision_id, held_on, sitting_status, standing })
     };
     bookings.into_iter().map(dated).collect()
 }

@@ -170,6 +170,7 @@ impl BookingView {
             booking: item.booking.clone(),
             decision_id: item.decision_id,
             held_on,
+            sitting_status: item.sitting.status,
             standing: item.standing(&context.caller),
         };
         let operations = operations(context, &item.booking, case, held_on, item.awaited.is_some());

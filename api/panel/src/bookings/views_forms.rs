@@ -69,7 +69,7 @@ pub(super) async fn keeping_form(
         }
     };
     let fields = [
-        ("requestedBy", "Who asked for it?", choice(asking)),
+        ("requestedBy", "Post of the person who asked for it", choice(asking)),
         ("decidedBy", "In which post was it agreed?", choice(agreeing)),
         ("reason", "Reason", text(2000)),
     ];

@@ -23,6 +23,7 @@ use super::record::{Booking, BookingStatus};
 use crate::decisions::judgement::not_before_sitting;
 use crate::offers::bookings::BookingOffers;
 use crate::papers::service::open;
+use crate::sittings::record::SittingStatus;
 
 /// A booking in a list.
 #[dto]
@@ -93,6 +94,8 @@ pub struct BookingSummary {
     /// Date of the sitting.
     #[schema(example = "2026-03-25")]
     pub held_on: NaiveDate,
+    /// Status of the sitting. A booking stays on a cancelled sitting until it is moved.
+    pub sitting_status: SittingStatus,
     /// Version, to send as `If-Match` when changing the booking.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
@@ -114,7 +117,7 @@ impl BookingSummary {
     }
 
     pub fn new(context: &CouncilContext, listed: &DatedBooking, case: Option<&Case>) -> Self {
-        let DatedBooking { booking, decision_id, held_on, standing } = listed;
+        let DatedBooking { booking, decision_id, held_on, sitting_status, standing } = listed;
         Self {
             id: booking.id.into(),
             case_id: booking.case_id.into(),
@@ -137,6 +140,7 @@ impl BookingSummary {
             external_refs: booking.details.external_refs.clone(),
             operations: operations(context, booking, case, *held_on, false),
             held_on: *held_on,
+            sitting_status: *sitting_status,
             etag: ETag::version(booking.version).as_str().to_owned(),
             created_at: booking.created_at,
             updated_at: booking.updated_at,

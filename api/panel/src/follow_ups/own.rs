@@ -13,13 +13,15 @@ use permanence_service::external::service::claim_in_txn;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::StoreError;
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{BookingId, CaseId};
+use serde_json::json;
 
 use super::plausibility::refuse_blank;
+use super::record::{ABOUT_BOOKING, TaskDetails, note_mention};
 use super::record::{FollowUpKind, Task};
-use super::record::{TaskDetails, note_mention};
 use super::service::{Draft, Origin};
 use super::store::task_create_in_txn;
+use crate::bookings::store::booking_get;
 use crate::people::record::Person;
 
 /// The member of an imported action's details with the values of its row. Views leave it out.
@@ -32,6 +34,7 @@ pub struct OwnAction {
     pub responsible_role: Option<Code>,
     pub assignee: Option<Person>,
     pub due_on: Option<NaiveDate>,
+    pub about_booking: Option<BookingId>,
 }
 
 /// An action with the records that its view names.
@@ -106,6 +109,9 @@ impl OwnAction {
         let origin = Origin { case_id: case.map(|case| case.id), ..Origin::default() };
         let mut action = draft.into_follow_up(origin, now);
         assign(&mut action, self.assignee.as_ref(), case);
+        if let Some(id) = self.about_booking {
+            action.details.other.insert(ABOUT_BOOKING.to_owned(), json!(id));
+        }
         Ok(action)
     }
 }
@@ -148,6 +154,13 @@ pub async fn create(
                 return Err(ServiceError::invalid("/caseId", "post_not_held", message));
             }
             refuse_closed_in_txn(unit.tx, unit.council, id).await?;
+        }
+        if let Some(id) = new.about_booking {
+            let booking = booking_get(unit.tx, unit.council, id).await?;
+            if booking.is_none_or(|it| Some(it.case_id) != case_id) {
+                let message = "The case has no such booking. Name one of its bookings, or none.";
+                return Err(ServiceError::invalid("/aboutBookingId", "not_found", message));
+            }
         }
         // A repeated request finds its own task in the same words, and must still get its first response.
         confirmed?;

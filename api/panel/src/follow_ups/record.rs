@@ -40,6 +40,9 @@ pub(crate) const ON_MINUTES: [&str; 2] = [MINUTES, APPROVE_MINUTES];
 /// The member of a task's details with the exception report that is to be signed or corrected.
 pub const REPORT_ID: &str = "exceptionReportId";
 
+/// The member of a request's details with the booking that it is about. Unlike a task of that booking, it does not end with it.
+pub const ABOUT_BOOKING: &str = "aboutBookingId";
+
 /// A restricted case has a new reader.
 pub(crate) const CHECK_ACCESS: &str = "check_case_access";
 

@@ -11,7 +11,7 @@ use permanence_store::ids::FollowUpId;
 use super::completion::Completion;
 use super::own::{OwnAction, is_own, store_asked_in_txn};
 use super::record::{FollowUpState, Task, TaskDetails};
-use super::store::{follow_up_get, own_actions_changed_since};
+use super::store::{asked_or_cancelled_since, follow_up_get};
 
 /// How long an answer is news. It outlasts a usual leave.
 const NEWS_FOR: TimeDelta = TimeDelta::days(14);
@@ -51,15 +51,35 @@ pub(crate) fn is_officers_request(caller: &Caller, task: &Task) -> bool {
         && task.details.asked_by.as_ref() == Some(&caller.actor.id)
 }
 
-/// The number of the caller's requests that someone else has lately done, dropped or put off.
-pub async fn count_news(context: &CouncilContext) -> Result<usize, ServiceError> {
+/// What others have lately done to tasks, and the caller should learn.
+#[derive(Debug, Clone, Copy)]
+pub struct News {
+    /// The number of the caller's requests that someone else has done, dropped or put off.
+    pub requests: usize,
+    /// For a manager, the number of other tasks about their children that someone else has dropped.
+    pub dropped: usize,
+}
+
+pub async fn count_news(context: &CouncilContext) -> Result<News, ServiceError> {
     let from = context.services.now() - NEWS_FOR;
     let read = context.work().shown(async move |conn, caller, seal| {
-        let all = own_actions_changed_since(conn, &caller.council, &caller.scope, from).await?;
-        let shown = all.iter().filter(|it| !seal.hides(it.id.untyped()));
-        Ok::<_, StoreError>(shown.filter(|it| is_news(it, &caller.actor.id)).count())
+        let mut all = asked_or_cancelled_since(conn, &caller.council, &caller.scope, from).await?;
+        all.retain(|it| !seal.hides(it.id.untyped()));
+        let (user, is_manager) = (&caller.actor.id, caller.rights.has_role(Role::TeamManager));
+        let (requests, others): (Vec<_>, Vec<_>) = all.iter().partition(|it| is_news(it, user));
+        let dropped = others.into_iter().filter(|it| is_manager && is_dropped_by_other(it, user));
+        Ok::<_, StoreError>(News { requests: requests.len(), dropped: dropped.count() })
     });
     read.await
+}
+
+/// A request that its asker takes back is not dropped.
+fn is_dropped_by_other(task: &Task, user: &str) -> bool {
+    let TaskDetails { cancelled_by, asked_by, .. } = &task.details;
+    task.status == FollowUpState::Cancelled
+        && task.case_id.is_some()
+        && cancelled_by != asked_by
+        && cancelled_by.as_ref().is_some_and(|it| it != user)
 }
 
 fn is_news(task: &Task, user: &str) -> bool {

@@ -43,6 +43,10 @@ pub fn configure(routes: &mut Routes) {
 pub struct ActionCreation {
     /// Id of the case. Without it the task is the council's, and only callers with access to all cases see it.
     pub case_id: Option<Uuid>,
+    /// Id of a booking of that case, if you ask for something about it. `details.aboutBookingId` returns it. The weekly list
+    /// does not show such a task as agreed for a delay.
+    #[schema(example = json!(null))]
+    pub about_booking_id: Option<Uuid>,
     /// What is to be done. `details.description` returns it. Name no child in a task without a case.
     #[rule(len(1, 2000))]
     #[schema(example = "Ask the carers whether they would consider special guardianship.")]
@@ -181,6 +185,7 @@ async fn create_action(
         responsible_role: optional_code("/responsibleRole", body.responsible_role.as_ref())?,
         assignee,
         due_on: body.due_on,
+        about_booking: body.about_booking_id.map(Into::into),
     };
     let case_id = body.case_id.map(Into::into);
     let found = Box::pin(warnings_on_new(&context, case_id, &new)).await?;

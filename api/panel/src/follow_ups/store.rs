@@ -245,8 +245,8 @@ pub async fn recent_actions_of_cases(
     Ok(all)
 }
 
-/// The actions on their own within the scope that have changed since a time.
-pub(super) async fn own_actions_changed_since(
+/// The tasks in a scope that changed from a time on, if they are cancelled, or someone asked for them.
+pub(super) async fn asked_or_cancelled_since(
     conn: &mut Conn,
     council: &CouncilCode,
     scope: &CaseScope,
@@ -256,8 +256,10 @@ pub(super) async fn own_actions_changed_since(
     let rows: Vec<FollowUpRow> = load!(conn, {
         let mut query = dsl::follow_ups
             .filter(dsl::council.eq(council.as_str()))
-            .filter(dsl::kind.eq(FollowUpKind::Action.as_str()))
-            .filter(dsl::code.eq(OTHER_ACTION))
+            .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
+            .filter(
+                dsl::code.eq(OTHER_ACTION).or(dsl::status.eq(FollowUpState::Cancelled.as_str())),
+            )
             .filter(dsl::updated_at.ge(Moment::new(from)))
             .select(FollowUpRow::as_select())
             .into_boxed::<Db>();

@@ -103,6 +103,44 @@ test("the administrator sees when a paper is due and from whom, chases it, and s
   await user.leave();
 });
 
+test("a manager asks the chair to keep a booking, and hears back", async () => {
+  const { id, heldOn } = (await stage.call(MANAGER, "GET", "/bookings?status=listed")).items.at(-1);
+  await stage.moveClock(heldOn);
+  const manager = await stage.signIn(MANAGER, `/bookings/${id}`);
+  assert.match(await manager.main.innerText(), /Taken off for late papers/);
+  await manager.follow(/^Ask the chair/);
+  await manager.main.getByLabel("What do you ask for, and why?").fill("Please keep it on.");
+  await manager.save("Send to the chair");
+
+  const chair = await stage.signIn("panel_chair");
+  await chair.follow(/^About the sitting of .*: Please keep it on/);
+  await chair.follow("Agree, and put it back on the agenda");
+  await chair.fillIn(heldOn);
+  await chair.save("Put it back");
+  await chair.save("Send my answer");
+  await chair.leave();
+
+  await manager.open("/tasks");
+  await manager.follow(/^1 of your requests has news/);
+  await manager.leave();
+});
+
+test("a social worker sees that a sitting is cancelled, and where the booking has moved", async () => {
+  const { id, sittingId, heldOn } = (await stage.call(WORKER, "GET", "/bookings?status=listed")).items.at(-1);
+  await stage.call(ADMINISTRATOR, "PATCH", `/sittings/${sittingId}`, { status: "cancelled", reason: "No chair." });
+  const user = await stage.signIn(WORKER);
+  assert.match(await user.main.innerText(), /The sitting of .* is cancelled, and .* needs another/);
+  const { items } = await stage.call(ADMINISTRATOR, "GET", `/sittings?status=scheduled&heldFrom=${heldOn}`);
+  await stage.call(ADMINISTRATOR, "POST", `/bookings/${id}/relocation`, {
+    sittingId: items[1].id,
+    reason: "Cancelled.",
+  });
+  await user.open("/sittings");
+  await user.open("/tasks");
+  assert.match(await user.main.innerText(), /My children at panel[^]*Moved here from another sitting/);
+  await user.leave();
+});
+
 test("a social worker books a child together with a sibling", async () => {
   const user = await stage.signIn(WORKER);
   const bookings = [];

@@ -15,7 +15,7 @@ const COLOURS = {
   ],
   red: ["missing", "not_quorate", "overdue", "removed_from_list"],
   yellow: ["awaiting_decision", "awaiting_ratification", "awaiting_signatures", "deferred", "draft"],
-  grey: ["cancelled", "closed", "corrected", "replaced", "skipped", "taken_back", "withdrawn"],
+  grey: ["cancelled", "closed", "corrected", "dropped", "replaced", "skipped", "taken_back", "withdrawn"],
 };
 
 /** Plainer words than the server's labels. */
@@ -24,6 +24,7 @@ const WORDS: Record<string, string> = {
   awaiting_ratification: "Waiting for ratification",
   corrected: "Corrected",
   distributed: "Approved and sent out",
+  dropped: "Dropped",
   listed: "On the agenda",
   no_signature_rule: "No signature needed",
   replaced: "Replaced",

@@ -167,6 +167,47 @@ on_both_databases!(
         assert_eq!((news(&day.head).await, &row(&day).await["agreedAndDropped"]), (0, &json!([])));
     }
 
+    async fn a_manager_learns_that_a_task_is_dropped_although_another_asked(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = day.child("Wren", json!({ "team": "north" })).await;
+        let dropped = async |day: &Derby, team: &str| {
+            let manager = day.app.user("derby", "manager", Role::TeamManager, &[team]);
+            manager.get("/overdue-children?list=to_do").ok().await["summary"]["tasksDropped"].take()
+        };
+        let mut paths = Vec::new();
+        for (description, by) in
+            [("Ask the uncle.", &day.head), ("Ask the aunt.", &day.worker("sw-Wren"))]
+        {
+            let action = json!({ "caseId": case, "description": description });
+            let path =
+                format!("/follow-ups/{}", id(&day.head.post("/actions", action).created().await));
+            by.post(&format!("{path}/cancellation"), json!({ "reason": "No time." })).ok().await;
+            paths.push(path);
+        }
+        // The head of service took the first one back.
+        assert_eq!([dropped(&day, "north").await, dropped(&day, "south").await], [1, 0]);
+        assert_eq!(dropped(&Derby::on(database, "2026-03-17").await, "north").await, 0);
+        let reopening = format!("{}/reopening", paths[1]);
+        day.head.post(&reopening, json!({ "reason": "It is needed." })).ok().await;
+        assert_eq!(dropped(&day, "north").await, 0);
+    }
+
+    async fn a_request_about_a_booking_names_it_and_is_no_agreed_action(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let (case, other) = (day.child("Wren", json!({})).await, day.child("Ash", json!({})).await);
+        in_care(&day, &case).await;
+        let sitting = day.clerk.sitting("2026-03-25").id().await;
+        let booking = day.book(&case, &sitting, json!({})).await;
+        let request = |case: &str| json!({ "caseId": case, "aboutBookingId": booking, "description": "Keep it on.", "responsibleRole": "panel_chair" });
+        let refused = day.head.post("/actions", request(&other)).await;
+        assert_eq!(refused.faults(), [("/aboutBookingId".into(), "not_found".into())]);
+        let task = day.head.post("/actions", request(&case)).created().await;
+        assert_eq!(task["details"]["aboutBookingId"], booking);
+        assert_eq!(day.head.all("/overdue-children?list=in_care").await[0]["agreed"], Value::Null);
+    }
+
     async fn what_cannot_be_true_of_a_task_is_refused(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         let case = day.child("Wren", json!({ "team": "north" })).await;

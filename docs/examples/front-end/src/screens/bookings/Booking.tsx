@@ -15,6 +15,7 @@ import { UrgentDecision } from "../../components/UrgentDecision";
 import { day, joined, listOf, nameOf, prose } from "../../format";
 import { CHECK_BOOKING } from "../../steps";
 import { useHearing } from "../item/reads";
+import { isCalledOff } from "../work/ComingBookings";
 import { takesCarers } from "./carers";
 import { LegalAdvice } from "./LegalAdvice";
 import { Papers, papersDue } from "./Papers";
@@ -54,7 +55,7 @@ export function Booking(): ReactElement {
             [
               "Sitting",
               <Link key="sitting" to={`/sittings/${booking.sittingId}`}>
-                {joined([day(view.heldOn), booking.slotStartTime])}
+                {joined([day(view.heldOn), isCalledOff(booking) ? "cancelled" : booking.slotStartTime])}
               </Link>,
             ],
             [
@@ -101,9 +102,7 @@ export function Booking(): ReactElement {
           {whyNotBack && <li className="quiet">It cannot be put back: {prose(whyNotBack)}</li>}
           {can("actions.write") && !can("panel.decide") && !booking.decisionId && view.asOf <= view.heldOn && (
             <li>
-              <Link to={`/children/${booking.caseId}/ask-chair`}>
-                Ask the chair, for example to keep it on the agenda
-              </Link>
+              <Link to="ask-chair">Ask the chair, for example to keep it on the agenda</Link>
             </li>
           )}
           {booking.operations.includes("moveBooking") && (
@@ -116,7 +115,7 @@ export function Booking(): ReactElement {
               <Link to="take-off">Take off the agenda</Link>
             </li>
           )}
-          {whyNoDecision && booking.status === "listed" && can("panel.record") && (
+          {whyNoDecision && booking.status === "listed" && view.heldOn <= view.asOf && can("panel.record") && (
             <li className="quiet">Decision: {prose(whyNoDecision)}</li>
           )}
         </ul>

@@ -148,7 +148,7 @@ export function Papers({
   return (
     <section>
       <h2>Papers</h2>
-      {checklist.length > 0 && (
+      {checklist.length > 0 && booking.status !== "withdrawn" && (
         <p>{papersComplete ? "All the required papers are in." : "Some required papers are still to come."}</p>
       )}
       {notInPack(papers).length > 0 && (

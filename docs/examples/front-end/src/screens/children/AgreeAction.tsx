@@ -18,11 +18,11 @@ const POSTS: Choices = [
   ["panel_chair", "The chair of the panel"],
 ];
 
-export function AgreeAction({ isForChair = false }: { isForChair?: boolean }): ReactElement {
+export function AgreeAction(): ReactElement {
   const steps = (useOverview().steps ?? []).filter(({ needsAction }) => needsAction).slice(0, 3);
-  const post = isForChair ? "panel_chair" : can("actions.write") ? "social_worker" : "team_manager";
+  const post = can("actions.write") ? "social_worker" : "team_manager";
   return (
-    <ChildPage title={isForChair ? "Ask the chair" : askingTitle()} operation="createAction">
+    <ChildPage title={askingTitle()} operation="createAction">
       {steps.length > 0 && (
         <div className="govuk-inset-text narrow">
           {steps.map(({ reason }, index) => (
@@ -45,12 +45,15 @@ interface Props {
   /** The task's words before the answer to that question. */
   opening?: string;
   button: string;
+  /** The booking that the request is about, if the address is a booking's. */
+  booking?: Api["BookingSummary"];
 }
 
 /** Gives a colleague a task about the child in the address. */
-export function ActionForm({ name, post, question, opening = "", button }: Props): ReactElement {
-  const caseId = useId();
-  const to = `/children/${caseId}`;
+export function ActionForm({ name, post, question, opening = "", button, booking }: Props): ReactElement {
+  const id = useId();
+  const [caseId, aboutBookingId] = [booking?.caseId ?? id, booking?.id];
+  const to = booking ? `/bookings/${id}` : `/children/${id}`;
   const staff = useCaseStaff(caseId);
   const holder = (wanted: string): string | undefined =>
     staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
@@ -71,9 +74,16 @@ export function ActionForm({ name, post, question, opening = "", button }: Props
     // A task stays with its post too, so the default post would give a manager's task to the social worker as well.
     const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
     const description = answers.description && opening + answers.description;
-    const action = { ...answers, description, caseId, responsibleRole, assigneeId: code ? undefined : assigneeId };
+    const action = {
+      ...answers,
+      description,
+      caseId,
+      aboutBookingId,
+      responsibleRole,
+      assigneeId: code ? undefined : assigneeId,
+    };
     const { assigneeName } = await body(api.POST("/actions", { params: { header }, body: action }));
-    const message = `The action is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
+    const message = `The ${booking ? "request" : "action"} is saved. It is for ${assigneeName ?? words?.toLowerCase()}.`;
     return { to, message };
   }
 

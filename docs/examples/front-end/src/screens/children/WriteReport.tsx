@@ -1,4 +1,5 @@
 import type { ReactElement } from "react";
+import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { useId, useOverview } from "../../api/read";
 import type { Api } from "../../api/types";
@@ -7,7 +8,7 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
-import { QUESTIONS } from "./reports";
+import { canBeCorrected, QUESTIONS } from "./reports";
 
 /** An overdue step, or a long wait. */
 type Delay = Api["Finding"] | NonNullable<Api["CaseOverview"]["otherReasons"]>[number];
@@ -16,7 +17,8 @@ const SCHEMA = object<Api["ExceptionReportCreate"]>(QUESTIONS, ["reasons", "plan
 
 export function WriteReport(): ReactElement {
   const caseId = useId();
-  const { exceptions, otherReasons } = useOverview();
+  const { exceptions, otherReasons, exceptionReports } = useOverview();
+  const sentBack = (exceptionReports ?? []).filter((report) => report.withdrawal && canBeCorrected(report));
   const overdue = (exceptions ?? [])
     .filter(({ operations }) => operations.includes("createExceptionReport"))
     .map(({ finding }) => finding);
@@ -41,6 +43,12 @@ export function WriteReport(): ReactElement {
 
   return (
     <ChildPage title="Write an exception report" operation="createExceptionReport">
+      {sentBack.map(({ id, withdrawal }) => (
+        <p className="govuk-inset-text narrow" key={id}>
+          <Link to={`/exception-reports/${id}/correct`}>Correct the report that was sent back</Link>
+          <span className="quiet typed">{withdrawal?.reason}</span>
+        </p>
+      ))}
       <Choice
         title="Which delay?"
         choices={findings.map((one) => [keyOf(one), prose(one.message)])}

@@ -69,6 +69,13 @@ export function Item(): ReactElement {
       ))}
       <Recorded view={view} recommendationId={hearing.recommendationId} />
       <ItemForm item={item} />
+      {view.booking.operations.includes("deferBooking") && (
+        <p>
+          <Link to={`/bookings/${view.id}/take-off`}>
+            If the panel cannot hear it yet, put it off without a decision
+          </Link>
+        </p>
+      )}
     </Page>
   );
 }

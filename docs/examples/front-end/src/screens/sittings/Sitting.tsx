@@ -302,7 +302,7 @@ function Attendance({ detail }: { detail: Api["SittingDetail"] }): ReactElement 
             lost.length > 0 &&
               `${lacking.length === lost.length ? listOf(lacking) : count(lost.length, "child", "children")}, because a member is away or stands down. The panel may decide only for the others.`,
           ],
-          ["Present", people.join("\n")],
+          [lacksMembers(detail) ? "Expected" : "Present", people.join("\n")],
           ["Apologies", apologies.map(({ name, role }) => joined([name, label("roles", role)])).join("\n")],
         ]}
       />

@@ -55,7 +55,7 @@ export function AnswerApologies({ task }: { task: Api["TaskView"] }): ReactEleme
           <h2>If you agree</h2>
           <p className="narrow">
             The apologies go into the attendance.
-            {substitute && " So does the substitute, who can then read the papers of this sitting, and of no other."}
+            {substitute && " So does the substitute, whose seat is for this sitting only."}
           </p>
           <Form
             schema={SCHEMA}

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { api } from "../../api/client";
-import { can } from "../../api/council";
+import { can, me } from "../../api/council";
 import { useTask } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
@@ -11,6 +11,7 @@ import { longText, object } from "../../forms/schema";
 import { apologiesOf } from "./apologies";
 
 const DROPPING = {
+  offer: "Drop this task",
   title: "Drop this task",
   about:
     "Dropping does not count as doing it. If the policy requires the step, the child can still be listed as overdue until a manager accepts the delay. You can reopen the task later, from the child's page or the list of dropped tasks.",
@@ -20,6 +21,7 @@ const DROPPING = {
 };
 
 const REFUSING: typeof DROPPING = {
+  offer: "Refuse",
   title: "Refuse the apologies",
   about:
     "The attendance does not change. The member sees your reason, and can send their apologies again with another substitute.",
@@ -28,15 +30,29 @@ const REFUSING: typeof DROPPING = {
   message: "The apologies are refused.",
 };
 
+const REFUSING_REQUEST: typeof DROPPING = {
+  ...REFUSING,
+  title: "Refuse the request",
+  about: "The booking does not change. The person who asked sees your reason.",
+  message: "The request is refused.",
+};
+
 const TAKING_BACK: typeof DROPPING = {
   ...DROPPING,
+  offer: "Take back my request",
   about: "This takes back your request, so it leaves your colleague's list. You can ask again from the child's page.",
 };
 
+/** What it means for this user to cancel a task. */
+export function cancellingOf(task: Api["FollowUpView"]): typeof DROPPING {
+  if (apologiesOf(task)) return REFUSING;
+  if ("aboutBookingId" in task.details) return task.details.askedBy === me.subject ? TAKING_BACK : REFUSING_REQUEST;
+  return can("actions.write") ? DROPPING : TAKING_BACK;
+}
+
 export function CancelTask(): ReactElement {
   const task = useTask();
-  const dropping = can("actions.write") ? DROPPING : TAKING_BACK;
-  const { title, about, question, button, message } = apologiesOf(task.followUp) ? REFUSING : dropping;
+  const { title, about, question, button, message } = cancellingOf(task.followUp);
   const schema = object<Api["ChangeReason"]>({ reason: longText(question) }, ["reason"]);
   const back = `/follow-ups/${task.id}`;
 

@@ -12,8 +12,10 @@ import { List } from "../../components/place";
 import { SittingRows } from "../../components/SittingRows";
 import { More } from "../../components/Table";
 import { TaskRows, useTasks } from "../../components/TaskRows";
-import { count, daysBefore } from "../../format";
+import { count, day, daysBefore, nameOf } from "../../format";
 import { listAt } from "../week/filters";
+import { answerToApologies, AGREE_APOLOGIES } from "./apologies";
+import { ComingBookings, isCalledOff, useComingBookings } from "./ComingBookings";
 
 /** The sections of my children's steps, in the order of the list `to_do`. */
 const SECTIONS: [list: Api["ListKind"], title: string][] = [
@@ -27,6 +29,9 @@ const SECTIONS: [list: Api["ListKind"], title: string][] = [
 const hasChildren = me.roles.some((role) =>
   ["social_worker", "team_manager", "independent_reviewing_officer"].includes(role),
 );
+
+/** A social worker goes to a sitting only with a child. */
+const isOnlyWorker = me.roles.every((role) => role === "social_worker");
 
 export function MyWork(): ReactElement {
   return (
@@ -52,12 +57,7 @@ function WithChildren(): ReactElement {
   const rows = usePages("to do", (cursor) =>
     api.GET("/overdue-children", { params: { query: { list: "to_do", cursor, limit: 100 } } }),
   );
-  const heldFrom = daysBefore(rows.first.summary.asOf, 7);
-  const sittings = useRead("sittings", () =>
-    body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 8 } } })),
-  );
-  const today = sittings.items.filter(({ heldOn }) => heldOn === rows.first.summary.asOf && can("panel.record"));
-  const { requestsWithNews } = rows.first.summary;
+  const { asOf, requestsWithNews, tasksDropped } = rows.first.summary;
   const others = rows.items.filter(({ isMyStep }) => !isMyStep);
 
   const sections = SECTIONS.flatMap(([list, title]) => {
@@ -74,11 +74,14 @@ function WithChildren(): ReactElement {
   return (
     <>
       <DataDay {...rows.first.summary} />
-      {today.map(({ id, panel }) => (
-        <p className="govuk-inset-text" key={id}>
-          <Link to={`/sittings/${id}`}>Today's sitting: {panelName(panel)}</Link>
+      {isOnlyWorker ? <CalledOff /> : <TodaysSittings today={asOf} />}
+      {!!tasksDropped && (
+        <p className="govuk-inset-text">
+          <Link to="/all-tasks?show=dropped">
+            Colleagues have dropped {count(tasksDropped, "task")} about your children in the last two weeks
+          </Link>
         </p>
-      ))}
+      )}
       {!!requestsWithNews && (
         <p className="govuk-inset-text">
           <Link to="/asked">
@@ -116,9 +119,46 @@ function WithChildren(): ReactElement {
           <Link to={listAt("in_care", { mine: true })}>See all my children</Link>
         </p>
       )}
-      <Sittings rows={sittings.items} />
+      {isOnlyWorker ? <OwnBookings /> : <NearSittings today={asOf} />}
     </>
   );
+}
+
+function useNearSittings(today: string): Api["SittingView"][] {
+  const heldFrom = daysBefore(today, 7);
+  return useRead("sittings", () =>
+    body(api.GET("/sittings", { params: { query: { status: ["held", "scheduled"], heldFrom, limit: 8 } } })),
+  ).items;
+}
+
+function TodaysSittings({ today }: { today: string }): ReactElement[] {
+  return useNearSittings(today)
+    .filter(({ heldOn }) => heldOn === today && can("panel.record"))
+    .map(({ id, panel }) => (
+      <p className="govuk-inset-text" key={id}>
+        <Link to={`/sittings/${id}`}>Today's sitting: {panelName(panel)}</Link>
+      </p>
+    ));
+}
+
+function NearSittings({ today }: { today: string }): ReactElement {
+  return <Sittings rows={useNearSittings(today)} />;
+}
+
+function CalledOff(): ReactElement[] {
+  return useComingBookings()
+    .filter(isCalledOff)
+    .map(({ id, child, heldOn }) => (
+      <p className="govuk-inset-text" key={id}>
+        <Link to={`/bookings/${id}`}>
+          The sitting of {day(heldOn)} is cancelled, and {nameOf(child)} needs another
+        </Link>
+      </p>
+    ));
+}
+
+function OwnBookings(): ReactElement {
+  return <ComingBookings rows={useComingBookings()} />;
 }
 
 /** A link to a part of the page would read the screen again. */
@@ -136,10 +176,26 @@ function WithoutChildren(): ReactElement {
   );
   return (
     <>
+      <AnsweredApologies sittings={coming.items} />
       <Tasks />
       <Sittings rows={[...held.items.toReversed(), ...coming.items]} />
     </>
   );
+}
+
+/** The administrator's answers about sittings that are still to come. */
+function AnsweredApologies({ sittings }: { sittings: Api["SittingView"][] }): ReactElement[] {
+  const { items } = useTasks({ asked: true, code: [AGREE_APOLOGIES], status: ["completed", "cancelled"] });
+  return items
+    .filter(({ followUp }) => sittings.some(({ id }) => id === followUp.sittingId))
+    .map(({ id, followUp }) => (
+      <p className="govuk-inset-text" key={id}>
+        <Link to={`/sittings/${followUp.sittingId}`}>
+          Your apologies for {day(sittings.find((one) => one.id === followUp.sittingId)?.heldOn)}
+        </Link>
+        <span className="quiet typed">{answerToApologies(followUp)}</span>
+      </p>
+    ));
 }
 
 function Tasks(): ReactElement {

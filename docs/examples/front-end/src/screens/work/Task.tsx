@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useRead, useTask } from "../../api/read";
+import { nullOn } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
@@ -21,6 +22,7 @@ import { ReportRows, useReports } from "../week/Reports";
 import { AnswerApologies } from "./AnswerApologies";
 import { apologiesOf } from "./apologies";
 import { useCaseStaff } from "./assignees";
+import { cancellingOf } from "./CancelTask";
 import { ADDRESSEES, lackedBy, NO_ADDRESSEE, SentLetter } from "./letters";
 import { StaffName } from "./StaffName";
 
@@ -34,6 +36,7 @@ export function Task(): ReactElement {
   const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
   const { description, cancelledBy, cancelledBecause, letterId } = facts.details as Record<string, string | undefined>;
   const { askedBy, putOffFrom, putOffBecause, reopenedBecause } = facts.details as Record<string, string | undefined>;
+  const { aboutBookingId } = facts.details as Record<string, string | undefined>;
   const { missingDocuments = [] } = facts.details as { missingDocuments?: string[] };
   const canChange = operations.includes("updateFollowUp");
   const { filing } = task;
@@ -55,6 +58,7 @@ export function Task(): ReactElement {
               </span>
             ),
           ],
+          ["About", aboutBookingId && <Link to={`/bookings/${aboutBookingId}`}>The booking</Link>],
           ["Document", filing && documentName({ ...task, filing })],
           ["Whose file", filing && whoseFile(filing)],
           [
@@ -87,7 +91,10 @@ export function Task(): ReactElement {
             ),
           ],
           ["Next sitting that can take it", day(task.offeredSitting?.heldOn)],
-          ["Status", <Tag key="status" status={facts.status} />],
+          [
+            "Status",
+            <Tag key="status" status={cancelledBy && facts.status === "cancelled" ? "dropped" : facts.status} />,
+          ],
           ["Done on", day(facts.completedOn)],
           ["Filed as", facts.completedOn && filing?.reference],
           ["Dropped by", cancelledBy && <StaffName key="by" userId={cancelledBy} />],
@@ -114,6 +121,7 @@ export function Task(): ReactElement {
         <Button to={`/bookings/${bookingId}/take-off`} when={isToDo && facts.code === CHECK_BOOKING} isMain>
           Withdraw the booking
         </Button>
+        {isToDo && aboutBookingId && <PutBackButton taskId={id} bookingId={aboutBookingId} />}
         <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
         </Button>
@@ -121,7 +129,7 @@ export function Task(): ReactElement {
           Hand over or change the task
         </Button>
         <Button to="cancel" from={origin} when={operations.includes("cancelFollowUp")}>
-          {can("actions.write") ? "Drop this task" : "Take back my request"}
+          {cancellingOf(task.followUp).offer}
         </Button>
         <Button to="reopen" from={origin} when={operations.includes("reopenFollowUp")}>
           Reopen this task
@@ -161,6 +169,20 @@ function Holders({ caseId, post }: { caseId: string; post: string | null }): str
   const holders = useCaseStaff(caseId).filter(({ role }) => role === post);
   const names = holders.map(({ name, isCover }) => (isCover ? `${name} (as cover)` : name));
   return joined([label("roles", post), listOf(names)], ": ");
+}
+
+/** The form leads back to the task, so that the chair answers the request too. */
+function PutBackButton({ taskId, bookingId }: { taskId: string; bookingId: string }): ReactElement {
+  const params = { path: { bookingId } };
+  const view = useRead("booking", () =>
+    body(api.GET("/bookings/{bookingId}", { params })).catch(nullOn(403)).catch(nullOn(404)),
+  );
+  const when = view?.booking.operations.includes("overridePaperworkRemoval") ?? false;
+  return (
+    <Button to={`/bookings/${bookingId}/put-back`} from={`/follow-ups/${taskId}`} when={when} isMain>
+      Agree, and put it back on the agenda
+    </Button>
+  );
 }
 
 function PapersOf({ task, bookingId }: { task: Api["TaskView"]; bookingId: string }): ReactElement {
@@ -217,6 +239,8 @@ function wordsFor({ followUp, filing }: Api["TaskView"]): Record<"heading" | "bu
       button: "Do not send it again",
       message: "The letter stays as it was sent.",
     };
+  if ("aboutBookingId" in followUp.details)
+    return { heading: "If you agree", button: "Send my answer", message: "Your answer is sent." };
   if (code === CHECK_BOOKING)
     return {
       heading: "If the panel should still hear it",
