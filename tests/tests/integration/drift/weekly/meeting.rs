@@ -199,7 +199,7 @@ fn two_additions_to_one_note_have_its_old_words_once() {
         book.lines("Notes", &["Note"]),
         [
             "Ask the aunt. Ash rang.\nBo wrote.",
-            "Ask legal about contact\n…by Friday",
+            "Ask legal about contact\n… by Friday",
             "Ash went. Visit.\nBo went."
         ]
     );

@@ -92,7 +92,9 @@ on_both_databases!(
         );
 
         let day = on(database, "2026-03-16").await;
-        assert_eq!(references(&page(&day, Role::SocialWorker, "list=new").await), ["0071"]);
+        let overdue = page(&day, Role::SocialWorker, "since=2026-03-09").await;
+        assert_eq!(references(&overdue), ["0071"]);
+        assert_eq!(overdue["summary"]["newSince"], 0);
         let reported = day.get(Role::SocialWorker, "/exceptions?reported=true").ok().await;
         assert_eq!(reported["items"], json!([]));
     }
