@@ -25,9 +25,14 @@ pub(crate) fn with_event(
     if !kinds.contains(&event.kind.as_str()) {
         return None;
     }
+    let mut event = event.clone();
+    // A change after the day of a plan shows that it took place.
+    if !child.events.contains(&event) {
+        event.updated_at = context.services.now();
+    }
     let mut child = child.clone();
     let mut events = [child.events, child.withdrawn].concat();
-    put_event(&mut child.case, &mut events, event, context.services.today()).ok()?;
+    put_event(&mut child.case, &mut events, &event, context.services.today()).ok()?;
     (child.events, child.withdrawn) = split_withdrawn(events);
     doubts(context, child).ok()
 }

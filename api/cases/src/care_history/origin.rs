@@ -8,6 +8,7 @@ use permanence_core::care::CollectionYear;
 use permanence_core::case::EXTERNAL_REFS;
 use permanence_core::identifier;
 use permanence_service::external::record::{ExternalRef, refs_in};
+use permanence_service::fact_sheet::local_day;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
@@ -84,6 +85,14 @@ impl CareEvent {
     /// Date of the extract that contained the record.
     pub(crate) fn known_on(&self) -> Option<NaiveDate> {
         self.of_source(KNOWN_ON)?.as_str()?.parse().ok()
+    }
+
+    /// The last day of the first data that had the record.
+    pub(crate) fn first_seen_on(&self) -> NaiveDate {
+        let year =
+            self.of_source(YEARS).and_then(|it| CollectionYear::deserialize(it.get(0)?).ok());
+        let of_files = year.map(CollectionYear::last_day).into_iter().chain(self.known_on());
+        of_files.fold(local_day(self.created_at), NaiveDate::min)
     }
 
     /// Whether the return of this year has the record.

@@ -16,7 +16,7 @@ use crate::imported::Imported;
 /// The kinds of which a child has one on a day.
 const ONCE_A_DAY: [&str; 4] = [EPISODE, REVIEW, PLACED_FOR_ADOPTION, "planning_meeting"];
 
-const START: &str = "start";
+pub(crate) const START: &str = "start";
 
 /// Two sources that date an event at most this many days apart mean the same one.
 const SAME_WITHIN_DAYS: i64 = 7;
@@ -73,7 +73,7 @@ fn is_over(episode: &CareEvent, other: &CareEvent) -> bool {
     episode.ended_on.is_some() && episode.ended_on <= other.started_on
 }
 
-fn is_admission(event: &CareEvent) -> bool {
+pub(crate) fn is_admission(event: &CareEvent) -> bool {
     event.details.get(START).is_some_and(|start| start == EpisodeStart::StartedCare.code())
 }
 

@@ -97,11 +97,15 @@ impl Child {
         let imported = self.imported();
         let overtaken = self.overtaken(&imported);
         let furthest = self.furthest(&self.returned_history(&overtaken, &imported)?).0;
-        Ok(once_each(&self.events, |event| {
+        let mut all = once_each(&self.events, |event| {
             let history = is_separate(event).then(|| Teller::of(&event.source));
             let is_overtaken = overtaken.contains(&event);
             (is_overtaken || history != furthest, !is_overtaken, history)
-        }))
+        });
+        all.extend(
+            self.impossible.iter().filter(|it| self.events.iter().all(|own| own.id != it.id)),
+        );
+        Ok(all)
     }
 
     fn returned_history(

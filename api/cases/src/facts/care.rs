@@ -8,7 +8,6 @@ use permanence_core::care::{
 };
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
-use permanence_service::fact_sheet::local_day;
 use serde_json::Value;
 
 use super::child::Child;
@@ -19,7 +18,6 @@ use super::sheet::Sheet;
 use crate::care_history::history::{PLACED_FOR_ADOPTION, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
-use crate::care_history::values::MATCHED_ON;
 use crate::imported::{IMPORT_UNDONE, confirmation, confirmed_end, details_of, is_imported};
 use crate::merged::merged_into;
 
@@ -34,7 +32,7 @@ impl Sheet<'_> {
 
     /// The same for a caller who has the facts of this sheet.
     pub fn care_with(&self, facts: &Facts, today: NaiveDate) -> CareState {
-        let Child { case, events, listed, .. } = self.child;
+        let Child { case, events, impossible, listed, .. } = self.child;
         if merged_into(case).is_some() || case.closed_reason.as_deref() == Some(IMPORT_UNDONE) {
             return CareState::NoRecord;
         }
@@ -48,7 +46,7 @@ impl Sheet<'_> {
         for source in evidence.sources.iter_mut().filter(|it| it.is_delivered) {
             source.is_superseded |= Some(source.known_on) <= dropped_after;
         }
-        evidence.records = records_of_care(events, listed, self.as_of);
+        evidence.records = records_of_care(events.iter().chain(impossible), listed, self.as_of);
         evidence.refused_to = details.imported.refused_to();
         let is_from_files = evidence.by_sources().1.is_some_and(|it| !it.is_own);
         let has_breaks = self.history.episodes.last().is_some_and(|it| it.is_short_break());
@@ -80,11 +78,7 @@ impl Sheet<'_> {
             doubts.extend(found);
             doubts.extend(self.lacks_decision_for_adoption().then_some(Doubt::AdoptionNotDecided));
             doubts.extend(self.has_outdated_episode().then_some(Doubt::EpisodeOutOfDate));
-            let born = self.child.case.date_of_birth;
-            let is_early = self.timeline.in_care().is_some_and(|it| Some(it.started_on) < born);
-            doubts.extend(is_early.then_some(Doubt::CareBeforeBirth));
-            let is_ahead = self.child.events.iter().any(|it| is_plan_ahead(it, self.as_of));
-            doubts.extend(is_ahead.then_some(Doubt::PlanInFuture));
+            doubts.extend(self.child.doubts_of_days(&self.timeline, self.as_of));
         }
         doubts
     }
@@ -108,15 +102,6 @@ impl Sheet<'_> {
             && !is(fact::OPTION, &["adoption", "early_permanence", "fostering_for_adoption"])
             && days.iter().all(|name| self.value(name).and_then(day).is_none())
     }
-}
-
-/// Whether a plan, a decision or its match is still to come on a day, and was so when it was stored.
-pub fn is_plan_ahead(event: &CareEvent, as_of: NaiveDate) -> bool {
-    let kinds = [CareEventKind::PermanencePlan.as_str(), PLACED_FOR_ADOPTION];
-    event.withdrawn_on.is_none()
-        && kinds.contains(&event.kind.as_str())
-        && event.started_on.max(event.details.get(MATCHED_ON).and_then(day))
-            > Some(as_of.max(local_day(event.updated_at)))
 }
 
 /// The records that only a child in care can have, for [`Evidence::records`]. Orders, meetings and assessments often follow the

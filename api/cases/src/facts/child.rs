@@ -30,6 +30,8 @@ pub struct Child {
     pub events: Vec<CareEvent>,
     /// Imported care events that a user withdrew.
     pub withdrawn: Vec<CareEvent>,
+    /// Imported care events with a day that cannot be true, as they are stored. `events` has the part of each that counts.
+    pub impossible: Vec<CareEvent>,
     /// Facts set on the case by name.
     pub said: Vec<CaseFact>,
     /// Facts from imported lists of other sources.
@@ -85,7 +87,7 @@ pub async fn child_to_show(
     case_id: CaseId,
 ) -> Result<Child, ServiceError> {
     let (mut child, seal) = (child_of(context, case_id).await?, context.work().seal().await?);
-    for events in [&mut child.events, &mut child.withdrawn] {
+    for events in [&mut child.events, &mut child.withdrawn, &mut child.impossible] {
         events.retain(|it| !seal.hides(it.id.untyped()));
     }
     Ok(child)
@@ -138,6 +140,7 @@ fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {
         let mut child = Child {
             events,
             withdrawn,
+            impossible: Vec::new(),
             said: said.remove(&case.id).unwrap_or_default(),
             listed: listed.remove(&case.id).unwrap_or_default(),
             stated: stated.remove(&case.id).unwrap_or_default(),

@@ -77,7 +77,8 @@ impl Sheet<'_> {
         let Some(left_on) = self.recorded_end() else { return Vec::new() };
         let last = self.history.episodes.last().filter(|it| it.ended_on == Some(left_on));
         let end = json!([left_on, last.map(|it| json!([it.end, it.legal_status, it.placement]))]);
-        let records = records_of_care(&self.child.events, &self.child.listed, self.as_of);
+        let events = self.child.events.iter().chain(&self.child.impossible);
+        let records = records_of_care(events, &self.child.listed, self.as_of);
         let reviews = self.history.reviews.iter().map(|it| it.held_on);
         let days = records.into_iter().map(|(on, _)| on).chain(reviews);
         days.filter(|on| *on > left_on).map(|on| json!(on)).chain([end]).collect()

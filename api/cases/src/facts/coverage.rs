@@ -21,12 +21,13 @@ const FIRST_REVIEW: Days = Days::new(31);
 impl Child {
     /// Gives the stored records the last day on which their source still had them, and limits the council's coverage to
     /// the days and the complete tables of this child. Imports do not rewrite a record only to change this day. Repeated
-    /// events are left out.
+    /// events and impossible days are left out.
     #[must_use]
     pub fn dated(mut self) -> Self {
         let imported = self.imported();
         let mut own = imported.known_to.coverage(&self.coverage);
         let returned_to = own.last_run(&own.episodes, NaiveDate::MAX).map(|run| run.to);
+        self.set_impossible_days_aside();
         drop_repeats(&mut self.events, &imported, returned_to);
         let Imported { known_to: behind, complete, .. } = imported;
         let council = &self.coverage;

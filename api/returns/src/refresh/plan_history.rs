@@ -121,9 +121,10 @@ impl History {
         };
         match self.plans.last_mut().filter(is_of_this_care) {
             Some(last) if last.is_same_as(&new) => {
-                // A new version cannot have begun before the plan was seen, so such a start is a corrected one.
-                let is_corrected =
-                    last.started_on == last.row_started_on && row_started_on < last.seen_on;
+                // A new version cannot have begun before the plan was seen, so such a start is a corrected one. So is an earlier
+                // start of a plan that was dated in the future.
+                let is_corrected = last.started_on == last.row_started_on
+                    && row_started_on < last.seen_on.max(last.started_on);
                 if is_corrected && Some(row_started_on) > floor {
                     last.started_on = row_started_on;
                 }

@@ -47,7 +47,7 @@ pub enum Doubt {
     AdoptionNotDecided,
     /// The case system has a later placement or legal status than the child's open episode.
     EpisodeOutOfDate,
-    /// A plan or a decision for adoption is dated in the future, and does not count.
+    /// A plan, a decision for adoption or a match was recorded before its day, and does not count.
     PlanInFuture,
     /// The child's present time in care begins before their birth.
     CareBeforeBirth,
@@ -219,8 +219,8 @@ impl Doubt {
             ),
             Self::PlanInFuture => (
                 "plan_in_future",
-                "A plan, a decision for adoption or a match is dated in the future, and does not count.",
-                "Correct its date, or withdraw it until it has been agreed.",
+                "A plan, a decision for adoption or a match was recorded before its day had come, and does not count.",
+                "Correct its date, or withdraw it. If it did take place on that day, add a note to it that says so.",
             ),
             Self::CareBeforeBirth => (
                 "care_before_birth",

@@ -15,7 +15,7 @@ use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
 use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::facts::care::doubts_of_records;
-use permanence_cases::facts::care::is_plan_ahead;
+use permanence_cases::facts::impossible::is_plan_ahead;
 use permanence_cases::imported::confirmation;
 use permanence_cases::imported::{Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};

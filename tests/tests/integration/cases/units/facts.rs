@@ -94,6 +94,7 @@ fn facts(case: &Case, events: &[CareEvent], said: &[CaseFact], as_of: &str) -> F
         case: case.clone(),
         events: events.to_vec(),
         withdrawn: Vec::new(),
+        impossible: Vec::new(),
         said: said.to_vec(),
         listed: Vec::new(),
         stated: Vec::new(),

@@ -58,6 +58,8 @@ export function History(): ReactElement {
   const { moves, keptHere } = useOverview().timeline;
   const isEpisode = ({ code, subjectId }: Entry): boolean =>
     code === "episode" && events.find(({ id }) => id === subjectId)?.counts !== false;
+  const isUncounted = (subjectId: string): boolean =>
+    events.some(({ id, kind, counts }) => id === subjectId && kind === "permanence_plan" && counts === false);
   const moveOf = (entry: Entry): Api["CareMove"] | undefined =>
     moves.find(({ movedOn }) => isEpisode(entry) && entry.dayOn === movedOn);
   // A list of Annex A shows a move without an episode.
@@ -146,6 +148,8 @@ export function History(): ReactElement {
               ) : (
                 "No longer needed"
               )
+            ) : isUncounted(subjectId) ? (
+              <span className="late">Does not count</span>
             ) : (
               <Standing standing={standing} status={kind === "decision" ? null : status} />
             ),

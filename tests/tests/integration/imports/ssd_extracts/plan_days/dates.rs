@@ -61,6 +61,19 @@ async fn an_option_that_changes_under_an_old_start_has_the_day_of_the_extract() 
 }
 
 #[tokio::test]
+async fn a_plan_in_the_future_does_not_count_and_is_a_question_until_it_is_corrected() {
+    let pilot = pilot(&TestDatabase::sqlite()).await;
+    let is_asked = async || pilot.reason("questions", "plan_in_future").await.is_some();
+    assert!(!is_asked().await);
+    pilot.night("2026-02-02", Some(("2062-02-02", FOSTERING))).await;
+    assert!(is_asked().await);
+    assert_eq!(pilot.plan().await, UNDATED);
+    pilot.night("2026-02-05", Some(("2026-02-02", FOSTERING))).await;
+    assert!(!is_asked().await);
+    assert_eq!(pilot.plan().await, CHANGED);
+}
+
+#[tokio::test]
 async fn a_new_version_or_a_row_without_an_option_is_not_a_change() {
     let between = [
         Some(FOSTERING),

@@ -1,0 +1,118 @@
+//! Keeps the days that cannot be true from counting. An import or a sync stores them, because it must not lose a child.
+//!
+//! A plan that arrived before its day was only intended. It would hide a delay once that day has passed, so it counts only after a
+//! later change of its record. An episode that began before the birth keeps the child in care, from the first day that another
+//! record shows.
+
+use chrono::{Days, NaiveDate};
+use itertools::Itertools as _;
+use permanence_core::care::{Doubt, Timeline};
+use permanence_core::contract::fact;
+use permanence_core::contract::record::day;
+use permanence_service::fact_sheet::local_day;
+
+use super::child::Child;
+use super::record::ListedFacts;
+use crate::care_history::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW};
+use crate::care_history::kinds::CareEventKind;
+use crate::care_history::record::CareEvent;
+use crate::care_history::repeats::{START, is_admission};
+use crate::care_history::values::MATCHED_ON;
+
+/// Care that begins this shortly before the birth began with it: one of the two days is an estimate.
+const AT_BIRTH: Days = Days::new(31);
+
+impl Child {
+    /// Moves each event with such a day to [`Child::impossible`], and leaves in its place what can be true of it.
+    pub(super) fn set_impossible_days_aside(&mut self) {
+        let born = self.case.date_of_birth.filter(|born| self.has_one_day_before(*born));
+        let is_early = |event: &CareEvent| {
+            event.kind == EPISODE && event.started_on.is_some() && event.started_on < born
+        };
+        let is_impossible = |event: &mut CareEvent| {
+            event.source_key.is_some() && (is_early(event) || is_plan_ahead(event, NaiveDate::MIN))
+        };
+        let impossible: Vec<CareEvent> = self.events.extract_if(.., is_impossible).collect();
+        if impossible.is_empty() {
+            return;
+        }
+        let rest = impossible.iter().filter_map(|event| match born.filter(|_| is_early(event)) {
+            Some(born) => Some(from_first_sign(event, born, &self.events)),
+            None => without_match(event),
+        });
+        let rest: Vec<CareEvent> = rest.collect();
+        self.events.extend(rest);
+        self.events.sort_by_key(|event| event.id);
+        self.impossible.extend(impossible);
+    }
+
+    /// If several days are before the birth, they agree with each other, and the date of birth is the value in doubt.
+    fn has_one_day_before(&self, born: NaiveDate) -> bool {
+        let of_care = self.events.iter().filter(|it| [EPISODE, REVIEW].contains(&it.kind.as_str()));
+        let days = of_care.flat_map(|it| [it.started_on, it.ended_on]).flatten();
+        days.filter(|on| *on < born).all_equal_value().is_ok()
+    }
+
+    /// The doubts about such days, for a child who may be in care.
+    pub(super) fn doubts_of_days(&self, timeline: &Timeline, as_of: NaiveDate) -> Vec<Doubt> {
+        let is_early = timeline.in_care().is_some_and(|time| {
+            let mut episodes = self.impossible.iter().filter(|it| it.kind == EPISODE);
+            Some(time.started_on) < self.case.date_of_birth
+                || episodes.any(|it| it.ended_on.is_none_or(|on| on >= time.started_on))
+        });
+        let is_ahead = self.impossible.iter().any(|it| it.kind != EPISODE)
+            || self.events.iter().any(|it| is_plan_ahead(it, as_of))
+            || self.listed.iter().any(|it| has_plan_ahead(it, as_of));
+        let all = [(is_early, Doubt::CareBeforeBirth), (is_ahead, Doubt::PlanInFuture)];
+        all.into_iter().filter_map(|(applies, doubt)| applies.then_some(doubt)).collect()
+    }
+}
+
+/// Whether a plan, a decision or its match is still to come on a day, and was so when it was last stored.
+pub fn is_plan_ahead(event: &CareEvent, as_of: NaiveDate) -> bool {
+    let kinds = [CareEventKind::PermanencePlan.as_str(), PLACED_FOR_ADOPTION];
+    event.withdrawn_on.is_none()
+        && kinds.contains(&event.kind.as_str())
+        && event.started_on.max(event.details.get(MATCHED_ON).and_then(day))
+            > Some(as_of.max(local_day(event.updated_at)))
+}
+
+/// The same for the row of a table. Each extract sends the row again, so it counts once its day has come.
+fn has_plan_ahead(list: &ListedFacts, as_of: NaiveDate) -> bool {
+    let names = [fact::HAS_PERMANENCE_PLAN, fact::SHOBPA_DECISION_ON, fact::MATCHED_ON];
+    let today = as_of.max(list.known_on).max(local_day(list.recorded_at));
+    let mut ahead = list.facts.iter().filter(|it| it.holds_from > Some(today));
+    ahead.any(|it| names.contains(&it.name.as_ref()) && (it.value == true || it.value.is_string()))
+}
+
+/// The decision for adoption, if only its match is ahead.
+fn without_match(event: &CareEvent) -> Option<CareEvent> {
+    let mut decision = event.clone();
+    decision.details.as_object_mut()?.shift_remove(MATCHED_ON);
+    (!is_plan_ahead(&decision, NaiveDate::MIN)).then_some(decision)
+}
+
+/// The episode from the first day on which it had certainly begun. Unless that is its true start, it has no reason for beginning,
+/// and so the time in care may have begun earlier.
+fn from_first_sign(episode: &CareEvent, born: NaiveDate, others: &[CareEvent]) -> CareEvent {
+    let from = |day: NaiveDate| CareEvent { started_on: Some(day), ..episode.clone() };
+    if episode.started_on >= born.checked_sub_days(AT_BIRTH) {
+        return from(born);
+    }
+    let earlier = others.iter().filter(|it| {
+        it.kind == EPISODE
+            && it.source == episode.source
+            && episode.ended_on.is_none_or(|end| it.started_on < Some(end))
+    });
+    let previous_end = earlier.filter_map(|it| it.ended_on).max();
+    if let Some(day) = previous_end.filter(|_| !is_admission(episode)) {
+        return from(day.min(episode.ended_on.unwrap_or(day)));
+    }
+    let reviews = others.iter().filter(|it| it.kind == REVIEW).filter_map(|it| it.started_on);
+    let signs = reviews.filter(|on| Some(*on) > previous_end).chain(episode.ended_on);
+    let mut known = from(signs.fold(episode.first_seen_on(), NaiveDate::min).max(born));
+    if let Some(details) = known.details.as_object_mut() {
+        details.shift_remove(START);
+    }
+    known
+}
