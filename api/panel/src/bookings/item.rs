@@ -101,7 +101,7 @@ impl Item {
             BookingStatus::RemovedFromList => code::REMOVED_FROM_LIST,
             _ => code::LISTED,
         };
-        let papers = self.papers.iter().map(|paper| document(paper, &self.papers, policy));
+        let papers = self.sent_papers().map(|paper| document(paper, &self.papers, policy));
         sheet
             .code(fact::REQUEST_TYPE, Some(&booking.request_type))
             .code(fact::SESSION, booking.session.as_ref())
@@ -118,7 +118,7 @@ impl Item {
             .set(fact::DOCUMENTS, Some(FactValue::List(papers.collect())))
             .set(fact::TAKEN_SLOTS, Some(FactValue::List(self.taken_slots().collect())));
         let contents: Vec<Code> =
-            self.papers.iter().flat_map(|paper| paper.contents.clone()).collect();
+            self.sent_papers().flat_map(|paper| paper.contents.clone()).collect();
         if !contents.is_empty() {
             sheet.set(fact::CONTENTS, Some(code_list(&contents)));
         }

@@ -15,7 +15,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::approvals::unconfirmed;
 use super::item::Item;
 use super::terms::PAPERS_DUE;
-use super::{carers_left, unknown_papers};
+use super::{carers_left, damaged_papers, unknown_papers};
 use crate::papers::record::{Paper, text_version};
 use crate::posts::record::OnBehalf;
 use crate::posts::record::post_warning;
@@ -145,7 +145,7 @@ impl Item {
         let ask = |facts: FactSheet| {
             context.ask_with(policy, calendar, CAPABILITIES, as_of, facts.into_facts())
         };
-        let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
+        let Some(last) = self.sent_papers().map(|paper| paper.received_at).max() else {
             return ask(facts).await;
         };
         let answers = ask(facts.clone()).await?;
@@ -155,8 +155,7 @@ impl Item {
         };
         // `submitted_at` is the time of the last required paper, and is known only once the papers are complete.
         let needed = self
-            .papers
-            .iter()
+            .sent_papers()
             .filter(|paper| required.iter().any(|entry| Papers::serves(&paper.document, entry)));
         facts
             .moment(fact::SUBMITTED_AT, needed.map(|paper| paper.received_at).max().or(Some(last)));
@@ -187,6 +186,7 @@ impl Item {
         let mut findings = paperwork.findings.clone();
         add_new(&mut findings, &booking.findings);
         findings.extend(unknown_papers::warning(policy, &self.papers));
+        findings.extend(damaged_papers::warning(policy, self));
         findings.extend(self.posts_not_held(policy));
         findings.extend(self.decided_outside(policy));
         let carers_left_on = self.carers_left_on(policy, as_of)?;
@@ -197,7 +197,7 @@ impl Item {
         let mut rules = policy.rules(Capability::Paperwork);
         let needs_none = rules.all(|rule| rule.is_for_other_panels(&self.sitting.panel))
             || (papers.required.is_empty() && papers.missing == Reading::NoRule);
-        let latest = self.papers.iter().rev().unique_by(|paper| &paper.document);
+        let latest = self.sent_papers().rev().unique_by(|paper| &paper.document);
         let arrived = latest.map(|it| (&it.document, it.approvals.as_slice())).collect_vec();
         let awaited_approvals = Papers::awaited_approvals(policy, &paperwork, &arrived);
         let papers_complete = (papers.is_complete() || needs_none) && awaited_approvals.is_empty();
@@ -254,7 +254,7 @@ impl Item {
     ) -> Vec<ChecklistEntry> {
         let entry = |(document, required): (Code, bool)| {
             let paper =
-                self.papers.iter().rfind(|paper| Papers::serves(&paper.document, &document));
+                self.sent_papers().rfind(|paper| Papers::serves(&paper.document, &document));
             ChecklistEntry {
                 required,
                 received_at: paper.map(|paper| paper.received_at),
@@ -263,7 +263,7 @@ impl Item {
                 document,
             }
         };
-        let received = self.papers.iter().map(|paper| &paper.document);
+        let received = self.sent_papers().map(|paper| &paper.document);
         papers.checklist(received).into_iter().map(entry).collect()
     }
 }

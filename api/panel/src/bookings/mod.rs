@@ -7,6 +7,7 @@ pub(crate) mod approvals;
 pub mod carers;
 pub mod carers_left;
 pub(crate) mod continuation;
+mod damaged_papers;
 mod decided_outside;
 pub(crate) mod due;
 pub mod external;

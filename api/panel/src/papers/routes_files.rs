@@ -84,6 +84,7 @@ pub struct PaperFileQuery {
 /// A file can have up to 100 versions. A paper whose file is replaced keeps its time of receipt, and loses its approvals. You can
 /// safely repeat an upload that broke off. The server checks that the file's name and media type agree with its content. It
 /// does not scan for viruses. It refuses a PDF file whose end is missing. If the pack cannot print a file, `whyNotInPack` says so.
+/// A paper does not count as sent while the pages of its PDF file cannot be read; its booking has the warning `paper_damaged`.
 #[op(put "/v1/councils/{council}/papers/{paperId}/file", tag = "Panel", also(409, 503))]
 async fn upload_paper_file(
     who: Authz<scope::PanelBook>,
@@ -170,9 +171,8 @@ impl Sent {
         let found = arrived.file_type;
         if !found.fits(media_type.as_deref(), name.as_deref()) {
             let message = format!(
-                "The content is {} (`{}`, `.{}`), but the media type or the name of the file says otherwise.",
+                "The content is {}, but the type or the name of the file says otherwise. Its name should end in .{}.",
                 found.label(),
-                found.media_type(),
                 found.ending()
             );
             return Err(invalid(pointer, "wrong_file_type", &message));

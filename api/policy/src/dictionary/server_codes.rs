@@ -86,7 +86,7 @@ const LISTS: &[List] = &[
             booked_carers_left fact_not_accepted value_does_not_count
             access_in_doubt before_birth care_before_birth day_unusual entered_twice named_on_case no_review_that_day plan_in_future team_unknown
             outside_session request_booked_twice sibling_off_agenda siblings_not_linked sitting_far_ahead sitting_in_past times_overlap
-            task_repeated unusual_due_date
+            paper_damaged task_repeated unusual_due_date
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
@@ -180,7 +180,7 @@ const LISTS: &[List] = &[
             missing missing_member missing_parameter no_change no_sitting_in_period no_such_finding not_a_name not_acceptable
             not_allowed not_base64 not_both not_corrected not_found not_https not_in_office not_merged not_movable
             not_of_a_caseload not_of_this_kind not_panel_business not_postponed not_quorate not_unique
-            not_whole_quarters not_with_draft not_withdrawn not_yourself on_hold one_of_two other_council
+            not_whole_months not_whole_quarters not_with_draft not_withdrawn not_yourself on_hold one_of_two other_council
             out_of_order out_of_range out_of_scope outside_the_sitting pattern payload_too_large plugin_failed
             post_not_held precondition_required preview_changed private_address privileged range rationale_missing
             opens_nothing unusual

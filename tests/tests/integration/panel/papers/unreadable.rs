@@ -34,3 +34,22 @@ async fn a_file_that_is_cut_off_is_refused_and_another_unreadable_one_is_named()
         );
     }
 }
+
+#[tokio::test]
+async fn a_paper_does_not_count_as_sent_while_its_pages_cannot_be_read() {
+    let (panel, sittings) = Panel::on(&TestDatabase::sqlite()).await;
+    let booking = panel.booked("CH-1", &sittings[0]).await.1;
+    let paper = panel.paper(&booking, "child_chronology").await;
+    let whole = pdf("An invented chronology");
+    let damaged = [&whole[..whole.len() / 2], b"\n%%EOF\n"].concat();
+    for (file, counts) in [(&whole, true), (&damaged, false), (&whole, true)] {
+        panel.upload(&paper, file).await.expect(200);
+        let shown = panel.clerk().get(&format!("/bookings/{booking}")).ok().await;
+        let mut entries = shown["checklist"].as_array().unwrap().iter();
+        let entry = entries.find(|it| it["document"] == "child_chronology").unwrap();
+        assert_eq!(entry["receivedAt"].is_string(), counts, "{entry}");
+        assert_eq!(entry["counts"], counts, "{entry}");
+        assert_eq!(shown["findings"].to_string().contains("paper_damaged"), !counts);
+        assert_eq!(shown["papers"].as_array().unwrap().len(), 1);
+    }
+}
