@@ -64,7 +64,7 @@ pub fn entered_at(case: &Case) -> DateTime<Utc> {
 /// # Errors
 /// [`ServiceError::ConflictAt`] with the code `case_merged`.
 pub fn refuse_merged(case: &Case) -> Result<(), ServiceError> {
-    let message = "The case was merged into another one. Use the case in `mergedIntoId`.";
+    let message = "The case was merged into another one. Open that case instead.";
     match merged_into(case) {
         Some(_) => Err(ServiceError::conflict_at("", "case_merged", message)),
         None => Ok(()),

@@ -38,13 +38,17 @@ impl Dictionary {
 
     /// The label of a fact or a result.
     pub fn label(&self, name: &FactName) -> String {
-        Code::new(name.as_str()).map_or_else(|_| name.camel(), |code| code.label())
+        self.vocabulary().fact_label(name.as_str()).map_or_else(|| in_words(name), str::to_owned)
     }
 
     fn titled<'a>(&self, codes: impl IntoIterator<Item = &'a Code>) -> Vec<Value> {
         let titled = |code: &Code| json!({ "const": code, "title": self.vocabulary().label(code) });
         codes.into_iter().map(titled).collect()
     }
+}
+
+fn in_words(name: &FactName) -> String {
+    Code::new(name.as_str()).map_or_else(|_| name.camel(), |code| code.label())
 }
 
 /// Writes one schema, and remembers the code lists that it refers to.
@@ -153,7 +157,7 @@ impl Writer<'_> {
         let member = |(name, kind): (&FactName, &FactType)| {
             let mut schema = nullable(self.of(kind));
             if self.labelled {
-                schema = titled(&self.dictionary.label(name), schema);
+                schema = titled(&in_words(name), schema);
             }
             (name.camel(), schema)
         };

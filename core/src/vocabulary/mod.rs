@@ -13,6 +13,9 @@ use crate::code::{Code, FactName};
 use crate::facts::{FactDefinition, FactType, OlderForms};
 use crate::scope::{Scope, Scoped};
 
+/// The code list in which a rulebook gives labels to facts. As a list, it is accepted by the libraries of every release.
+const FACT_LABELS: &str = "fact_labels";
+
 /// One code of a list.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -50,6 +53,7 @@ struct Words {
     older_forms: Arc<BTreeMap<FactName, OlderForms>>,
     suppliers: Arc<BTreeMap<FactName, Supplier>>,
     scopes: BTreeMap<Scoped, BTreeMap<Code, Scope>>,
+    fact_labels: BTreeMap<Code, String>,
     /// The labels of all lists; collected when the first is needed.
     labels: OnceLock<HashMap<Code, String>>,
 }
@@ -96,6 +100,7 @@ struct SharedFact {
     from: Option<Supplier>,
     #[serde(default)]
     planned: bool,
+    label: Option<String>,
     means: String,
 }
 
@@ -125,7 +130,8 @@ impl Words {
                 by_name.extend(names.into_iter().map(|it| (it, scope)));
             }
         }
-        for (name, SharedFact { kind, scope, from, planned, means }) in shared {
+        for (name, SharedFact { kind, scope, from, planned, label, means }) in shared {
+            words.fact_labels.extend(label.map(|label| (name.to_code(), label)));
             let aliases = older.older_names.remove(&name).unwrap_or_default();
             words.scopes.entry(Scoped::Facts).or_default().insert(name.to_code(), scope);
             Arc::make_mut(&mut words.suppliers).extend(from.map(|from| (name.clone(), from)));
@@ -145,7 +151,7 @@ impl Vocabulary {
     }
 
     /// This vocabulary with a council's own lists; if a list exists already, the codes are added to it. The lists that carry
-    /// [scopes](Scoped::list) become scopes.
+    /// [scopes](Scoped::list) become scopes, and `fact_labels` the labels of facts.
     pub fn with_lists(&self, own: &BTreeMap<Code, CodeList>) -> Self {
         if own.is_empty() {
             return self.clone();
@@ -157,6 +163,13 @@ impl Vocabulary {
                     Some((code.clone(), Scope::from_code(entry.group.as_ref()?.as_str())?))
                 });
                 words.scopes.entry(what).or_default().extend(scopes);
+                continue;
+            }
+            if *name == FACT_LABELS {
+                let labelled = list.codes.iter().filter(|(_, entry)| !entry.label.is_empty());
+                words
+                    .fact_labels
+                    .extend(labelled.map(|(code, it)| (code.clone(), it.label.clone())));
                 continue;
             }
             let known = words.lists.entry(name.clone()).or_insert_with(|| CodeList {
@@ -177,6 +190,11 @@ impl Vocabulary {
     /// What works out a shared fact; `None` if only a rulebook's records, a request or a user give it.
     pub fn supplier(&self, name: &str) -> Option<Supplier> {
         self.0.suppliers.get(name).copied()
+    }
+
+    /// The label of a fact whose name would not make a clear one.
+    pub(crate) fn fact_label(&self, name: &str) -> Option<&str> {
+        self.0.fact_labels.get(name).map(String::as_str)
     }
 
     /// One list.

@@ -15,6 +15,7 @@ mod layers;
 mod log_targets;
 mod manifests;
 mod operations;
+mod sentences;
 mod systems;
 mod tables;
 mod tasks;

@@ -88,7 +88,8 @@ impl<'a> Request<'a> {
             return Ok(Vec::new());
         }
         if !self.is_about_carers() {
-            let message = "This request is not about carers. If it is, say so with `about`.";
+            let message =
+                "This request is not about carers. If it is, first say what the request is about.";
             return Err(ServiceError::invalid("/carers", "not_allowed", message));
         }
         let sent: Vec<String> = sent.iter().map(|it| it.trim().to_owned()).collect();

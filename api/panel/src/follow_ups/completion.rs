@@ -258,7 +258,7 @@ pub(crate) async fn store_change_in_txn(
 fn refuse_approval(follow_up: &Task) -> Result<(), ServiceError> {
     if Step::of(follow_up) == Some(Step::Approve) {
         return Err(ServiceError::Conflict(
-            "The chair's approval completes this. Use approveSittingMinutes.".into(),
+            "The chair's approval of the minutes completes this.".into(),
         ));
     }
     Ok(())

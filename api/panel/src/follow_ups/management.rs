@@ -55,7 +55,7 @@ fn has_date_of_policy(one: &Task) -> bool {
 }
 
 fn only_own(one: &Task, pointer: &str) -> Result<(), ServiceError> {
-    let message = "This can be changed only for a task from `createAction` or an import.";
+    let message = "This can be changed only for a task that staff have added or imported.";
     if is_own(one) { Ok(()) } else { Err(ServiceError::invalid(pointer, "not_allowed", message)) }
 }
 

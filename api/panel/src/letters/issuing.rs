@@ -3,7 +3,6 @@
 //! The council's policy determines the required content; the edition that assessed the decision applies.
 
 use chrono::NaiveDate;
-use permanence_core::code::camel;
 use permanence_core::contract::Output;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::contract::code::task::SEND_COPIES;
@@ -13,6 +12,7 @@ use permanence_core::{Answer, Capability, Code};
 use permanence_pages::Document;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::case_people::is_same_post;
+use permanence_service::codes::in_sentence;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
@@ -235,14 +235,16 @@ async fn ask(
     Ok(Some((answer, missing)))
 }
 
-/// Adds to a refusal the fields of the draft that would supply what is missing.
+/// Adds to a refusal the parts of the draft that are missing.
 fn naming(mut error: ServiceError, missing: &[Value]) -> ServiceError {
     let names = missing.iter().filter_map(Value::as_str);
-    let fields: Vec<String> = names.map(|name| format!("facts.{}", camel(name))).collect();
+    let labels = names.filter_map(|name| Code::new(name).ok()).map(|it| in_sentence(&it.label()));
+    let fields: Vec<String> = labels.collect();
     if let ServiceError::Refused(faults) = &mut error
         && let Some(first) = faults.first_mut().filter(|_| !fields.is_empty())
     {
-        first.message = format!("{} Send {} with draftLetter.", first.message, fields.join(", "));
+        first.message =
+            format!("{} Draft the letter again, and give: {}.", first.message, fields.join(", "));
     }
     error
 }

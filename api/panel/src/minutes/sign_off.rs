@@ -202,7 +202,9 @@ pub(super) fn after_approval(minutes: &Minutes) -> Result<MinutesStatus, Service
 pub(super) fn not_to_send(minutes: &Minutes) -> ServiceError {
     let reason = match minutes.status {
         MinutesStatus::Draft => "The chair has not approved these minutes yet.",
-        MinutesStatus::Distributed => "These minutes were already sent to every role in `sentTo`.",
+        MinutesStatus::Distributed => {
+            "These minutes were already sent to every one of these roles."
+        }
         _ => "A corrected revision replaces these minutes.",
     };
     ServiceError::Conflict(reason.into())

@@ -23,7 +23,7 @@ const WITHOUT_EFFECT: &str = "cover_without_effect";
 
 const FOR_CHAIR: &str = "Cover does not pass on the work of a chair. Appoint the colleague as a deputy chair for the time of the leave, or list them as chair in a sitting's attendance.";
 const FOR_MEMBER: &str = "Cover does not pass on a seat on a panel. Appoint the colleague as a substitute, or add them to a sitting's attendance.";
-const FOR_MANAGER: &str = "Cover opens only the cases that name this person. If they manage a team, give their record the role `team_manager` and that `team`.";
+const FOR_MANAGER: &str = "Cover opens only the cases that name this person. If they manage a team, give their record the role of team manager and that team.";
 
 /// A warning for each kind of a person's work that their cover does not pass on, with what to do instead, and for each colleague
 /// who may be unable to take it.

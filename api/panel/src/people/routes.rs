@@ -339,7 +339,7 @@ async fn update_person(
             ));
         }
         if !manages_people(&context) {
-            let detail = "Without the permission panel.manage you can change only dailySummary, in your own record.";
+            let detail = "You can change only the daily summary, in your own record. Ask the panel administrator for other changes.";
             let is_allowed = |own: &PersonChanges| {
                 is_own
                     || (is_manager && own.daily_summary.is_none_or(|it| it == person.daily_summary))

@@ -247,7 +247,7 @@ fn with_the_other(error: ServiceError, caller: &Caller) -> Problem {
     let ServiceError::AlreadyExists(Some(id)) = error else { return Problem::from(error) };
     let problem = Problem::new(
         ProblemCode::AlreadyExists,
-        "The panel already has a sitting on this date. To hold a second one, give both a startTime, and an endTime to the first, so that they do not overlap.",
+        "The panel already has a sitting on this date. To hold a second one, give both a start time, and the first an end time, so that they do not overlap.",
     );
     problem.naming(caller, "sittings", Some(id))
 }

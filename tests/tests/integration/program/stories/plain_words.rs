@@ -8,8 +8,9 @@ use permanence_core::statute;
 use serde_json::{Value, json};
 
 use super::{assert_pass, books};
+use crate::databases::TestDatabase;
 use crate::support::plain_words::code_in;
-use crate::support::{Callers as _, Sandbox, councils, text};
+use crate::support::{Callers as _, NOW, Sandbox, TestApp, councils, text};
 
 /// The steps that list the rows, then the closed tasks, and last the open ones as staff see them.
 const LISTS: &str = "- head_of_service listOverdueChildren: { list: overdue }
@@ -172,4 +173,38 @@ async fn the_tasks_of_every_sandbox_have_plain_and_different_titles() {
     for title in ["Write the minutes of 25 February", "Overdue: Write the minutes of 25 February"] {
         assert!(titles.contains(title), "{titles:#?}");
     }
+}
+
+/// Collects the titles and the labels in a response.
+fn add_labels(value: &Value, all: &mut BTreeSet<String>) {
+    value.as_array().into_iter().flatten().for_each(|it| add_labels(it, all));
+    for (name, member) in value.as_object().into_iter().flatten() {
+        all.extend(
+            member.as_str().filter(|_| name == "title" || name == "label").map(String::from),
+        );
+        add_labels(member, all);
+    }
+}
+
+#[tokio::test]
+async fn the_facts_and_forms_of_every_council_have_plain_labels() {
+    let database = TestDatabase::sqlite();
+    let app = TestApp::with(database, councils(), NOW, &[]).await;
+    let mut found = BTreeSet::new();
+    for council in councils().iter().map(|it| it.code().to_string()) {
+        let worker = app.client(&council, Role::SocialWorker);
+        let mut facts = worker.all("/facts?limit=200").await;
+        facts.retain(|it| it["isForStaff"] == true);
+        assert!(facts.len() > 20, "{council}");
+        let mut seen = BTreeSet::new();
+        for label in facts.iter().map(|it| text(&it["label"])) {
+            // One word, such as "Order", does not say what to enter.
+            let is_clear = label.contains(' ') && seen.insert(label.clone());
+            found.extend((!is_clear).then(|| format!("{council}: {label} is unclear")));
+        }
+        let mut labels = BTreeSet::new();
+        add_labels(&json!([facts, worker.all("/forms?limit=200").await]), &mut labels);
+        found.extend(with_codes(&labels).map(|it| format!("{council} {it}")));
+    }
+    assert!(found.is_empty(), "{found:#?}");
 }
