@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::{CHAIR, Derby, appoint, attendance};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
+use crate::reports::pack::pdf::pages;
 use crate::support::id;
 
 const POST: &str = "iro_representative";
@@ -74,10 +75,6 @@ on_both_databases!(
             assert_eq!(wren.shown_to(&day, person, Role::PanelMember).await, [false; 3]);
             assert_eq!(day.open_to(&wren.case, person).await, [""; 0]);
         }
-        let pack = format!("/sittings/{}/pack", wren.sitting);
-        let pack =
-            day.user("ticked", Role::PanelMember).get(&pack).header("Accept", "text/html").await;
-        assert!(!pack.text.contains("Wren"), "{}", pack.text);
 
         // One last day was a mistake, and the other member is appointed again.
         let day = Derby::on(database, "2026-03-09").await;
@@ -145,3 +142,19 @@ on_both_databases!(
         }
     }
 );
+
+#[tokio::test]
+#[ignore = "needs pdftotext: run ./test --all"]
+async fn the_pack_of_a_listed_member_has_no_child_after_their_term() {
+    let database = TestDatabase::sqlite();
+    let (day, wren) = on_2_march(&database).await;
+    let term = member(&day, "ticked", POST).await;
+    wren.expect(&day, json!([{ "role": POST, "capacity": "member", "memberId": term }])).await;
+    let (user, path) =
+        (day.user("ticked", Role::PanelMember), format!("/sittings/{}/pack", wren.sitting));
+    let pack = async || pages(&user.get(&path).download().await.1).concat();
+    assert!(pack().await.contains("Wren"));
+    end(&day, &term, "2026-02-27").await;
+    let text = pack().await;
+    assert!(text.contains("25 March 2026") && !text.contains("Wren"), "{text}");
+}
