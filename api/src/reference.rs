@@ -158,7 +158,8 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Reports and exports",
         about: "A council's figures, and its data for national data sets.",
-        operations: "listReports getReport getReportPage getReportTable exportPermanenceRows exportAdoptions",
+        operations: "listReports getReport getReportPage getReportTable getReportChildren getTrend
+            getTrendTable exportPermanenceRows exportAdoptions",
     },
     Group {
         name: "Events and calendars",
@@ -172,7 +173,7 @@ const GROUPS: &[Group] = &[
         about: "Restricted cases, the audit log, subject access requests, holds and redactions.",
         operations: "setCaseRestriction getCaseRestriction listRestrictedCases grantCaseAccess takeEmergencyAccess
             listCaseAccess revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
-            exportCasePage createHold listHolds releaseHold createRedaction listRedactions getRedaction
+            exportCasePage getExportChoices listCaseReaders createHold listHolds releaseHold createRedaction listRedactions getRedaction
             decideRedaction",
     },
     Group {

@@ -34,6 +34,7 @@ pub fn with_templates(routes: &mut Routes) {
         .configure(cases::holds::routes::configure)
         .configure(case_file::history::routes::configure)
         .configure(case_file::export::routes::configure)
+        .configure(case_file::readers::routes::configure)
         .configure(reports::datasets::routes::configure)
         .configure(cases::care_events::routes::configure)
         .configure(case_file::facts::routes::configure)

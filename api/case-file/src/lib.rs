@@ -7,6 +7,7 @@ pub mod merge;
 mod moved_papers;
 pub mod overview;
 pub mod pack;
+pub mod readers;
 pub mod redactions;
 pub mod tables;
 pub mod verification;

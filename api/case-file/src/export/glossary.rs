@@ -93,7 +93,6 @@ pub(super) const PARTS: &[(&[&str], &str)] = &[
     (&["onBehalf"], "[by {recordedBy} ]for the {post}"),
     (&["findings"], "{message}"),
     (&["files"], "version {version} of {uploadedAt}"),
-    (&["facts"], "[{name}: {value}|{name}: none]"),
     (&["earlierWordings"], "until {replacedAt}: {privileged}"),
     (&["people"], "[{name}|{person}] as {role}[ from {from}]"),
     (&["reopened"], "on {on}[, after it was closed on {closedOn}]"),

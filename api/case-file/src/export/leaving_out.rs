@@ -137,7 +137,7 @@ fn named_texts<'a>(one: &'a ExportedRecord, entry: &str) -> Option<Vec<&'a str>>
     Some(one.texts().filter(|(part, _)| is_named(part)).map(|(_, text)| text).collect())
 }
 
-fn has_words(sentence: &&str) -> bool {
+pub(super) fn has_words(sentence: &&str) -> bool {
     sentence.contains(char::is_alphabetic)
 }
 

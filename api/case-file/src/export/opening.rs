@@ -18,7 +18,7 @@ use crate::history::readable::Readable;
 const FOR_OFFICER: &str = "Parts marked [Restricted] may be withheld, such as legal advice. Parts marked [Withdrawn] were taken back or \
     replaced, and may be about another child. Both are left out of the copy, unless you keep them. Parts marked [Others] are about other people, \
     or are free text that may name them. The marks do not show whether anything could cause serious harm: a person has to decide that. \
-    To leave out or to keep a part or a whole record, note the id after its #.";
+    Choose what to leave out or to keep when you prepare the child’s copy. Each part has its id after a #.";
 
 const WELCOME: &str = "This is what the council holds about you in its system for planning permanent homes. Staff wrote it for their work, \
     so some words may seem cold, and some things may be hard to read. Take your time. You can ask the council for a person to go through it with you.";

@@ -19,6 +19,7 @@ use permanence_store::ids::{PersonId, SittingId};
 use serde_json::Value;
 use uuid::Uuid;
 
+use super::choices::{ExportEntry, entries};
 use super::glossary::{
     ANY_RECORD, COPIED_LISTS, CORRECTED, LISTS, REPEATED, REWORDED, STAFF, STORY, WITHDRAWN,
     look_up,
@@ -45,6 +46,25 @@ pub(super) async fn page(
     export: &CaseExport,
     left_out: Option<&LeftOut>,
 ) -> Result<Document, ServiceError> {
+    with_page(context, readable, export, left_out, |document, _| document).await
+}
+
+/// The parts that the page for staff marks.
+pub(super) async fn choices(
+    context: &CouncilContext,
+    readable: &Readable,
+    export: &CaseExport,
+) -> Result<Vec<ExportEntry>, ServiceError> {
+    with_page(context, readable, export, None, |document, plain| entries(&document, plain)).await
+}
+
+async fn with_page<T>(
+    context: &CouncilContext,
+    readable: &Readable,
+    export: &CaseExport,
+    left_out: Option<&LeftOut>,
+    finish: impl FnOnce(Document, Wording<'_>) -> T,
+) -> Result<T, ServiceError> {
     let (services, caller) = (&context.services, &context.caller);
     let read = async |conn: &mut Conn| {
         let case = case_of(conn, caller, readable.case_id).await?;
@@ -79,7 +99,7 @@ pub(super) async fn page(
     page.letters();
     page.checks();
     page.readers();
-    Ok(page.document)
+    Ok(finish(page.document, plain))
 }
 
 struct Page<'a> {
@@ -277,9 +297,8 @@ impl<'a> Page<'a> {
 
     fn letters(&mut self) {
         for one in &self.plain.export.letters {
-            let (wording, mut letter) = (self.wording(one), one.record.document.clone());
-            let heading = wording.sentence("{code}, issued on {issuedAt}", "", &mut letter);
-            self.document.heading(2, as_sentence(&heading).trim_end_matches('.'));
+            let (wording, letter) = (self.wording(one), &one.record.document);
+            self.document.heading(2, wording.title_of_letter(letter));
             self.document.paragraph(wording.mark("/paragraphs").replace(char::is_control, ""));
             let paragraphs = letter.get("paragraphs").cloned().unwrap_or_default();
             // A letter that is left out is one text.

@@ -13,6 +13,7 @@ use sha2::{Digest as _, Sha256};
 use super::leaving_out::LeftOutKind;
 use super::marks::is_about_others;
 use super::service::ExportedRecord;
+use super::wording::member_name;
 
 const ID_LENGTH: usize = 8;
 
@@ -57,7 +58,7 @@ impl ExportedRecord {
                 }
                 "paragraphs" => LeftOutKind::Letter,
                 "files" => LeftOutKind::Files,
-                member if is_about_others(member) => LeftOutKind::OtherPeople,
+                member if is_about_others(member) || is_name(&pointer) => LeftOutKind::OtherPeople,
                 _ => LeftOutKind::FreeText,
             };
             marks.parts.push(ExportPart { id, pointer, kind });
@@ -81,4 +82,10 @@ impl ExportedRecord {
                 Some("decision_withdrawn" | IMPORT_UNDONE)
             )
     }
+}
+
+/// Whether a marked text is a name. The child's own names are not marked.
+fn is_name(pointer: &str) -> bool {
+    let member = member_name(pointer);
+    member == "name" || member.ends_with("Name") || member.ends_with("Names")
 }

@@ -20,8 +20,9 @@ use utoipa::openapi::Content;
 use uuid::Uuid;
 
 use super::archive::{archive, on_disk, papers};
+use super::choices::ExportEntry;
 use super::leaving_out::{Choice, ExportLeaveOut, LeftOut, LeftOutKind};
-use super::page::page;
+use super::page::{choices, page};
 use super::parts::ExportPart;
 use super::service;
 use super::service::{CaseExport, ExportedRecord, Readers};
@@ -31,7 +32,7 @@ use crate::history::routes::readable;
 const ZIP: &str = "application/zip";
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(export_case).add(export_case_page);
+    routes.add(export_case).add(export_case_page).add(get_export_choices);
 }
 
 /// Everything that is held on a child.
@@ -270,4 +271,27 @@ async fn export_case_page(
     let (export, left_out) = exported(&who, &readable, &query).await?;
     let page = page(&who.context()?, &readable, &export, left_out.as_ref()).await?;
     Ok(About::cases([readable.case_id], Printed::new("records-of-one-child", page)))
+}
+
+/// What an officer can keep in a child's copy, or leave out of it.
+#[dto]
+pub struct ExportChoicesView {
+    /// The entries of the copy that have such a part.
+    #[rule(items(0, 100000))]
+    pub entries: Vec<ExportEntry>,
+}
+
+/// Get the parts that a child's copy can leave out
+///
+/// Returns the entries of `exportCasePage` in words, each with its parts, for a screen on which an officer chooses. Then call
+/// `exportCasePage` with `leaveOut=marked`, with the marked parts that stay in `keep`, and with the other parts that go in `omit`.
+#[op(get "/v1/councils/{council}/cases/{caseId}/export/choices", tag = "Cases")]
+async fn get_export_choices(
+    who: Authz<scope::CasesExport>,
+    path: Path<CasePath>,
+) -> Reply<About<Json<ExportChoicesView>>> {
+    let (readable, context) = (readable(&who, path.case_id).await?, who.context()?);
+    let export = service::export(&context, &readable).await?;
+    let entries = choices(&context, &readable, &export).await?;
+    Ok(About::cases([readable.case_id], Json(ExportChoicesView { entries })))
 }

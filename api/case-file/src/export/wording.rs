@@ -3,7 +3,7 @@
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;
 use permanence_core::calendar::london;
-use permanence_core::code::snake;
+use permanence_core::code::{camel, snake};
 use permanence_core::rulebook::Policy;
 use permanence_pages::{Run, Text};
 use permanence_panel::people::names::Names;
@@ -91,6 +91,11 @@ impl Wording<'_> {
         Some((text, used))
     }
 
+    pub fn title_of_letter(self, letter: &Value) -> String {
+        let title = self.sentence("{code}, issued on {issuedAt}", "", &mut letter.clone());
+        as_sentence(&title).trim_end_matches('.').to_owned()
+    }
+
     /// The members of an object, each with its label.
     pub fn details(self, at: &str, value: &Value) -> Vec<String> {
         let mut details = Vec::new();
@@ -135,8 +140,7 @@ impl Wording<'_> {
 
     /// A value with its mark; `None` if it says nothing.
     pub fn value(self, at: &str, value: &Value) -> Option<String> {
-        // The entries of a list have its name.
-        let name = at.rsplit('/').find(|it| it.parse::<usize>().is_err()).unwrap_or_default();
+        let name = member_name(at);
         let words = match value {
             _ if is_empty(value) => return None,
             Value::Bool(true) => "yes".to_owned(),
@@ -162,6 +166,11 @@ impl Wording<'_> {
         let text = |member: &str| self.text(name, value.get(member)?.as_str()?);
         match name {
             "recordedBy" => return text("name").or_else(|| text("id")),
+            "facts" if !is_own_format(at) && value.get("value").is_some() => {
+                if let Some(fact) = value.get("name").and_then(Value::as_str) {
+                    return self.listed_fact(at, fact, value);
+                }
+            }
             // As an import last gave them.
             "socialWorker" | "team" if value.get("table").is_some() => return text("value"),
             // The minutes copy a decision, which has its own sentence.
@@ -202,6 +211,7 @@ impl Wording<'_> {
             // The role of the person is beside it.
             _ if name == "personRef" && !text.starts_with('[') => return None,
             _ if OWN.contains(&name) => cleaned(text),
+            _ if name == "name" && self.fact_label(text).is_some() => self.fact_label(text)?,
             _ if name == "message" => with_dates_in_words(&cleaned(text)),
             // The vocabulary has tasks with the same codes.
             _ if name == "statusReason" && Code::new(text).is_ok() => self.label(text),
@@ -239,6 +249,12 @@ impl Wording<'_> {
         let code = snake(text);
         let is_code = Code::new(text).is_ok() || self.policy.dictionary().get(&code).is_some();
         if is_code { lower(&label(self.policy, &code)) } else { cleaned(text) }
+    }
+
+    /// The label that the council's dictionary has for a fact.
+    fn fact_label(self, name: &str) -> Option<String> {
+        let (dictionary, wire) = (self.policy.dictionary(), camel(name));
+        dictionary.by_wire_name(&wire).map(|(name, _)| lower(&dictionary.label(name)))
     }
 
     pub fn label(self, name: &str) -> String {
@@ -285,6 +301,11 @@ impl Wording<'_> {
             self.marks.third_party.iter().any(|it| it.starts_with(at) || at.starts_with(it));
         is_own_format(at) || (!is_omitted && (has_words || is_typed))
     }
+}
+
+/// The name of the member at a pointer. The entries of a list have its name.
+pub(super) fn member_name(pointer: &str) -> &str {
+    pointer.rsplit('/').find(|it| it.parse::<usize>().is_err()).unwrap_or_default()
 }
 
 /// Whether a council's own schema decides what the members at this place mean.

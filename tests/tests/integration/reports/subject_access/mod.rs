@@ -2,6 +2,8 @@
 
 mod choosing;
 mod markers;
+mod on_a_screen;
+mod readers;
 mod reading;
 
 use regex::Regex;

@@ -12,7 +12,7 @@ use crate::support::moving::moved;
 use crate::support::{Answered, Process, Spec};
 
 /// These list the reads, so each call changes them. `verify` and the comparison of rows cover their records.
-const OF_READS: [&str; 2] = ["listAuditEvents", "verifyAuditChain"];
+const OF_READS: [&str; 3] = ["listAuditEvents", "listCaseReaders", "verifyAuditChain"];
 
 /// A body without what reading itself changes: the id of the request, the number of reads, and the encryption of a cursor.
 fn lasting(operation: &str, answer: &Answered) -> Value {

@@ -1,7 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { can, label } from "../../api/council";
-import { TABLE } from "../../api/files";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
@@ -34,6 +33,8 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
     ([operation, to]) =>
       operations.includes(operation) && (to !== "move" || can("cases.write")) && !(isCarer && ABOUT_CARE.has(to)),
   );
+  const whyNoDecision =
+    child.status === "open" && child.notOffered?.find(({ operation }) => operation === "recordUrgentDecision")?.reason;
   return (
     <div className="side">
       <div className="govuk-button-group">
@@ -76,6 +77,12 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
                 <Link to={to}>{name}</Link>
               </li>
             ))}
+            {whyNoDecision && can("panel.record") && (
+              <li className="quiet">
+                Decisions outside panel: {whyNoDecision} The panel administrator can record one for the person who made
+                it.
+              </li>
+            )}
           </ul>
         </Folded>
       )}
@@ -94,30 +101,25 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
 
 /** What a data protection officer needs to answer a request. */
 function Copies({ caseId }: { caseId: string }): ReactElement {
-  const page = `/cases/${caseId}/export/page`;
   return (
     <ul className="govuk-list govuk-list--spaced">
       {can("cases.export") && (
         <>
           <li>
-            <Download path={page} name="records-to-check">
+            <Download path={`/cases/${caseId}/export/page`} name="records-to-check">
               Download all records, to check (PDF)
             </Download>
             <span className="quiet">It marks legal advice, and text that may be about other people.</span>
           </li>
           <li>
-            <Download path={`${page}?leaveOut=marked`} name="records-for-the-child">
-              Download the child's copy (PDF)
-            </Download>
-            <span className="quiet">It leaves out all that is marked.</span>
+            <Link to="copy">Prepare the child's copy</Link>
+            <span className="quiet">You choose what it leaves out.</span>
           </li>
         </>
       )}
       {can("audit.read") && (
         <li>
-          <Download path={`/audit-events?caseId=${caseId}&limit=200`} name="readers" mediaType={TABLE}>
-            Download who read or changed the records (CSV)
-          </Download>
+          <Link to="readers">Who read or changed the records</Link>
         </li>
       )}
     </ul>
