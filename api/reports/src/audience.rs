@@ -90,7 +90,13 @@ impl Audience {
     /// Whether a number from 1 to 4 may include this child. A seal alone hides no number from a role that covers every case.
     #[must_use]
     pub fn may_single_out(&self, case: &Case) -> bool {
-        is_in_scope(&self.readable, case) || self.sealed.contains(&case.id)
+        is_in_scope(&self.readable, case) || self.is_only_sealed(case.id)
+    }
+
+    /// Whether only the server's seal hides a case from a reader whose roles cover all cases.
+    #[must_use]
+    pub fn is_only_sealed(&self, id: CaseId) -> bool {
+        self.sealed.contains(&id)
     }
 
     /// Whether no counted child is hidden from the reader, apart from sealed ones for which `is_in_report` is false.
@@ -110,7 +116,7 @@ impl Audience {
     pub fn omission(&self) -> Option<String> {
         self.team.as_ref().map(|team| {
             format!(
-                "This counts the children who are allocated to the team {team} today, and whose cases you may read. It omits sealed and restricted cases, so figures on adoption are not known."
+                "This counts the children who are allocated to the team {team} today, and whose cases you may read. It omits sealed and restricted cases, such as those of adopted children, so the measures of adoption are not known."
             )
         })
     }

@@ -35,8 +35,9 @@ clauses:
     permanence decision yet, and why.
   reading: >-
     The policy does not define long-term care. It is read as twelve months in care without a break, or a long-term
-    foster placement. A placement order counts as a decision, and a decision no longer counts once its arrangement has
-    ended. Children are counted on the last day of the half-year (30 September or 31 March), and each needs a reason.
+    foster placement. A placement order counts as a decision, and so does a foster placement that was long-term before
+    the council's first day here. A decision no longer counts once its arrangement has ended.
+    Children are counted on the last day of the half-year (30 September or 31 March), and each needs a reason.
   values:
     frequency: six_monthly
     author: deputy_head_of_service_specialist_services

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api_macros::{dto, op};
-use permanence_core::contract::fact::OF_THE_OCCASION;
+use permanence_core::contract::fact::{OF_THE_OCCASION, UNDECIDED_REASON};
 use permanence_core::contract::origin;
 use permanence_core::contract::source::places;
 use permanence_core::facts::{FactDefinition, FactType};
@@ -204,9 +204,11 @@ impl FactDescription {
     fn of(policy: &Policy, name: &FactName, fact: &FactDefinition, clauses: Vec<String>) -> Self {
         let dictionary = policy.dictionary();
         Self {
-            is_for_staff: !clauses.is_empty()
-                && origin(policy, name).is_by_hand()
-                && is_about_child(policy, name, fact),
+            // Reports pass this reason to their rules as a member of each child.
+            is_for_staff: name.as_str() == UNDECIDED_REASON
+                || (!clauses.is_empty()
+                    && origin(policy, name).is_by_hand()
+                    && is_about_child(policy, name, fact)),
             name: name.camel(),
             label: dictionary.label(name),
             meaning: fact.means.clone(),

@@ -2,14 +2,16 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::sheet::Sheet;
-use permanence_core::Code;
-use permanence_core::care::{Home, LegalStatus, PlacementGroup, Timeline};
+use permanence_cases::imported::details_of;
+use permanence_core::care::{Home, LegalStatus, PlacementGroup, TimeInCare, Timeline};
 use permanence_core::code::camel;
 use permanence_core::contract::code::is_favourable;
 use permanence_core::contract::record::day;
 use permanence_core::contract::{fact, long_term_care_after};
+use permanence_core::facts::Dictionary;
 use permanence_core::option::PermanenceOption;
-use permanence_core::rulebook::Policy;
+use permanence_core::rulebook::{Policy, Step};
+use permanence_core::{Code, Facts};
 use serde_json::{Value, json};
 
 /// Whether a child in this placement is in long-term care on a day.
@@ -25,8 +27,13 @@ pub(super) fn is_long_term(
 }
 
 /// The day of the last favourable decision whose arrangement goes on. Without one: whether adoption is decided, which is
-/// not the work of these panels.
-pub(super) fn permanence_decision(policy: &Policy, sheet: &Sheet<'_>, current: &Home) -> Value {
+/// not the work of these panels, or the home was agreed before their decisions were recorded. `facts` has the council's settings.
+pub(super) fn permanence_decision(
+    policy: &Policy,
+    sheet: &Sheet<'_>,
+    facts: &Facts,
+    current: &Home,
+) -> Value {
     let holds = |(on, decision): &(NaiveDate, Value)| {
         let outcome = decision.get(fact::OUTCOME).and_then(|it| Code::new(it.as_str()?).ok());
         outcome.is_some_and(|it| is_favourable(policy.dictionary(), &it))
@@ -36,7 +43,26 @@ pub(super) fn permanence_decision(policy: &Policy, sheet: &Sheet<'_>, current: &
     let status = sheet.timeline.in_care().and_then(|time| time.legal_statuses.last());
     let for_adoption = status.is_some_and(|it| it.status == LegalStatus::PlacementOrder)
         || current.group == Some(PlacementGroup::Adoptive);
-    last.map_or(Value::Bool(for_adoption), |on| json!(on))
+    last.map_or(Value::Bool(for_adoption || was_long_term(sheet, facts, current)), |on| json!(on))
+}
+
+/// Whether the placement was long-term before the council's own steps were tracked, and no panel has refused it since.
+fn was_long_term(sheet: &Sheet<'_>, facts: &Facts, current: &Home) -> bool {
+    let first_day =
+        facts.date(Step::TRACKED_FROM).or_else(|| facts.date(fact::STEPS_UNKNOWN_UNTIL));
+    let coded_on = sheet.timeline.in_care().and_then(TimeInCare::long_term_since);
+    current.is_long_term
+        && coded_on.max(Some(current.started_on)).max(recoded_on(sheet, current)) < first_day
+        && facts.date(fact::MATCH_REFUSED_ON).is_none()
+}
+
+/// The day on which a source overwrote the code of this placement, which then looks as if it had always been long-term. That
+/// can be after the day of the sheet.
+fn recoded_on(sheet: &Sheet<'_>, current: &Home) -> Option<NaiveDate> {
+    let on = details_of(&sheet.child.case).ok()?.imported.recoded_long_term_on?;
+    let then = sheet.child.timeline(&Dictionary::default(), on).ok()?;
+    let has_moved = homes(&then).any(|home| home.started_on > current.started_on);
+    (!has_moved).then_some(on)
 }
 
 /// All of the child's `panel_decisions`, each with the end of its arrangement and whether it was made outside panel.

@@ -25,6 +25,7 @@ use serde_json::{Map, Value, json};
 
 use super::arrangements::{decisions, homes, is_long_term, permanence_decision};
 use super::figures::{Figure, Group};
+use super::reasons::reason;
 use super::records::Records;
 
 /// Number of children in one question to the plugin.
@@ -55,8 +56,10 @@ pub async fn groups(
     let mut questions: Vec<(CaseId, Facts)> = Vec::with_capacity(records.children.len());
     for child in &records.children {
         let known = child.sheet(policy.dictionary(), period.to)?;
-        let own = ChildFacts::of(policy, records, &known, period);
-        let mut sheet = FactSheet::from(known.facts());
+        let facts = known.facts();
+        let with_settings = context.council.ask(period.to, facts.clone()).question.facts;
+        let own = ChildFacts::of(policy, records, &known, &with_settings, period);
+        let mut sheet = FactSheet::from(facts);
         sheet.read(&own.alone(period), policy.dictionary());
         let facts = sheet.into_facts();
         decided.extend(facts.list(fact::PANEL_DECISIONS).iter().cloned());
@@ -138,7 +141,13 @@ struct ChildFacts {
 }
 
 impl ChildFacts {
-    fn of(policy: &Policy, records: &Records, sheet: &Sheet<'_>, period: Period) -> Self {
+    fn of(
+        policy: &Policy,
+        records: &Records,
+        sheet: &Sheet<'_>,
+        facts: &Facts,
+        period: Period,
+    ) -> Self {
         let (child, all): (&Child, Vec<&Home>) = (sheet.child, homes(&sheet.timeline).collect());
         let reference = &child.case.reference;
         let current = all.last().filter(|last| last.ended_on.is_none());
@@ -147,9 +156,9 @@ impl ChildFacts {
             row.insert(camel(fact::CHILD), json!(reference));
             let long_term = is_long_term(policy, sheet, current, period.to);
             row.insert(camel(fact::IN_LONG_TERM_CARE), long_term.into());
-            let decided = permanence_decision(policy, sheet, current);
+            let decided = permanence_decision(policy, sheet, facts, current);
             row.insert(camel(fact::PERMANENCE_DECISION), decided);
-            row.extend(records.reason(child, period.to).map(|it| (camel(fact::REASON), json!(it))));
+            row.extend(reason(records, sheet).map(|it| (camel(fact::REASON), json!(it))));
             Value::Object(row)
         });
         let mut times = sheet.timeline.times_in_care().iter();

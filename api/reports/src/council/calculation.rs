@@ -1,26 +1,30 @@
 //! Calculating a report for a past period.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use chrono::NaiveDate;
+use chrono::{Datelike as _, NaiveDate};
+use permanence_cases::facts::sheet::Sheet;
 use permanence_core::calendar::Period;
 use permanence_core::contract::fact;
-use permanence_core::rulebook::Policy;
+use permanence_core::contract::record::day;
+use permanence_core::rulebook::{Policy, Report};
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use super::activity::{ACTIVITY, TITLE, groups as activity};
-use super::figures::Calculated;
+use super::figures::{Calculated, StartOfCare};
 use super::measures::{self, MEASURES};
-use super::records::{Records, load, placements};
+use super::records::load;
 use super::service::{Defined, definitions};
-use super::{by_policy, written};
+use super::{by_policy, reasons, written};
+use crate::audience::Audience;
 
 /// Calculates a report by the policy in force on the last day of the period.
 pub async fn calculate(
     context: &CouncilContext,
+    audience: &Audience,
     code: &str,
     period: Period,
 ) -> Result<Calculated, ServiceError> {
@@ -36,42 +40,71 @@ pub async fn calculate(
         None if code == MEASURES => (measures::TITLE.to_owned(), Vec::new(), None),
         None => return Err(ServiceError::NotFound),
     };
-    if code == ACTIVITY {
-        // Records complete actions in the due work.
+    // A report that people write on a form counts no children itself, so it has the figures of the panels.
+    let with_activity = code == ACTIVITY || report.is_some_and(|it| written::has_form(policy, it));
+    if with_activity || report.is_some_and(|it| written::has_feedback(policy, it)) {
+        // Records complete actions, and put children on trackers, in the due work.
         catch_up(context, About::Council, Extent::All).await?;
     }
-    let records = load(context, period).await?;
-    let forms = written::forms(context, policy, (code, clauses.as_slice()), period).await?;
+    let records = load(context, audience, period).await?;
+    let forms = written::forms(context, policy, code, &clauses, period).await?;
     let (mut groups, findings) = if code == ACTIVITY {
-        (activity(policy, &records, period), Vec::new())
+        (Vec::new(), Vec::new())
     } else if code == MEASURES && defined.is_none() {
-        (measures::groups(policy, &records.children, period)?, Vec::new())
+        (measures::groups(policy, audience, &records.children, period)?, Vec::new())
     } else {
         let days: Vec<NaiveDate> = forms.iter().map(|(on, _)| *on).collect();
         by_policy::groups(context, policy, report, &clauses, &records, &days, period).await?
     };
+    let mut remarks = Vec::from_iter(audience.omission());
+    if clauses
+        .iter()
+        .any(|id| policy.facts_of(id).into_iter().any(|it| it.as_str() == fact::CHILDREN))
+    {
+        remarks.push(reasons::DEFINITION.to_owned());
+    }
+    if with_activity {
+        groups.extend(activity(policy, &records, period));
+        if audience.team.is_some() {
+            remarks.push("The sittings are those of the whole council.".to_owned());
+        }
+    }
     let mut notes = Vec::new();
     if let Some(report) = report {
-        let (figures, feedback) = written::feedback(context, policy, report, period).await?;
+        let (figures, feedback) =
+            written::feedback(context, policy, report, &records, period).await?;
         groups.extend(figures);
         notes = written::of_forms(report, &forms, period);
         notes.extend(feedback);
     }
-    let mut results = clauses.iter().flat_map(|clause| policy.returns_of(clause));
-    let with_reasons = results.any(|name| name == fact::CHILDREN);
+    let figures = groups.iter().flat_map(|group| &group.figures);
+    let behind: HashSet<CaseId> =
+        figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
+    let mut looked_after_since = HashMap::new();
+    let mut reasons = reasons::are_asked_for(policy, &clauses).then(HashMap::new);
+    for child in records.children.iter().filter(|it| behind.contains(&it.case.id)) {
+        // The figures of the panels do not depend on a child's facts, so a damaged record must not stop them.
+        let Ok(sheet) = child.sheet(policy.dictionary(), period.to) else { continue };
+        looked_after_since.extend(start_of_care(&sheet).map(|it| (child.case.id, it)));
+        if let Some(all) = &mut reasons {
+            all.extend(reasons::reason(&records, &sheet).map(|it| (child.case.id, it)));
+        }
+    }
     let recipients = report.iter().flat_map(|report| &report.recipients);
     Ok(Calculated {
         code: code.to_owned(),
         title,
         period,
+        team: audience.team.clone(),
+        remarks,
         edition: policy.rulebook.edition.id.clone(),
         groups,
         findings,
         recipients: recipients.map(|role| label(policy, role.as_str())).collect(),
         names_children: report.is_some_and(|report| report.names_children),
         notes,
-        looked_after_since: looked_after_since(&records, period.to),
-        reasons: with_reasons.then(|| reasons(&records, period.to)),
+        looked_after_since,
+        reasons,
         clauses,
     })
 }
@@ -83,17 +116,25 @@ pub(super) fn usual_start(policy: &Policy, code: &str, last: NaiveDate) -> Optio
     every.from(last.succ_opt()?).filter(|first| *first <= last)
 }
 
-fn looked_after_since(records: &Records, until: NaiveDate) -> HashMap<CaseId, NaiveDate> {
-    let first_days = records.children.iter().filter_map(|child| {
-        let first = placements(child, until).into_iter().rfind(|one| one.is_first)?;
-        Some((child.case.id, first.started_on))
-    });
-    first_days.collect()
+/// The end of the last whole month, if the report has a month's figures. One that people write is wanted up to today.
+pub(super) fn usual_end(policy: &Policy, report: &Report, today: NaiveDate) -> Option<NaiveDate> {
+    let last = today.succ_opt()?.with_day(1)?.pred_opt()?;
+    let is_monthly = usual_start(policy, report.code.as_str(), last) == last.with_day(1);
+    let is_written = written::has_form(policy, report) || written::has_feedback(policy, report);
+    (is_monthly && !is_written).then_some(last)
 }
 
-fn reasons(records: &Records, until: NaiveDate) -> HashMap<CaseId, String> {
-    let children = records.children.iter();
-    children.filter_map(|child| Some((child.case.id, records.reason(child, until)?))).collect()
+/// A list can have the day for a child who was in care before the first episode on record.
+fn start_of_care(sheet: &Sheet<'_>) -> Option<StartOfCare> {
+    let time = sheet.timeline.times_in_care().last()?;
+    let given = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
+    let on = given.filter(|on| *on <= sheet.as_of).unwrap_or(time.started_on);
+    let settled = sheet.settled.get(fact::BECAME_LOOKED_AFTER_ON).map(|it| &it.told);
+    let may_be_earlier = match settled.filter(|it| day(&it.value) == Some(on)) {
+        Some(told) => told.may_be_earlier,
+        None => time.may_be_earlier && on == time.started_on,
+    };
+    Some(StartOfCare { on, may_be_earlier })
 }
 
 /// The code of a report, as `listReports` returns it.

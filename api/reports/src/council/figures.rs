@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use permanence_core::calendar::Period;
+use permanence_core::contract::code::is_median;
 use permanence_core::{ClauseId, Finding};
 use permanence_service::small_numbers::SMALLEST;
 use permanence_store::ids::CaseId;
@@ -18,6 +19,10 @@ pub struct Calculated {
     pub code: String,
     pub title: String,
     pub period: Period,
+    /// `None` for the whole council.
+    pub team: Option<String>,
+    /// What a reader must know about how it counts.
+    pub remarks: Vec<String>,
     pub edition: String,
     /// Clauses that require the report.
     pub clauses: Vec<ClauseId>,
@@ -30,9 +35,17 @@ pub struct Calculated {
     pub names_children: bool,
     pub notes: Vec<Note>,
     /// The first day of each child's latest period of care.
-    pub looked_after_since: HashMap<CaseId, NaiveDate>,
+    pub looked_after_since: HashMap<CaseId, StartOfCare>,
     /// Why children have no permanence decision, if the report asks for that.
     pub reasons: Option<HashMap<CaseId, String>>,
+}
+
+/// The first day of a period of care.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct StartOfCare {
+    pub on: NaiveDate,
+    /// Whether it is only the first day on record.
+    pub may_be_earlier: bool,
 }
 
 /// A text that a user wrote for a report.
@@ -60,6 +73,8 @@ pub struct Figure {
     pub code: String,
     pub label: String,
     pub count: u64,
+    /// If not, the report omits the cases that it is about, and its count means nothing.
+    pub is_known: bool,
     /// What was counted, if it has names of its own, such as the months without a report.
     pub entries: Vec<String>,
     /// Whether it is the length of a list, which cannot be compared with the other figures of its group.
@@ -86,8 +101,7 @@ impl Figure {
         let count = children.len() as u64;
         children.sort_unstable();
         children.dedup();
-        let (code, label) = (code.into(), label.into());
-        Self { code, label, count, entries: Vec::new(), is_list: false, children: Some(children) }
+        Self { count, children: Some(children), ..Self::of_others(code, label, 0) }
     }
 
     /// Whether it is a mean or a percentage of the children in its group.
@@ -98,26 +112,38 @@ impl Figure {
     /// A figure that is not about children.
     pub fn of_others(code: impl Into<String>, label: impl Into<String>, count: usize) -> Self {
         let (code, label, count) = (code.into(), label.into(), count as u64);
-        Self { code, label, count, entries: Vec::new(), is_list: false, children: None }
+        let entries = Vec::new();
+        Self { code, label, count, is_known: true, entries, is_list: false, children: None }
+    }
+
+    pub(super) fn not_known(code: String, label: &str) -> Self {
+        Self { is_known: false, ..Self::of_others(code, label, 0) }
+    }
+
+    /// Whether it could identify a child. A median is one child's value, so the number of children decides.
+    fn is_small(&self) -> bool {
+        let children = self.children.as_ref().filter(|_| is_median(&self.code));
+        (1..SMALLEST).contains(&children.map_or(self.count, |it| it.len() as u64))
     }
 }
 
 /// The counts of a group as a caller may see them: small numbers of children are hidden from those who may not see the
-/// children. If that hides one count only, the next smallest is hidden too, because the total would give the first one away.
+/// children. If that hides one count only, the total would give it away. So the group's total is hidden too, or else the next
+/// smallest count. The total is the safer choice, because another report can have one of its parts.
 #[must_use]
 pub fn shown(group: &Group, sees: impl Fn(&Figure) -> bool) -> Vec<Option<u64>> {
     let is_open = |figure: &Figure| figure.children.is_none() || sees(figure);
-    let is_small = |count: u64| (1..SMALLEST).contains(&count);
     let mut counts: Vec<Option<u64>> = group
         .figures
         .iter()
-        .map(|figure| (is_open(figure) || !is_small(figure.count)).then_some(figure.count))
+        .map(|figure| (is_open(figure) || !figure.is_small()).then_some(figure.count))
         .collect();
     if counts.iter().filter(|count| count.is_none()).count() == 1 {
         let others = group.figures.iter().zip(&mut counts);
         let others =
             others.filter(|(figure, count)| !is_open(figure) && count.is_some_and(|it| it > 0));
-        if let Some((_, count)) = others.min_by_key(|(figure, _)| figure.count) {
+        let sum: u64 = group.figures.iter().map(|figure| figure.count).sum();
+        if let Some((_, count)) = others.min_by_key(|(it, _)| (2 * it.count != sum, it.count)) {
             *count = None;
         }
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
 use permanence_core::calendar::Period;
-use permanence_core::care::{CareHistory, FromAdmission, Gap, Stability, Timeliness};
+use permanence_core::care::{CareHistory, EndReason, FromAdmission, Gap, Stability, Timeliness};
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
 use permanence_panel::sittings::page::date_text;
@@ -13,6 +13,7 @@ use permanence_service::ServiceError;
 use permanence_store::ids::CaseId;
 
 use super::figures::{Figure, Group, MEAN, PERCENT};
+use crate::audience::Audience;
 
 pub const MEASURES: &str = "national_measures";
 
@@ -33,6 +34,7 @@ type Values<T> = Vec<(CaseId, Result<T, Gap>)>;
 
 pub(super) fn groups(
     policy: &Policy,
+    audience: &Audience,
     children: &[Child],
     period: Period,
 ) -> Result<Vec<Group>, ServiceError> {
@@ -45,7 +47,8 @@ pub(super) fn groups(
     let (mut a1, mut a20) = (Vec::new(), Vec::new());
     for (child, (history, known_to)) in children.iter().zip(&histories) {
         let id = child.case.id;
-        if let Some(adopted) = Timeliness::of(history, period, &[]) {
+        let matches = matches(policy, child, history, period)?;
+        if let Some(adopted) = Timeliness::of(history, period, &matches) {
             a10.push((id, adopted.to_moving_in));
             a2.push((id, adopted.to_match));
         }
@@ -76,6 +79,9 @@ pub(super) fn groups(
     let s1_title = format!("S1: three or more placements in the twelve months to {on}");
     let s2_title =
         format!("S2: children under 16 who had been in care for two and a half years on {on}");
+    let mean = |code: &str, span: &str, values: &Values<u64>| {
+        mean(code, span, audience.knows_adoptions().then_some(values))
+    };
     let mut groups = vec![
         mean("a10", "from entering care to moving in", &a10),
         mean("a2", "from the placement order to the match", &a2),
@@ -89,18 +95,39 @@ pub(super) fn groups(
         mean("a1", "from entering care to the placement for adoption", &a1),
         mean("a20", "from entering care to the placement order", &a20),
     ];
+    let newest = newest.filter(|_| audience.knows_adoptions());
     groups.extend(newest.and_then(|(history, _)| not_covered(history, period)));
     Ok(groups)
 }
 
-fn mean(code: &str, span: &str, values: &Values<u64>) -> Group {
+/// The fact `matched_on` of a child who was adopted in the period. An extract can show it only after the order, which ends it.
+fn matches(
+    policy: &Policy,
+    child: &Child,
+    history: &CareHistory,
+    period: Period,
+) -> Result<Vec<NaiveDate>, ServiceError> {
+    let adopted = history.episodes.iter().filter(|it| it.end.is_some_and(EndReason::is_adoption));
+    let adopted_on = adopted.filter_map(|it| it.ended_on).filter(|on| period.contains(*on)).max();
+    let mut days = Vec::new();
+    for as_of in adopted_on.into_iter().flat_map(|on| [Some(period.to), on.pred_opt()]).flatten() {
+        days.extend(child.facts(policy.dictionary(), as_of)?.date(fact::MATCHED_ON));
+    }
+    Ok(days)
+}
+
+/// Without values, the measure is not known.
+fn mean(code: &str, span: &str, values: Option<&Values<u64>>) -> Group {
+    const LABEL: &str = "Mean days of the children counted";
     let title = format!("{}: {span}, for children adopted in the period", code.to_uppercase());
+    let Some(values) = values else {
+        return Group::new(&title, vec![Figure::not_known(format!("{code}{MEAN}"), LABEL)]);
+    };
     let counted = || values.iter().filter_map(|(id, days)| Some((*id, days.ok()?)));
     let children = counted().map(|(id, _)| id);
     let children = Figure::of_children(format!("{code}_counted"), "Children counted", children);
     let mean = nearest(counted().map(|(_, days)| days).sum(), children.count);
-    let mean =
-        mean.map(|it| number(format!("{code}{MEAN}"), "Mean days of the children counted", it));
+    let mean = mean.map(|it| number(format!("{code}{MEAN}"), LABEL, it));
     let figures = mean.into_iter().chain([children]).chain(gaps(code, values)).collect();
     Group::new(&title, figures)
 }

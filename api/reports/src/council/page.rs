@@ -1,11 +1,11 @@
-//! A report as a page with charts, and as a table.
+//! A report as a page with charts.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::record::Case;
 use permanence_core::calendar::Period;
 use permanence_core::contract::code::is_median;
-use permanence_pages::{Bar, Block, Cell, Document, Run, Text};
+use permanence_pages::{Bar, Block, Document, Run, Text};
 use permanence_panel::sittings::page::date_text;
 use permanence_service::CouncilContext;
 
@@ -13,7 +13,9 @@ use super::figures::{Calculated, Figure, Group, Note};
 use super::views::Reader;
 
 /// Shown instead of a number that could identify a child.
-const HIDDEN: &str = "fewer than 5, or hidden to protect such a number";
+pub(super) const HIDDEN: &str = "fewer than 5, or hidden to protect such a number";
+
+pub(super) const NOT_KNOWN: &str = "not known";
 
 /// Number of days or months that a sentence lists; of more it gives the latest.
 const MAX_LISTED: usize = 12;
@@ -26,20 +28,28 @@ fn period_text(period: Period) -> String {
 pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reader) -> Document {
     let (council, period) = (&context.council.policy().council.name, period_text(report.period));
     let mark = if reader.listed && !reader.cases.is_empty() { "Confidential. " } else { "" };
+    let title = match &report.team {
+        Some(team) => format!("{}: team {team}", report.title),
+        None => report.title.clone(),
+    };
     let mut document = Document {
-        title: format!("{}, {period}", report.title),
-        footer: format!("{mark}{council}: {}, {period}", report.title),
+        title: format!("{title}, {period}"),
+        footer: format!("{mark}{council}: {title}, {period}"),
         blocks: Vec::new(),
     };
     let mut opening = format!("{council}, {period}");
     if !report.recipients.is_empty() {
         opening.push_str(&format!("\nFor: {}", report.recipients.join(", ")));
     }
-    document.heading(1, report.title.clone()).paragraph(opening);
+    document.heading(1, title).paragraph(opening);
+    for remark in &report.remarks {
+        document.paragraph(remark.as_str());
+    }
     let mut is_hidden = false;
     for group in &report.groups {
         let counts = reader.counts(group);
-        is_hidden |= counts.iter().any(Option::is_none);
+        is_hidden |=
+            group.figures.iter().zip(&counts).any(|(it, count)| it.is_known && count.is_none());
         figures(&mut document, report, group, counts);
     }
     let notes: Vec<&Note> = reader.notes(report).collect();
@@ -88,6 +98,7 @@ fn figures(document: &mut Document, report: &Calculated, group: &Group, counts: 
     for (figure, count) in others {
         let value = match count {
             _ if !figure.entries.is_empty() => entries_text(&figure.entries),
+            _ if !figure.is_known => NOT_KNOWN.to_owned(),
             Some(0) if figure.is_list => "none".to_owned(),
             Some(count) => count.to_string(),
             None => "not shown".to_owned(),
@@ -127,24 +138,17 @@ fn written(document: &mut Document, notes: &[&Note], reader: &Reader) {
     }
 }
 
-/// The children behind a figure whom the reader may see, longest in care first.
 fn children(document: &mut Document, report: &Calculated, figure: &Figure, reader: &Reader) {
-    let behind = figure.children.iter().flatten();
-    let mut cases: Vec<&Case> = behind.filter_map(|id| reader.cases.get(id)).collect();
+    let cases = reader.children(report, figure);
     if cases.is_empty() {
         return;
     }
-    let since = |case: &Case| report.looked_after_since.get(&case.id).copied();
-    cases.sort_by_key(|case| (since(case), case.reference.clone()));
     let row = |case: &Case| {
-        let mut row = vec![child_text(case), since(case).map(date_text).unwrap_or_default()];
-        if let Some(reasons) = &report.reasons {
-            row.push(match reasons.get(&case.id) {
-                Some(reason) if reader.texts.contains(&case.id) => reason.clone(),
-                Some(_) => "Not shown".to_owned(),
-                None => "No reason is recorded".to_owned(),
-            });
-        }
+        let since = report.looked_after_since.get(&case.id).map(|it| {
+            format!("{}{}", date_text(it.on), if it.may_be_earlier { " or earlier" } else { "" })
+        });
+        let mut row = vec![child_text(case), since.unwrap_or_default()];
+        row.extend(reader.reason(report, case.id).map(str::to_owned));
         row.into_iter().map(Text::from).collect::<Vec<Text>>()
     };
     let mut head = vec!["Child", "Looked after since"];
@@ -157,26 +161,4 @@ fn child_text(case: &Case) -> String {
         (None, None) => case.reference.clone(),
         _ => format!("{} ({})", case.full_name(), case.reference),
     }
-}
-
-/// The columns of [`rows`].
-pub(crate) const COLUMNS: [&str; 6] = ["From", "To", "Group", "Figure", "Count", "Entries"];
-
-/// The figures of a report as the rows of a table.
-pub(crate) fn rows(report: &Calculated, reader: &Reader) -> Vec<Vec<Cell>> {
-    let rows = report.groups.iter().flat_map(|group| {
-        let counts = reader.counts(group);
-        group.figures.iter().zip(counts).map(|(figure, count)| {
-            let count = count.map_or_else(|| Cell::Text(HIDDEN.to_owned()), Cell::Number);
-            vec![
-                Cell::Day(report.period.from),
-                Cell::Day(report.period.to),
-                Cell::Text(group.title.clone()),
-                Cell::Text(figure.label.clone()),
-                count,
-                Cell::Text(figure.entries.join(", ")),
-            ]
-        })
-    });
-    rows.collect()
 }

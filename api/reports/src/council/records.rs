@@ -1,15 +1,13 @@
 //! The records of a period from which reports are calculated.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::merged::duplicates;
-use permanence_cases::record::CaseFilter;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
 use permanence_core::care::CodedValue;
-use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::store::exception_report_list;
@@ -20,24 +18,26 @@ use permanence_panel::sittings::record::{Sitting, SittingFilter, SittingPage};
 use permanence_panel::sittings::store::sitting_list;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
+use permanence_store::of_cases::by_case;
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::store::{BookedCase, DueAction, report_action_list, report_booking_list};
+use crate::audience::Audience;
 
 /// Number of records read at a time.
 const PAGE: i64 = 1_000;
 
 #[derive(Debug, Clone)]
 pub struct Records {
-    /// All children of the council, also those whose case is closed.
+    /// All children who are counted, also those whose case is closed.
     pub children: Vec<Child>,
     pub sittings: Vec<Sitting>,
     pub bookings: Vec<BookedCase>,
     /// Decisions of the period that are in force.
     pub decisions: Vec<Decision>,
     pub actions: Vec<DueAction>,
-    /// The last reasons given for the delay of each case, up to the end of the period.
-    pub reasons: HashMap<CaseId, String>,
+    /// The exception reports of each case that are not withdrawn, oldest first.
+    pub exception_reports: HashMap<CaseId, Vec<ExceptionReport>>,
 }
 
 /// A placement: one home, even if the legal status changes.
@@ -51,28 +51,24 @@ pub struct Placement {
     pub is_first: bool,
 }
 
-impl Records {
-    /// Why a child has no permanence decision: the reason set on the case, or else that of the last exception report.
-    pub(super) fn reason(&self, child: &Child, until: NaiveDate) -> Option<String> {
-        let mut said = child.said.iter().filter(|it| it.dated_on.is_none_or(|day| day <= until));
-        let own =
-            said.find(|it| it.name == fact::UNDECIDED_REASON).and_then(|it| it.value.as_str());
-        own.map(str::to_owned).or_else(|| self.reasons.get(&child.case.id).cloned())
-    }
-}
-
-pub async fn load(context: &CouncilContext, period: Period) -> Result<Records, ServiceError> {
-    context.work().list(async move |conn, caller| read(conn, &caller.council, period).await).await
+pub async fn load(
+    context: &CouncilContext,
+    audience: &Audience,
+    period: Period,
+) -> Result<Records, ServiceError> {
+    let (audience, work) = (audience.clone(), context.work());
+    work.list(async move |conn, caller| read(conn, &caller.council, &audience, period).await).await
 }
 
 async fn read(
     conn: &mut Conn,
     council: &CouncilCode,
+    audience: &Audience,
     period: Period,
 ) -> Result<Records, StoreError> {
     let (scope, from, to) = (CaseScope::all(), Some(period.from), Some(period.to));
     let mut children = all_pages(async |last: Option<&Child>| {
-        let (filter, after) = (CaseFilter::default(), last.map(|child| child.case.id));
+        let (filter, after) = (audience.filter(), last.map(|child| child.case.id));
         let cases = cases_after(conn, council, &scope, &filter, after, PAGE).await?;
         children_load(conn, council, cases).await
     })
@@ -84,7 +80,7 @@ async fn read(
         sitting_list(conn, council, &filter, page).await
     })
     .await?;
-    let decisions = all_pages(async |last: Option<&Decision>| {
+    let mut decisions = all_pages(async |last: Option<&Decision>| {
         let after = last.map(|decision| (decision.decided_on, decision.id));
         let page = DecisionPage { descending: false, after: after.as_ref(), limit: PAGE };
         let filter = DecisionFilter { from, to, ..DecisionFilter::default() };
@@ -96,22 +92,29 @@ async fn read(
         exception_report_list(conn, council, &scope, &filter, after, PAGE).await
     })
     .await?;
-    let known = reports.into_iter().filter(|it| it.as_of <= period.to && it.withdrawal.is_none());
+    let reports = reports.into_iter().filter(|it| it.withdrawal.is_none());
+    children.retain(|it| audience.counts(&it.case));
+    let counted: HashSet<CaseId> = children.iter().map(|it| it.case.id).collect();
+    let counts =
+        |id: Option<CaseId>| audience.team.is_none() || id.is_some_and(|id| counted.contains(&id));
+    decisions.retain(|decision| counts(Some(decision.case_id)));
     // What a merged duplicate has kept repeats a record of the remaining case.
     let merged = children.iter().flat_map(|child| duplicates(&child.case));
     let merged: Vec<_> = merged.map(|duplicate| duplicate.id).collect();
     children.retain(|it| !it.is_stated_carer());
     let mut bookings = report_booking_list(conn, council, period).await?;
-    bookings.retain(|booking| !merged.contains(&booking.case_id));
+    bookings.retain(|booking| !merged.contains(&booking.case_id) && counts(Some(booking.case_id)));
     let mut actions = report_action_list(conn, council, period).await?;
-    actions.retain(|action| action.case_id.is_none_or(|id| !merged.contains(&id)));
+    actions.retain(|action| {
+        action.case_id.is_none_or(|id| !merged.contains(&id)) && counts(action.case_id)
+    });
     Ok(Records {
         children,
         sittings,
         bookings,
         decisions,
         actions,
-        reasons: known.map(|report| (report.case_id, report.reasons)).collect(),
+        exception_reports: by_case(reports.map(|report| (report.case_id, report))),
     })
 }
 

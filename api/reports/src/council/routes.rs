@@ -1,5 +1,6 @@
 //! The reports that a policy requires. Permission: `policy.read`.
 
+use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::{Clause, Policy, Report};
 use permanence_http::auth::{Authz, scope};
@@ -7,9 +8,9 @@ use permanence_http::{Listing, Page, Query, Reply, Routes};
 use permanence_policy::clauses::routes::{ClauseKind, policy_of, values_of};
 use serde_json::{Map, Value};
 
-use super::calculation::code_of;
-use super::measures;
+use super::calculation::{code_of, usual_end};
 use super::service::{Defined, definitions};
+use super::{measures, reasons};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_reports);
@@ -25,7 +26,7 @@ pub struct ListReports {
 }
 
 /// A report that a policy requires.
-#[dto(from(report: &Report, policy: &Policy))]
+#[dto(from(report: &Report, policy: &Policy, today: NaiveDate))]
 #[derive(Default)]
 pub struct ReportDefinition {
     /// Code of the report; the clause id in lower case if the policy does not name the report.
@@ -40,6 +41,16 @@ pub struct ReportDefinition {
     #[rule(len(1, 40))]
     #[schema(example = "12 calendar_months")]
     pub every: Option<String>,
+    /// The `periodTo` to offer first: for a month's figures, the end of the last whole month. Null if the report is usually wanted
+    /// up to today.
+    #[schema(example = "2026-02-28")]
+    #[value(usual_end(policy, report, today))]
+    pub usual_period_to: Option<NaiveDate>,
+    /// In a report that asks why children have no permanence decision: the fact for `putCaseFact` in which staff say so.
+    #[rule(len(1, 80))]
+    #[schema(example = "undecidedReason")]
+    #[value(reasons::fact_of(policy, &report.clauses))]
+    pub reason_fact: Option<String>,
     /// What the report counts.
     #[rule(items(0, 100))]
     #[value(report.indicators.iter().map(indicator).collect())]
@@ -107,9 +118,10 @@ pub struct ReportClause {
 /// - An arrangement is the child's foster home at the decision, or else the next one. It ends when the child leaves that home,
 ///   but not when care ends by an order or at 18.
 /// - A permanence decision is a favourable decision whose arrangement continues, a placement order, or a placement for
-///   adoption.
+///   adoption. So is a foster placement that was long-term before the council's first day (`steps_tracked_from`), unless a panel
+///   has refused the match since.
 /// - The reason for having no permanence decision is the fact `undecided_reason`, or else the reasons in the child's last
-///   exception report.
+///   exception report of that time in care. If there is none by the end of the period, the first later one counts.
 #[op(get "/v1/councils/{council}/reports", tag = "Councils")]
 async fn list_reports(
     who: Authz<scope::PolicyRead>,
@@ -118,8 +130,9 @@ async fn list_reports(
 ) -> Reply<Page<ReportDefinition>> {
     let after: Option<String> = listing.after(&query.0)?;
     let policy = policy_of(&who, query.edition.as_deref())?;
-    let all = definitions(&policy.rulebook);
-    let mut reports: Vec<_> = all.into_iter().map(|it| ReportDefinition::of(policy, it)).collect();
+    let (all, today) = (definitions(&policy.rulebook), who.services().today());
+    let mut reports: Vec<_> =
+        all.into_iter().map(|it| ReportDefinition::of(policy, it, today)).collect();
     if reports.iter().all(|report| report.code != measures::MEASURES) {
         reports.push(ReportDefinition::national());
     }
@@ -128,9 +141,9 @@ async fn list_reports(
 }
 
 impl ReportDefinition {
-    fn of(policy: &Policy, defined: Defined<'_>) -> Self {
+    fn of(policy: &Policy, defined: Defined<'_>, today: NaiveDate) -> Self {
         match &defined {
-            Defined::Report(report) => Self::new(report, policy),
+            Defined::Report(report) => Self::new(report, policy, today),
             Defined::Clause(clause) => Self {
                 code: code_of(&defined),
                 title: clause.says.clone(),

@@ -3,11 +3,9 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use chrono::{Datelike as _, Months, NaiveDate};
+use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_cases::service::visible;
-use permanence_core::calendar::Period;
 use permanence_core::rejection::with_choices;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
@@ -18,11 +16,13 @@ use permanence_store::ids::CaseId;
 
 use super::calculation::{calculate, codes, usual_start};
 use super::figures::Calculated;
-use super::page;
+use super::routes_period::{AskedPeriod, is_rounded};
 use super::views::{Reader, ReportFigures};
+use super::{page, table};
+use crate::routes_audience::audience;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(get_report).add(get_report_page).add(get_report_table);
+    routes.add(get_report).add(get_report_page).add(get_report_table).add(get_report_children);
 }
 
 /// Path of a report.
@@ -43,6 +43,11 @@ pub struct GetReport {
     /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
     #[schema(example = "2025-12-31")]
     pub period_to: Option<NaiveDate>,
+    /// Count only the children who are allocated to this team today, without sealed and restricted cases. Default: the whole
+    /// council.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
     /// Whether to list the children behind each figure.
     #[serde(default)]
     #[schema(default = false, example = false)]
@@ -58,6 +63,11 @@ pub struct GetReportPage {
     /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
     #[schema(example = "2025-12-31")]
     pub period_to: Option<NaiveDate>,
+    /// Count only the children who are allocated to this team today, without sealed and restricted cases. Default: the whole
+    /// council.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
     /// Whether to name the children whom the caller may see. Default: only in a report that is a list of children.
     #[schema(example = false)]
     pub children: Option<bool>,
@@ -72,91 +82,45 @@ pub struct GetReportTable {
     /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
     #[schema(example = "2025-12-31")]
     pub period_to: Option<NaiveDate>,
-}
-
-fn period(from: Option<NaiveDate>, to: NaiveDate, today: NaiveDate) -> Reply<Period> {
-    let year_before = || to.succ_opt()?.checked_sub_months(Months::new(12));
-    let from = from.or_else(year_before).unwrap_or(to);
-    let (code, message) = if to > today {
-        ("in_the_future", "The last day must not be in the future.")
-    } else if from > to {
-        ("out_of_order", "The last day is before the first day.")
-    } else if let Some(period) = Period::new(from, to) {
-        return Ok(period);
-    } else {
-        ("too_long", "The period must not be longer than 40 years.")
-    };
-    Err(Problem::bad_query("/periodTo", code, message))
-}
-
-/// A period of whole quarters, so that two periods cannot single out a day. By default it ends with the last whole quarter.
-fn quarters(
-    (from, to): (Option<NaiveDate>, Option<NaiveDate>),
-    usual_start: impl Fn(NaiveDate) -> Option<NaiveDate>,
-    today: NaiveDate,
-) -> Reply<Period> {
-    let begins = |day: NaiveDate| day.day() == 1 && day.month0().is_multiple_of(3);
-    let ends = |day: &NaiveDate| day.succ_opt().is_some_and(begins);
-    let back_from = |day: NaiveDate| std::iter::successors(Some(day), NaiveDate::pred_opt);
-    let to = to.or_else(|| back_from(today).find(ends)).unwrap_or(today);
-    let from = from.or_else(|| back_from(usual_start(to)?).find(|day| begins(*day)));
-    let period = period(from, to, today)?;
-    let pointer = match (begins(period.from), ends(&period.to)) {
-        (true, true) => return Ok(period),
-        (_, false) => "/periodTo",
-        (false, _) => "/periodFrom",
-    };
-    let message =
-        "Without access to all cases, the period must consist of whole quarters of a year.";
-    Err(Problem::bad_query(pointer, "not_whole_quarters", message))
+    /// Count only the children who are allocated to this team today, without sealed and restricted cases. Default: the whole
+    /// council.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
 }
 
 /// Calculates a report, and what the caller may see of it.
 async fn calculated(
     who: &Authz<scope::ReportsRead>,
     report: &str,
-    (from, to): (Option<NaiveDate>, Option<NaiveDate>),
+    asked: AskedPeriod,
+    team: Option<&str>,
     listed: Option<bool>,
 ) -> Reply<(Calculated, Reader)> {
     let context = who.context()?;
-    let rounded = who.needs_rounding().await?;
-    let today = context.services.today();
+    let audience = audience(who, team).await?;
     let start = |last: NaiveDate| usual_start(context.policy(last).ok()?, report, last);
-    let period = if rounded {
-        quarters((from, to), start, today)?
-    } else {
-        let to = to.unwrap_or(today);
-        period(from.or_else(|| start(to)), to, today)?
-    };
+    let period = asked.allowed(audience.precision, start, context.services.today())?;
     let known = codes(context.policy(period.to)?);
     if !known.iter().any(|code| code == report) {
         let detail = with_choices("The council has no report with this code.", known);
         return Err(Problem::new(ProblemCode::NotFound, detail));
     }
-    let report = calculate(&context, report, period).await?;
-    let listed = listed.unwrap_or(report.names_children);
+    let report = Box::pin(calculate(&context, &audience, report, period)).await?;
     let forms = who
         .if_permitted::<scope::FormsRead>()
         .await?
         .is_some_and(|it| it.chairing().map_or(it.reach().council, Chairing::is_in_office));
+    let rounded = is_rounded(audience.precision, period);
     let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
         return Ok((report, Reader { rounded, forms, ..Reader::default() }));
     };
     let figures = report.groups.iter().flat_map(|group| &group.figures);
     let behind: BTreeSet<CaseId> =
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
-    let caller = reading.caller();
-    let (now, mut sealed) = (who.services().now(), HashSet::new());
-    if caller.scope.all {
-        let read = who.services().work(&caller).list(async move |conn, caller| {
-            hidden_only_by(conn, caller, &[RestrictionCause::Adoption], now).await
-        });
-        sealed.extend(read.await?);
-    }
-    // Every council has sealed cases. They take nothing from a report that does not count them.
-    let is_no_loss = |id: &CaseId| sealed.contains(id) && !behind.contains(id);
-    let all = caller.scope.all && caller.scope.hidden.iter().all(is_no_loss);
-    let found = visible(who.services(), &caller, behind.into_iter().collect()).await?;
+    let all = audience.sees_all(|id| behind.contains(&id));
+    let sealed = behind.iter().copied().filter(|id| audience.is_only_sealed(*id)).collect();
+    let found = visible(who.services(), &reading.caller(), behind.into_iter().collect()).await?;
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
     let mut texts: HashSet<CaseId> = HashSet::new();
     if (report.reasons.is_some() || !report.notes.is_empty())
@@ -165,15 +129,28 @@ async fn calculated(
         let (caller, ids) = (reading.caller(), cases.keys().copied().collect());
         texts.extend(visible(who.services(), &caller, ids).await?.iter().map(|case| case.id));
     }
+    let listed = listed.unwrap_or(report.names_children);
     Ok((report, Reader { cases, sealed, all, listed, rounded, texts, forms }))
+}
+
+/// The name of a report's file, without its ending.
+fn file_name(report: &Calculated) -> String {
+    let team = report.team.iter().flat_map(|team| "-".chars().chain(team.chars()));
+    let team: String = team.map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).collect();
+    format!("{}{team}-{}-to-{}", report.code, report.period.from, report.period.to)
 }
 
 /// Calculate a report
 ///
 /// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity` and
 /// `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For
-/// others, numbers from 1 to 4 are null; a seal alone hides no number from a role that covers every case. Callers who read only some cases or none get whole quarters and rounded
-/// numbers.
+/// others, numbers from 1 to 4 are null; a seal alone hides no number from a role that covers every case.
+///
+/// Callers who read only some cases or none get the council's figures for whole quarters, with rounded numbers. A caller with
+/// `reports.monthly` who reads no case gets whole months, and the numbers of a single month are not rounded.
+///
+/// With `team`, the report counts only children whom the caller may see, so it is exact for any period. It omits sealed and
+/// restricted cases, and its measures of adoption are not known. A caller who can read no case of the team gets 403.
 ///
 /// If a total would give away a hidden count, a second count is null too. A mean or share is null if a count in its group is
 /// hidden or rounded.
@@ -192,8 +169,9 @@ async fn get_report(
     path: Path<ReportPath>,
     query: Query<GetReport>,
 ) -> Reply<Tagged<ReportFigures>> {
-    let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &path.report, period, Some(query.children)).await?;
+    let period = AskedPeriod { from: query.period_from, to: query.period_to };
+    let (report, reader) =
+        calculated(&who, &path.report, period, query.team.as_deref(), Some(query.children)).await?;
     Ok(Tagged::computed(ReportFigures::new(&report, &reader), 1))
 }
 
@@ -207,8 +185,9 @@ async fn get_report_page(
     path: Path<ReportPath>,
     query: Query<GetReportPage>,
 ) -> Reply<About<Printed>> {
-    let period = (query.period_from, query.period_to);
-    let (report, mut reader) = calculated(&who, &path.report, period, query.children).await?;
+    let period = AskedPeriod { from: query.period_from, to: query.period_to };
+    let (report, mut reader) =
+        calculated(&who, &path.report, period, query.team.as_deref(), query.children).await?;
     if !reader.listed {
         reader.texts.clear();
     }
@@ -216,28 +195,53 @@ async fn get_report_page(
     let named = behind.filter(|id| {
         report.notes.is_empty() || reader.notes(&report).any(|note| note.case_id == Some(*id))
     });
-    let name = format!("{}-{}", report.code, report.period.to);
+    let name = file_name(&report);
     Ok(About::cases(named, Printed::new(name, page::page(&who.context()?, &report, &reader))))
 }
 
 struct Figures;
 
 impl Heading for Figures {
-    const COLUMNS: &'static [&'static str] = &page::COLUMNS;
+    const COLUMNS: &'static [&'static str] = &table::COLUMNS;
 }
 
 /// Calculate a report as a table
 ///
 /// Returns the figures of `getReport` as CSV. It names no child. In place of a count that is hidden from the caller, the cell has
-/// the text "fewer than 5, or hidden to protect such a number".
+/// the text "fewer than 5, or hidden to protect such a number". The column `Note` says if a count is rounded, or omits cases.
 #[op(get "/v1/councils/{council}/reports/{report}/table", tag = "Panel", also(503))]
 async fn get_report_table(
     who: Authz<scope::ReportsRead>,
     path: Path<ReportPath>,
     query: Query<GetReportTable>,
 ) -> Reply<About<Spreadsheet<Figures>>> {
-    let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &path.report, period, Some(false)).await?;
-    let name = format!("{}-{}", report.code, report.period.to);
-    Ok(About::no_case(Spreadsheet::of(name, page::rows(&report, &reader))))
+    let period = AskedPeriod { from: query.period_from, to: query.period_to };
+    let (report, reader) =
+        calculated(&who, &path.report, period, query.team.as_deref(), Some(false)).await?;
+    let name = file_name(&report);
+    Ok(About::no_case(Spreadsheet::of(name, table::rows(&report, &reader))))
+}
+
+struct Children;
+
+impl Heading for Children {
+    const COLUMNS: &'static [&'static str] = &table::CHILD_COLUMNS;
+}
+
+/// List the children of a report as a table
+///
+/// Returns CSV with a row for each child behind each figure of `getReport`, as far as the caller may see them. In a report on
+/// children without a permanence decision, each row has the reason.
+#[op(get "/v1/councils/{council}/reports/{report}/children", tag = "Panel", also(503))]
+async fn get_report_children(
+    who: Authz<scope::ReportsRead>,
+    path: Path<ReportPath>,
+    query: Query<GetReportTable>,
+) -> Reply<About<Spreadsheet<Children>>> {
+    let period = AskedPeriod { from: query.period_from, to: query.period_to };
+    let (report, reader) =
+        calculated(&who, &path.report, period, query.team.as_deref(), Some(true)).await?;
+    let name = format!("{}-children", file_name(&report));
+    let table = Spreadsheet::of(name, table::child_rows(&report, &reader));
+    Ok(About::cases(reader.cases.keys().copied(), table))
 }

@@ -34,6 +34,14 @@ pub struct ReportFigures {
     #[schema(example = "2026-03-31")]
     #[value(report.period.to)]
     pub to_on: NaiveDate,
+    /// The team whose children it counts; null for the whole council.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// What a reader must know about how it counts, such as the cases that it omits. Show them with the figures.
+    #[rule(items(0, 20))]
+    #[schema(example = json!([]))]
+    pub remarks: Vec<String>,
     /// Edition of the policy that was applied: the one in force on the last day.
     #[rule(len(1, 80))]
     #[schema(example = "2025")]
@@ -42,8 +50,8 @@ pub struct ReportFigures {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
     pub clauses: Vec<String>,
-    /// Whether numbers of children are rounded up to a multiple of 5, as they are for callers who read only some
-    /// cases or none.
+    /// Whether numbers of children are rounded up to a multiple of 5, as the council's are for callers who read only
+    /// some cases or none.
     #[value(reader.rounded)]
     pub rounded: bool,
     /// Figures, in groups.
@@ -54,7 +62,7 @@ pub struct ReportFigures {
     #[rule(items(0, 100000))]
     #[value(reader.notes(report).map(|it| ReportNote::new(it, report, reader)).collect())]
     pub notes: Vec<ReportNote>,
-    /// Findings of the policy on the report, such as a missing reason. Only for callers who may read all cases.
+    /// Findings of the policy on the report, such as a missing reason. Only for callers who may read all cases that it counts.
     #[rule(items(0, 10000))]
     #[value(if reader.all { report.findings.clone() } else { Vec::new() })]
     pub findings: Vec<Finding>,
@@ -114,10 +122,12 @@ pub struct FigureView {
     #[schema(example = "Approved")]
     pub label: String,
     /// Number. Null if it is small and the caller may not see the children behind it, or if a small number could be derived
-    /// from it.
+    /// from it. Also null if it is not known.
     #[schema(example = 12)]
     #[value(count)]
     pub count: Option<u64>,
+    /// False if the report omits the cases that the figure is about, as a team's report does for adoptions.
+    pub is_known: bool,
     /// Clauses that give the figure.
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
@@ -153,7 +163,7 @@ pub(crate) struct Reader {
     pub(crate) cases: HashMap<CaseId, Case>,
     /// Cases that only the server's seal hides, if the caller's roles cover all cases. They are counted exactly, and not named.
     pub(crate) sealed: HashSet<CaseId>,
-    /// Whether the caller may see all cases of the council, apart from sealed ones that the report does not count.
+    /// Whether the caller may see all cases that are counted, apart from sealed ones that the report does not count.
     pub(crate) all: bool,
     /// Whether to list the children.
     pub(crate) listed: bool,
@@ -171,6 +181,23 @@ impl Reader {
         report.notes.iter().filter(move |note| note.case_id.map_or(self.forms, may_read))
     }
 
+    /// The children behind a figure whom the caller may see, longest in care first.
+    pub(crate) fn children(&self, report: &Calculated, figure: &Figure) -> Vec<&Case> {
+        let behind = figure.children.iter().flatten();
+        let mut cases: Vec<&Case> = behind.filter_map(|id| self.cases.get(id)).collect();
+        cases.sort_by_key(|case| (report.looked_after_since.get(&case.id), case.reference.clone()));
+        cases
+    }
+
+    /// Why a child has no permanence decision, in words; `None` if the report does not ask.
+    pub(crate) fn reason<'a>(&self, report: &'a Calculated, id: CaseId) -> Option<&'a str> {
+        Some(match report.reasons.as_ref()?.get(&id) {
+            Some(reason) if self.texts.contains(&id) => reason,
+            Some(_) => "Not shown",
+            None => "No reason is recorded",
+        })
+    }
+
     /// Whether the caller may count every child behind a figure.
     fn sees(&self, figure: &Figure) -> bool {
         let children = figure.children.as_deref().unwrap_or_default();
@@ -184,6 +211,7 @@ impl Reader {
         // A mean or a percentage would give away a number that is hidden or rounded.
         let is_exact = !self.rounded && counts.iter().all(Option::is_some);
         let seen = |(count, figure): (Option<u64>, &Figure)| match figure.children {
+            _ if !figure.is_known => None,
             Some(_) if self.rounded => count.map(coarse),
             _ => count.filter(|_| is_exact || !figure.is_ratio()),
         };

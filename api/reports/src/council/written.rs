@@ -1,5 +1,7 @@
 //! What people wrote for a report: its forms, and the feedback on the sections of a tracker that its clauses name.
 
+use std::collections::HashSet;
+
 use chrono::NaiveDate;
 use permanence_core::calendar::Period;
 use permanence_core::code::camel;
@@ -14,23 +16,42 @@ use permanence_panel::trackers::store::tracker_entry_list;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
 use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::{Map, Value};
 
 use super::figures::{Figure, Group, Note};
+use super::records::Records;
+
+fn form_codes(policy: &Policy, code: &str, clauses: &[ClauseId]) -> Vec<Code> {
+    let own = policy.rulebook.forms.iter().filter(|form| {
+        let is_its = form.code == *code || form.clauses.iter().any(|id| clauses.contains(id));
+        is_its && form.about == About::Council
+    });
+    own.map(|form| form.code.clone()).collect()
+}
+
+pub(super) fn has_form(policy: &Policy, report: &Report) -> bool {
+    !form_codes(policy, report.code.as_str(), &report.clauses).is_empty()
+}
+
+pub(super) fn has_feedback(policy: &Policy, report: &Report) -> bool {
+    policy.rulebook.trackers.iter().flat_map(|it| &it.sections).any(|it| is_about(report, it))
+}
+
+fn is_about(report: &Report, section: &TrackerSection) -> bool {
+    section.clauses.iter().any(|id| report.clauses.contains(id))
+}
 
 /// The submitted forms of a report, each with its day, up to the end of a period.
 pub(super) async fn forms(
     context: &CouncilContext,
     policy: &Policy,
-    (code, clauses): (&str, &[ClauseId]),
+    code: &str,
+    clauses: &[ClauseId],
     period: Period,
 ) -> Result<Vec<(NaiveDate, FormSubmission)>, ServiceError> {
-    let own = policy.rulebook.forms.iter().filter(|form| {
-        let is_its = form.code == *code || form.clauses.iter().any(|id| clauses.contains(id));
-        is_its && form.about == About::Council
-    });
-    let forms: Vec<Code> = own.map(|form| form.code.clone()).collect();
+    let forms = form_codes(policy, code, clauses);
     if forms.is_empty() {
         return Ok(Vec::new());
     }
@@ -73,25 +94,28 @@ pub(super) async fn feedback(
     context: &CouncilContext,
     policy: &Policy,
     report: &Report,
+    records: &Records,
     period: Period,
 ) -> Result<(Vec<Group>, Vec<Note>), ServiceError> {
-    let is_its =
-        |section: &TrackerSection| section.clauses.iter().any(|id| report.clauses.contains(id));
     let mut sections: Vec<(&Tracker, &TrackerSection)> = Vec::new();
     for tracker in &policy.rulebook.trackers {
-        sections.extend(tracker.sections.iter().filter(|it| is_its(it)).map(|it| (tracker, it)));
+        sections.extend(
+            tracker.sections.iter().filter(|it| is_about(report, it)).map(|it| (tracker, it)),
+        );
     }
     if sections.is_empty() {
         return Ok((Vec::new(), Vec::new()));
     }
     let work = context.work();
-    let entries = work
+    let mut entries = work
         .list(async move |conn, caller| {
             let (all, filter) =
                 (CaseScope::all(), EntryFilter { left: true, ..EntryFilter::default() });
             tracker_entry_list(conn, &caller.council, &all, &filter, None, ALL_ROWS).await
         })
         .await?;
+    let counted: HashSet<CaseId> = records.children.iter().map(|it| it.case.id).collect();
+    entries.retain(|entry| counted.contains(&entry.case_id));
     let (mut with, mut without, mut notes) = (Vec::new(), Vec::new(), Vec::new());
     for (tracker, section) in sections {
         let (mut reported, mut waiting) = (Vec::new(), Vec::new());

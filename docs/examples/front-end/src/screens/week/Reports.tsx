@@ -9,6 +9,7 @@ import { Download } from "../../components/Download";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day } from "../../format";
+import { trendAt } from "../trend/Trend";
 import { WeeklyFiles } from "./WeeklyFiles";
 
 type Report = Pick<Api["ReportDefinition"], "code" | "title"> & Partial<Api["ReportDefinition"]>;
@@ -83,7 +84,8 @@ export function Reports(): ReactElement {
 
   return (
     <Page title="Reports">
-      <p>
+      <p className="inline">
+        <Link to={trendAt()}>See the trend over three years</Link>
         <Link to="/set-aside">See which rules are set aside</Link>
       </p>
       {can("exceptions.read") && (

@@ -32,9 +32,7 @@ function Children({ report, fact, team }: { report: string; fact: string; team?:
     body(api.GET("/reports/{report}", { params: { path: { report }, query: { team, children: true } } })),
   );
   const all = groups.flatMap(({ figures }) => figures.flatMap(({ children }) => children ?? []));
-  const rows = [...new Map(all.map((one) => [one.caseId, one])).values()].toSorted(
-    (one, other) => Number(Boolean(one.reason)) - Number(Boolean(other.reason)),
-  );
+  const rows = [...new Map(all.map((one) => [one.caseId, one])).values()];
   const without = rows.filter(({ reason }) => !reason).length;
   return (
     <List name={TITLE}>
