@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
 import { api, body } from "../../api/client";
+import { can } from "../../api/council";
 import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
@@ -12,6 +13,7 @@ import { List } from "../../components/place";
 import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
 import { ageOf, day, joined, nameOf } from "../../format";
+import { trendAt } from "../trend/Trend";
 import { type Filters, listAt, useFigures, useFilters, workerName } from "./filters";
 import { Teams } from "./Teams";
 import { WeeklyFiles } from "./WeeklyFiles";
@@ -67,6 +69,7 @@ export function Overview(): ReactElement {
         <Link className="govuk-button" to={listAt("overdue", { team })}>
           Open the list for the meeting
         </Link>
+        {can("reports.read") && <Link to={trendAt(team?.[0])}>See the trend over three years</Link>}
         <Link to={withQuery("/all-tasks", { show: "agreed", team })}>See the agreed actions</Link>
         {!team && <Link to="/set-aside">See which rules are set aside</Link>}
       </div>
@@ -149,6 +152,10 @@ function Breaches({ figures: { breaches, acceptedBreaches }, filters }: Part): R
   const gravest = useRead("breaches", () =>
     body(api.GET("/overdue-children", { params: { query: { ...filters, list: "breaches", limit: NAMED } } })),
   );
+  const [certain, inDoubt] = [
+    breaches.filter((it) => it.list !== "questions"),
+    breaches.filter((it) => it.list === "questions"),
+  ];
   const link = ({ list, matter, label, children }: Api["BreachCount"]): ReactElement => (
     <Link key={label + matter} to={listAt(list, filters, matter)}>
       {label}: {children}
@@ -157,7 +164,12 @@ function Breaches({ figures: { breaches, acceptedBreaches }, filters }: Part): R
   return (
     <section>
       <h2>Breaches of the law</h2>
-      <p className="inline">{breaches.map(link)}</p>
+      <p className="inline">{certain.map(link)}</p>
+      {inDoubt.length > 0 && (
+        <p className="inline">
+          <strong>Counted as a question:</strong> {inDoubt.map(link)}
+        </p>
+      )}
       {acceptedBreaches.length > 0 && (
         <p className="inline">
           <strong className="late">Accepted for now, but still unlawful:</strong> {acceptedBreaches.map(link)}

@@ -1,34 +1,59 @@
-import type { ReactElement } from "react";
-import { Link } from "react-router";
+import { type FormEvent, type ReactElement, useState } from "react";
+import { Link, useNavigate, useSearchParams } from "react-router";
 import { api, body } from "../../api/client";
 import { can } from "../../api/council";
 import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
+import type { Api } from "../../api/types";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day, joined } from "../../format";
 
-/** For the owner of the policy: the rules that staff most often set aside. */
+const SOURCES: Partial<Record<Api["SetAsideClause"]["basis"], string>> = {
+  law: "The law",
+  policy: "Council's policy",
+  practice: "Warning of a long wait",
+};
+
+interface Period {
+  periodFrom?: string;
+  periodTo?: string;
+}
+
+/** For the owner of the policy: the rules that staff most often set aside, today or over a period. */
 export function SetAside(): ReactElement {
-  const { asOf, setAside, rounded } = useRead("summary", () => body(api.GET("/exceptions/summary")));
+  const [search] = useSearchParams();
+  const period: Period = {
+    periodFrom: search.get("periodFrom") ?? undefined,
+    periodTo: search.get("periodTo") ?? undefined,
+  };
+  const { asOf, setAside, rounded } = useRead("summary", () =>
+    body(api.GET("/exceptions/summary", { params: { query: period } })),
+  );
+  const hasPeriod = Boolean(period.periodFrom ?? period.periodTo);
   const canOpen = can("exceptions.read") && can("panel.read");
+  const days = `${period.periodFrom ? `${day(period.periodFrom)} to` : "Up to"} ${day(period.periodTo ?? asOf)}`;
   return (
-    <Page title="Rules that are set aside" caption={day(asOf)}>
+    <Page title="Rules that are set aside" caption={hasPeriod ? days : `In force on ${day(asOf)}`}>
       <p className="narrow">
         Staff set a rule aside when they accept a delay or drop a task. If that happens often, the rule may not fit your
         children.{" "}
         {rounded
           ? "The numbers are rounded up, so that no child can be recognised."
-          : "The numbers are for the open cases that you may see."}
+          : `The numbers are for the ${hasPeriod ? "open and closed" : "open"} cases that you may see.`}
       </p>
+      <p className="narrow">
+        A period has all that was accepted or dropped in it, also if the acceptance has run out since.
+      </p>
+      <PeriodForm period={period} today={asOf} isRounded={rounded} />
       <Table
         rows={setAside}
-        empty="No rule is set aside."
+        empty={hasPeriod ? "No rule was set aside in this period." : "No rule is set aside."}
         columns={{
-          Rule: ({ clause, says, isLaw }) => (
+          Rule: ({ clause, says, basis }) => (
             <>
               {says}
-              <span className="quiet">{joined([isLaw ? "The law" : "Council's policy", clause])}</span>
+              <span className="quiet">{joined([SOURCES[basis], clause])}</span>
             </>
           ),
           "Delays accepted": ({ accepted }) => accepted,
@@ -37,7 +62,7 @@ export function SetAside(): ReactElement {
               {dropped}
               {tasks.map((task) => (
                 <span className="quiet" key={task.code}>
-                  {canOpen ? (
+                  {canOpen && !hasPeriod ? (
                     <Link to={withQuery("/all-tasks", { show: "dropped", clause, code: task.code })}>
                       {task.label}: {task.dropped}
                     </Link>
@@ -48,7 +73,7 @@ export function SetAside(): ReactElement {
               ))}
             </>
           ),
-          "Overdue and not accepted": ({ overdue }) => overdue,
+          "Delays not accepted today": ({ overdue }) => overdue,
         }}
       />
       {canOpen && (
@@ -57,5 +82,78 @@ export function SetAside(): ReactElement {
         </p>
       )}
     </Page>
+  );
+}
+
+/** The first days of the last three years' quarters. A period of rounded numbers must begin on one of them. */
+function quarterStarts(today: string): string[] {
+  const date = new Date(today);
+  const month = date.getUTCMonth() - (date.getUTCMonth() % 3);
+  return Array.from({ length: 12 }, (_, back) =>
+    new Date(Date.UTC(date.getUTCFullYear(), month - 3 * back)).toISOString().slice(0, 10),
+  );
+}
+
+interface FormProps {
+  period: Period;
+  today: string;
+  isRounded: boolean;
+}
+
+function PeriodForm({ period, today, isRounded }: FormProps): ReactElement {
+  const navigate = useNavigate();
+  const [chosen, setChosen] = useState(period);
+
+  function apply(event: FormEvent): void {
+    event.preventDefault();
+    void navigate(withQuery("/set-aside", { ...chosen, periodTo: chosen.periodTo || today }));
+  }
+
+  const field = (name: keyof Period, title: string, max: string, min?: string): ReactElement => (
+    <div>
+      <label className="govuk-label" htmlFor={name}>
+        {title}
+      </label>
+      <input
+        className="govuk-input govuk-input--width-10"
+        id={name}
+        type="date"
+        min={min}
+        max={max}
+        value={chosen[name] ?? ""}
+        onChange={(event) => setChosen({ ...chosen, [name]: event.target.value })}
+      />
+    </div>
+  );
+  return (
+    <form className="filters" aria-label="Period" onSubmit={apply}>
+      {!isRounded ? (
+        field("periodFrom", "First day (optional)", chosen.periodTo || today)
+      ) : (
+        <div>
+          <label className="govuk-label" htmlFor="periodFrom">
+            First day
+          </label>
+          <select
+            className="govuk-select"
+            id="periodFrom"
+            value={chosen.periodFrom ?? ""}
+            onChange={(event) => setChosen({ ...chosen, periodFrom: event.target.value })}
+          >
+            <option value="">From the beginning</option>
+            {quarterStarts(today).map((start) => (
+              <option key={start} value={start}>
+                {day(start)}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
+      {field("periodTo", "Last day (optional)", today, chosen.periodFrom)}
+      <div className="inline">
+        <button className="govuk-button">Show the period</button>
+        {(period.periodFrom ?? period.periodTo) && <Link to="/set-aside">Show what is in force today</Link>}
+      </div>
+    </form>
   );
 }

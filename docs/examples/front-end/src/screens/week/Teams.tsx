@@ -19,6 +19,7 @@ interface Row {
   to: string;
   filters: Filters;
   counts: Api["CaseloadCounts"];
+  earlier: Api["CaseloadCounts"] | null;
 }
 
 /** The counts by team, or by social worker if there is only one team. */
@@ -28,14 +29,18 @@ export function Teams({ teams }: { teams: Api["TeamCounts"][] }): ReactNode {
   const rows = isOne ? teams.flatMap(workers) : teams.map(team);
   const numbers = COLUMNS.map(([title, count, list]) => [
     title,
-    ({ name, filters, counts }: Row): ReactElement | string =>
-      counts[count] === 0 ? (
-        "0"
-      ) : (
-        <Link className="number" to={listAt(list, filters)} aria-label={`${counts[count]}: ${title}, ${name}`}>
-          {counts[count]}
-        </Link>
-      ),
+    ({ name, filters, counts, earlier }: Row): ReactElement => (
+      <>
+        {counts[count] === 0 ? (
+          "0"
+        ) : (
+          <Link className="number" to={listAt(list, filters)} aria-label={`${counts[count]}: ${title}, ${name}`}>
+            {counts[count]}
+          </Link>
+        )}
+        {earlier && <span className="quiet">Last week: {earlier[count]}</span>}
+      </>
+    ),
   ]);
   return (
     <section>
@@ -53,15 +58,16 @@ export function Teams({ teams }: { teams: Api["TeamCounts"][] }): ReactNode {
   );
 }
 
-function team({ team: name, counts }: Api["TeamCounts"]): Row {
+function team({ team: name, counts, earlier }: Api["TeamCounts"]): Row {
   const filters = ofTeam(name);
   const to = name === null ? listAt("in_care", filters) : withQuery("/overview", { team: name });
-  return { name: teamName(name), to, filters, counts };
+  return { name: teamName(name), to, filters, counts, earlier };
 }
 
 function workers(own: Api["TeamCounts"]): Row[] {
   return own.workers.map((worker) => {
     const filters = { ...ofTeam(own.team), ...ofWorker(worker.socialWorker) };
-    return { name: workerName(worker), to: listAt("in_care", filters), filters, counts: worker.counts };
+    const { counts, earlier } = worker;
+    return { name: workerName(worker), to: listAt("in_care", filters), filters, counts, earlier };
   });
 }

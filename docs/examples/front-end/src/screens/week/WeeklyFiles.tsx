@@ -1,12 +1,14 @@
 import type { ReactElement } from "react";
-import { TABLE, withQuery } from "../../api/files";
+import { withQuery } from "../../api/files";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
 import type { Filters } from "./filters";
 
+const WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
 interface Props {
   filters: Filters;
-  /** The list that the CSV file has, and its name. */
+  /** The list that the workbook has, and its name. */
   list: [code: Api["ListKind"], name: string];
   matter?: string;
 }
@@ -21,11 +23,11 @@ export function WeeklyFiles({ filters, list: [list, name], matter }: Props): Rea
         Download the weekly page, to print
       </Download>
       <Download
-        path={path({ list, matter, sort: "gravity", limit: 200 })}
+        path={path({ list, matter, sort: "gravity", workbook: true, names: "full" })}
         name={`list-${list.replaceAll("_", "-")}`}
-        mediaType={TABLE}
+        mediaType={WORKBOOK}
       >
-        Download {name} (CSV)
+        Download {name} (Excel)
       </Download>
       <Download path={path({ fillIn: true })} name="missing" mediaType="text/csv">
         Download the table of missing facts (CSV)

@@ -16,7 +16,7 @@ import { WeeklyFiles } from "./WeeklyFiles";
 const LISTS = [
   ["overdue", "Overdue", "overdue", true],
   ["breaches", "Breaches of the law", "breaches", false],
-  ["new", "New", "newSince", true],
+  ["new", "Newly overdue", "newSince", true],
   ["resolved", "Resolved", "resolvedSince", true],
   ["waiting_longest", "Waiting too long", "waitingLongest", false],
   ["due_soon", "Due soon", "dueSoon", false],
@@ -37,7 +37,7 @@ export function WeeklyList(): ReactElement {
   const rows = usePages("rows", (cursor) => api.GET("/overdue-children", { params: { query: { ...query, cursor } } }));
   const { summary, complete } = rows.first;
   const notes: Partial<Record<typeof list, string>> = {
-    new: `These children have an overdue matter that they did not have on ${day(figures.since)}. Some had another one then.`,
+    new: `These children have an overdue matter that they did not have on ${day(figures.since)}. Some had another one then. A delay whose acceptance has ended is not new.`,
     resolved: `These matters were overdue on ${day(figures.since)}, and have ended.`,
     due_soon: `These steps are due by ${day(summary.dueSoonTo)}.`,
     missing_data:
