@@ -8,7 +8,7 @@ import { Table } from "../../components/Table";
 import { day } from "../../format";
 import { ChildPage } from "../children/ChildPage";
 
-const ACTIONS: Record<Api["ReaderAction"], ReactElement | string> = {
+const ACTIONS: Record<Api["CaseReaderView"]["action"], ReactElement | string> = {
   read: "Read",
   changed: "Changed",
   refused: <span className="late">Was refused</span>,
