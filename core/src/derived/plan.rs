@@ -252,4 +252,16 @@ impl Policy {
         rules.into_iter().for_each(|rule| deriving.add(self, &rule.plan.all));
         deriving.question
     }
+
+    /// A question with the derived ones among these facts.
+    pub(crate) fn with_derived_facts<'q>(
+        &self,
+        named: &BTreeSet<FactName>,
+        question: &'q Question,
+    ) -> Cow<'q, Question> {
+        let (mut deriving, mut names) = (Deriving::new(Cow::Borrowed(question)), Vec::new());
+        order(named, &self.rulebook.derived, &mut names);
+        deriving.add(self, &names);
+        deriving.question
+    }
 }

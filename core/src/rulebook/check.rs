@@ -109,9 +109,10 @@ fn others(found: &mut Checker<'_>) {
             found.about("requests", "a form with requests must be about a case");
         }
     }
-    for tracker in rulebook.trackers.iter().filter(|it| it.follows_decisions) {
+    for tracker in &rulebook.trackers {
         found.at(format!("tracker {}", tracker.code));
-        if !tracker.sections.is_empty() {
+        tracker.check_conditions(found);
+        if tracker.follows_decisions && !tracker.sections.is_empty() {
             found.about(
                 "follows_decisions",
                 "a tracker that follows decisions must have no sections",

@@ -20,6 +20,7 @@ mod recorded;
 mod recorded_in;
 mod records;
 mod rule_id;
+mod tracker_conditions;
 mod unheard;
 mod unmet;
 mod unstated;
@@ -48,6 +49,7 @@ pub use recorded::{Hearings, Recorded, Take, current_facts};
 pub use recorded_in::RecordedIn;
 pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
 pub use rule_id::RuleId;
+pub use tracker_conditions::FittingSection;
 pub use unmet::Unmet;
 
 pub(crate) use policy::SURROUNDINGS;

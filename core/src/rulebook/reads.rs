@@ -27,7 +27,7 @@ pub(super) fn by_capability(
 
 /// The facts that are worked out on demand for a rulebook: those that it reads, unless it declares them or names their records.
 pub(super) fn on_demand(rulebook: &Rulebook) -> BTreeSet<FactName> {
-    let mut read = BTreeSet::new();
+    let mut read = rulebook.facts_of_tracker_conditions();
     for rule in &rulebook.rules {
         rule.facts(&mut read);
         read.extend(rule.creates.as_ref().and_then(|creates| creates.occasion.clone()));

@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 
 use crate::calendar::Offset;
 use crate::code::{ClauseId, Code, FactName};
+use crate::condition::Condition;
 
 /// A form: submissions are validated against its schema and returned with the same member names.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -129,6 +130,9 @@ pub struct Tracker {
     /// Whether the server puts each child with a decision on it, and shows their decisions there. It must have no sections.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub follows_decisions: bool,
+    /// The server puts each child who meets this condition on the tracker. It must have no sections.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub when: Option<Condition>,
     /// JSON Schema (2020-12) of an object: what an entry holds. Its members are named in camel case.
     pub schema: Map<String, Value>,
 }
@@ -146,7 +150,7 @@ impl Tracker {
 }
 
 /// A section of a tracker.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TrackerSection {
     /// Its code.
@@ -162,6 +166,9 @@ pub struct TrackerSection {
     /// Clauses that describe it.
     #[serde(default)]
     pub clauses: Vec<ClauseId>,
+    /// A child who is not on the tracker joins the first section whose condition they meet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub when: Option<Condition>,
 }
 
 /// A report that the policy requires.

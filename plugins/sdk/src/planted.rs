@@ -83,6 +83,11 @@ fn unmet(edition: &Policy) -> Result<Vec<String>, String> {
     bare.rules.clear();
     // These may read the entries of a checklist, which are facts only because of its rule.
     bare.derived.clear();
+    // Their conditions may read derived facts.
+    for tracker in &mut bare.trackers {
+        tracker.when = None;
+        tracker.sections.iter_mut().for_each(|section| section.when = None);
+    }
     // These need the rules that create their follow-ups.
     bare.letters.clear();
     bare.recorded.retain(|entry| entry.completes.is_empty());

@@ -34,6 +34,7 @@ pub(super) fn check(found: &mut Checker<'_>) {
             once(&section.code, "sections", &mut seen, found);
             found.listed("roles", &section.lead);
         }
+        found.conditions(tracker.conditions().map(|(_, when)| when));
     }
     let mut seen = BTreeSet::new();
     for report in &rulebook.reports {

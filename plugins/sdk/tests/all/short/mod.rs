@@ -7,6 +7,7 @@ mod limits;
 mod long_term;
 mod mistakes;
 mod reference;
+mod trackers;
 mod unstated;
 mod warnings;
 
