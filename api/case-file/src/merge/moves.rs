@@ -109,6 +109,23 @@ pub(super) async fn facts(
     Ok(())
 }
 
+/// Ends the entries that the server added to the remaining case, where staff have written in the duplicate's.
+pub(super) async fn end_replaced_entries(
+    unit: &mut Unit<'_>,
+    own: &mut CaseFile,
+    duplicate: &CaseFile,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    for entry in own.entries.iter_mut().filter(|it| it.left_on.is_none() && it.is_untouched()) {
+        let mut open = duplicate.entries.iter().filter(|it| it.left_on.is_none());
+        if open.any(|it| it.tracker == entry.tracker && !it.is_untouched()) {
+            let ended = TrackerEntry { left_on: Some(today), ..entry.clone() };
+            *entry = unit.update(ended, None).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Takes the duplicate off the trackers on which the remaining case is too; with `None`, puts it back.
 pub(super) async fn end_entries(
     unit: &mut Unit<'_>,

@@ -124,8 +124,9 @@ async fn merge_in_txn(
     reason: String,
     today: NaiveDate,
 ) -> Result<Outcome, ServiceError> {
-    let own = CaseFile::load(unit.tx, unit.council, case.id).await?;
+    let mut own = CaseFile::load(unit.tx, unit.council, case.id).await?;
     let other = CaseFile::load(unit.tx, unit.council, duplicate.id).await?;
+    moves::end_replaced_entries(unit, &mut own, &other, today).await?;
     let (moved, left) = choice::for_merge(unit, &own, &other, duplicate.restricted, today).await?;
     let mut merge = Merge {
         at: unit.now,

@@ -38,7 +38,7 @@ impl<'a> From<&'a TrackerEntry> for Entered<'a> {
         Self {
             case_id: entry.case_id,
             section: entry.section.as_ref(),
-            added_by: entry.added_by.as_ref(),
+            added_by: entry.adding_role(),
             content: &entry.content,
             last_feedback_on: entry.feedback.iter().map(|one| one.given_on).max(),
         }

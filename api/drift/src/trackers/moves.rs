@@ -5,6 +5,7 @@ use permanence_core::contract::{code, fact};
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, TrackerSection};
 use permanence_core::{Answer, Capability, Code, Effect, Finding};
+use permanence_panel::due_work::trackers::joined_in_error;
 use permanence_panel::follow_ups::plausibility::refuse_before_child;
 use permanence_panel::trackers::record::{Move, TrackerEntry};
 use permanence_service::ask::refuse_blocked;
@@ -104,7 +105,10 @@ pub async fn transfer(
         sheet.set(name.as_str(), Some(value.clone()));
     }
     let answer = context.ask(Capability::Tracking, moved_on, sheet.into_facts()).await?;
-    refuse_blocked([&answer], "/toSection")?;
+    // The policy is about children who belong on the tracker.
+    if transfer.to != Destination::Off || !joined_in_error(context, &child, &entry)? {
+        refuse_blocked([&answer], "/toSection")?;
+    }
     let mut findings = flags(&answer);
     if let (Some(section), true) = (&section, section != entry.section) {
         let tracker = tracker_of(policy, Some(&entry.tracker)).ok_or_else(tracker_removed)?;

@@ -23,7 +23,7 @@ use uuid::Uuid;
 
 use super::check::Entered;
 use super::decisions::FollowedDecisions;
-use super::lists::SectionCount;
+use super::lists::{EntryPage, SectionCount};
 use super::service::NewEntry;
 use super::views::TrackerEntryView;
 use super::{lists, service};
@@ -109,6 +109,19 @@ pub struct TrackerSectionView {
     }))]
     #[value(form_schema(&section.schema))]
     pub schema: Value,
+    /// Whether the server adds the children who meet a condition of the policy.
+    #[schema(example = false)]
+    pub has_condition: bool,
+    /// Number of those entries that have `noLongerFits`.
+    #[schema(example = 0)]
+    pub no_longer_fitting: i64,
+    /// The tracker's latest meeting before today that the entries of those cases show: in a move, or in the field whose schema
+    /// has `x-meeting-day`.
+    #[schema(example = "2026-02-02")]
+    pub last_meeting_on: Option<NaiveDate>,
+    /// Today's date.
+    #[schema(example = "2026-03-02")]
+    pub as_of: NaiveDate,
 }
 
 /// A new entry on a tracker.
@@ -195,6 +208,9 @@ fn place(view: &TrackerSectionView) -> (String, String) {
 ///
 /// Returns the entries of children on trackers, oldest first. Children who have left are included only with
 /// `includeLeft`.
+///
+/// If a section has a condition, the server adds each child who meets it and is not on the tracker. A child who stops meeting it
+/// stays, with `noLongerFits`, until they are moved or taken off.
 #[op(get "/v1/councils/{council}/tracker-entries", tag = "Drift")]
 async fn list_tracker_entries(
     who: Authz<scope::ExceptionsRead>,
@@ -211,12 +227,15 @@ async fn list_tracker_entries(
         left: query.include_left.unwrap_or_default(),
     };
     named.check()?;
-    let (found, next) = lists::list(&context, filter, after, query.limit).await?;
-    let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
-    let followed = FollowedDecisions::load(reader(&who).await?.as_ref(), &found).await?;
-    listing
-        .complete(who.sees_all())
-        .page(found.iter().map(|one| TrackerEntryView::new(one, &names, &followed)), next)
+    let EntryPage { entries, next, fits } =
+        lists::page(&context, filter, after, query.limit).await?;
+    let names = Names::load(&context, entries.iter().map(|one| one.case_id), [], []).await?;
+    let followed = FollowedDecisions::load(reader(&who).await?.as_ref(), &entries).await?;
+    let policy = context.policy(context.services.today())?;
+    let view = |one: &TrackerEntry| {
+        TrackerEntryView::new(one, &names, &followed).with_fit(one, fits.get(&one.case_id), policy)
+    };
+    listing.complete(who.sees_all()).page(entries.iter().map(view), next)
 }
 
 /// Add a child to a tracker
@@ -225,8 +244,8 @@ async fn list_tracker_entries(
 /// 422 with the clause. A child can be in only one section of a tracker at a time; a second entry returns 409. A tracker
 /// without sections can have several entries for a child.
 ///
-/// If the tracker follows decisions, the server adds each child with their decision. This request then fills in that entry, unless
-/// someone has written in it.
+/// The server adds a child itself with their decision, if the tracker follows decisions, or when they meet a condition. This
+/// request then fills in that entry, also for another section, unless someone has written in it.
 #[op(post "/v1/councils/{council}/cases/{caseId}/tracker-entries", tag = "Drift", also(409, 503))]
 async fn record_tracker_entry(
     who: Authz<scope::TrackersWrite>,

@@ -45,7 +45,7 @@ pub struct NewEntry {
     pub content: Map<String, Value>,
 }
 
-/// Adds a child to a tracker. On one that follows decisions, it fills in the child's blank entry, if they have one.
+/// Adds a child to a tracker. If the server has added them and no one has written in that entry, the new one takes its place.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope; [`ServiceError::Refused`]
@@ -63,10 +63,15 @@ pub async fn record(
         .create(once, async move |unit| {
             let (entry, follows_decisions) = planned?;
             refuse_closed_in_txn(unit.tx, unit.council, entry.case_id).await?;
-            if follows_decisions && let Some(blank) = blank_in_txn(unit, &entry).await? {
-                let TrackerEntry { id, version, created_at, .. } = blank;
-                let joined_on = entry.joined_on.min(blank.joined_on);
-                let filled = TrackerEntry { id, joined_on, version, created_at, ..entry };
+            let is_replaced =
+                |it: &TrackerEntry| it.is_untouched() || (follows_decisions && it.is_blank());
+            if let Some(old) = open_in_txn(unit, &entry).await?.into_iter().find(is_replaced) {
+                let mut filled = TrackerEntry { id: old.id, version: old.version, ..entry };
+                // The entry shows the decisions since these days.
+                if follows_decisions {
+                    filled.joined_on = filled.joined_on.min(old.joined_on);
+                    filled.created_at = old.created_at;
+                }
                 return unit.update(filled, None).await;
             }
             unit.create(&entry, None).await?;
@@ -78,17 +83,17 @@ pub async fn record(
     Ok(created)
 }
 
-/// The child's open entry on the same tracker in which no one has written.
-async fn blank_in_txn(
+/// The child's open entries on the same tracker.
+async fn open_in_txn(
     unit: &mut Unit<'_>,
     new: &TrackerEntry,
-) -> Result<Option<TrackerEntry>, ServiceError> {
+) -> Result<Vec<TrackerEntry>, ServiceError> {
     let (tracker, case_id) = (Some(new.tracker.clone()), Some(new.case_id));
     let filter = EntryFilter { tracker, case_id, ..EntryFilter::default() };
     let open =
         tracker_entry_list(unit.tx, unit.council, unit.scope, &filter, None, ALL_ROWS).await?;
     let seal = &unit.caller.access.seal;
-    Ok(open.into_iter().find(|it| it.is_blank() && !seal.hides(it.id.untyped())))
+    Ok(open.into_iter().filter(|it| !seal.hides(it.id.untyped())).collect())
 }
 
 /// Also returns whether the tracker follows decisions.

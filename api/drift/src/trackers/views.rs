@@ -5,7 +5,9 @@ use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
 use permanence_cases::views::ChildName;
 use permanence_core::Finding;
+use permanence_core::rulebook::Policy;
 use permanence_http::{ETag, Operations};
+use permanence_panel::due_work::trackers::Fit;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_panel::trackers::record::{Feedback, Move, TrackerEntry};
@@ -39,6 +41,7 @@ pub struct TrackerEntryView {
     /// Role that added the child.
     #[rule(len(1, 80))]
     #[schema(example = "team_manager")]
+    #[value(entry.adding_role().map(ToString::to_string))]
     pub added_by: Option<String>,
     /// Date on which the child left the tracker; null while the child is on it.
     pub left_on: Option<NaiveDate>,
@@ -93,6 +96,34 @@ pub struct TrackerEntryView {
     #[schema(example = json!([]))]
     #[value(followed.of(entry).into_iter().map(TrackedDecision::from).collect())]
     pub decisions: Vec<TrackedDecision>,
+    /// Whether the server added the child, because they met a condition of the policy.
+    #[schema(example = false)]
+    #[value(entry.is_by_condition())]
+    pub joined_by_condition: bool,
+    /// Whether the child met the section's condition and no longer does, or their case is closed. Only `listTrackerEntries` gives
+    /// it. Null after the child has left, and if the section has no condition.
+    #[schema(example = json!(null))]
+    #[value(None)]
+    pub no_longer_fits: Option<bool>,
+    /// The sections whose conditions the child meets today, in the order of the policy. Only `listTrackerEntries` gives them.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    #[value(Vec::new())]
+    pub fitting_sections: Vec<String>,
+}
+
+impl TrackerEntryView {
+    pub(super) fn with_fit(self, entry: &TrackerEntry, fit: Option<&Fit>, policy: &Policy) -> Self {
+        let Some(fit) = fit.filter(|_| entry.left_on.is_none()) else { return self };
+        let tracker = policy.rulebook.trackers.iter().find(|it| it.code == entry.tracker);
+        let has_condition = tracker.is_some_and(|it| it.has_condition(entry.section.as_ref()));
+        let own = fit.sections.iter().filter(|it| it.tracker == entry.tracker);
+        Self {
+            no_longer_fits: has_condition.then(|| fit.no_longer_fitting.contains(&entry.id)),
+            fitting_sections: own.flat_map(|it| &it.section).map(ToString::to_string).collect(),
+            ..self
+        }
+    }
 }
 
 /// A decision on a tracker.

@@ -17,7 +17,9 @@ use permanence_cases::merged::has_left;
 use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_panel::follow_ups::record::ABOUT_ACCESS;
+use permanence_panel::trackers::record::TrackerEntry;
 use permanence_service::access::record::Grant;
+use permanence_service::audit::kinds::TRACKER_ENTRY;
 use permanence_service::{Caller, Fault, JOBS_ACTOR, ServiceError, Services};
 use permanence_store::audit::imports::{
     audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,
@@ -364,5 +366,8 @@ fn is_in_use(event: &AuditEvent) -> bool {
     let text = |name: &str| record.get(name).and_then(Value::as_str);
     let is_of_seal = text("code").is_some_and(|it| it == SEAL_CASE || ABOUT_ACCESS.contains(&it))
         || text("grantedBy").is_some_and(|it| Grant::from(it.to_owned()).by == JOBS_ACTOR);
-    !is_fact && !is_of_seal && !ended && !is_over && !has_left(event)
+    let is_servers_entry = event.subject_kind == TRACKER_ENTRY.name
+        && serde_json::from_str::<TrackerEntry>(event.document.as_deref().unwrap_or_default())
+            .is_ok_and(|it| it.is_untouched());
+    !is_fact && !is_of_seal && !is_servers_entry && !ended && !is_over && !has_left(event)
 }

@@ -17,6 +17,7 @@ mod restrictions;
 mod status;
 pub(crate) mod store;
 mod syncs;
+pub mod trackers;
 
 use chrono::NaiveDate;
 use futures_util::future::LocalBoxFuture;
@@ -108,6 +109,7 @@ pub fn catch_up<'a>(
                 && filter.booking_id.is_none()
                 && filter.decision_id.is_none();
             if of_council && (context.caller.scope.all || context.caller.access.chairs(None)) {
+                Box::pin(trackers::update_trackers(context, None)).await?;
                 crate::duties::actions::settle(context, as_of).await?;
                 Box::pin(syncs::settle(context)).await?;
                 Box::pin(chairs::settle(context)).await?;

@@ -4,9 +4,7 @@ use permanence_cases::store::case_lock_in_txn;
 use permanence_core::Code;
 use permanence_service::judged_by::JudgedBy;
 use permanence_service::{CouncilContext, ServiceError, Unit, audited};
-use permanence_store::ids::TrackerEntryId;
 use permanence_store::{ALL_ROWS, CaseScope};
-use serde_json::Map;
 
 use super::record::{EntryFilter, TrackerEntry};
 use super::store::tracker_entry_list;
@@ -46,23 +44,9 @@ impl Following {
             if on_it.any(|it| it.left_on.is_none_or(|on| on > decision.decided_on)) {
                 continue;
             }
-            let entry = TrackerEntry {
-                id: TrackerEntryId::generate(),
-                tracker: tracker.clone(),
-                section: None,
-                lead: None,
-                case_id,
-                joined_on: decision.decided_on,
-                added_by: None,
-                left_on: None,
-                content: Map::new(),
-                feedback: Vec::new(),
-                moves: Vec::new(),
-                judged_by: self.judged_by.clone(),
-                version: 1,
-                created_at: unit.now,
-                updated_at: unit.now,
-            };
+            let blank =
+                TrackerEntry::blank(tracker.clone(), case_id, self.judged_by.clone(), unit.now);
+            let entry = TrackerEntry { joined_on: decision.decided_on, ..blank };
             unit.create(&entry, None).await?;
         }
         Ok(())

@@ -2,12 +2,16 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use crate::posts::record::OnBehalf;
+
+/// In `added_by`: the server added the child, who met a condition of the rulebook.
+pub const BY_SERVER: &str = "server";
 
 /// A child's entry on a tracker. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -39,6 +43,58 @@ pub struct TrackerEntry {
 }
 
 impl TrackerEntry {
+    /// An entry from today that says only that the child is on the tracker.
+    pub(crate) fn blank(
+        tracker: Code,
+        case_id: CaseId,
+        judged_by: JudgedBy,
+        now: DateTime<Utc>,
+    ) -> Self {
+        Self {
+            id: TrackerEntryId::generate(),
+            tracker,
+            section: None,
+            lead: None,
+            case_id,
+            joined_on: local_day(now),
+            added_by: None,
+            left_on: None,
+            content: Map::new(),
+            feedback: Vec::new(),
+            moves: Vec::new(),
+            judged_by,
+            version: 1,
+            created_at: now,
+            updated_at: now,
+        }
+    }
+
+    #[must_use]
+    pub fn is_by_condition(&self) -> bool {
+        self.added_by.as_ref().is_some_and(|it| it.as_str() == BY_SERVER)
+    }
+
+    /// The role that added the child, if a person did.
+    #[must_use]
+    pub fn adding_role(&self) -> Option<&Code> {
+        self.added_by.as_ref().filter(|_| !self.is_by_condition())
+    }
+
+    /// Whether the server added the child by a condition, and no one has written in the entry.
+    #[must_use]
+    pub fn is_untouched(&self) -> bool {
+        self.is_by_condition()
+            && self.content.is_empty()
+            && self.feedback.is_empty()
+            && self.moves.is_empty()
+    }
+
+    /// The day on which staff took the child off the tracker.
+    pub(crate) fn taken_off_on(&self) -> Option<NaiveDate> {
+        let last = self.moves.last().filter(|it| it.to_section.is_none() && it.to_lead.is_none());
+        self.left_on.and(last.map(|it| it.moved_on))
+    }
+
     /// Whether it says only that the child is on the tracker, as one does that a decision has created.
     #[must_use]
     pub fn is_blank(&self) -> bool {

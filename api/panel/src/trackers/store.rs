@@ -9,7 +9,7 @@ use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use permanence_store::schema::tracker_entries;
 use permanence_store::{
-    CaseScope, Conn, Filters as _, StoreError, load, page_by_id, row, within_scope,
+    CaseScope, Conn, Filters as _, StoreError, load, of_cases, page_by_id, row, within_scope,
 };
 
 use super::record::{EntryFilter, TrackerEntry};
@@ -56,22 +56,19 @@ pub async fn tracker_entry_list(
     })
 }
 
-/// Counts the entries in each section of each tracker, among the cases within the scope.
-pub async fn tracker_entry_counts(
+/// All entries of these cases, also those of children who have left; for each case, oldest first.
+pub(crate) async fn tracker_entries_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
-    scope: &CaseScope,
-    case_id: Option<CaseId>,
-) -> Result<Vec<(String, Option<String>, i64)>, StoreError> {
-    use tracker_entries::dsl;
-    load!(conn, {
-        let mut query = dsl::tracker_entries
-            .group_by((dsl::tracker, dsl::section))
-            .select((dsl::tracker, dsl::section, diesel::dsl::count_star()))
-            .filter(dsl::council.eq(council.as_str()))
-            .filter(dsl::left_on.is_null())
-            .into_boxed::<Db>();
-        within_scope!(query, council, scope, case: dsl::case_id);
-        query.filter_some(case_id, |id| dsl::case_id.eq(id))
-    })
+    cases: &[CaseId],
+) -> Result<Vec<TrackerEntry>, StoreError> {
+    let mut entries: Vec<TrackerEntry> = of_cases!(
+        conn,
+        council,
+        cases,
+        tracker_entries,
+        tracker_entries::table.select(TrackerEntry::as_select())
+    );
+    entries.sort_by_key(|it| it.id);
+    Ok(entries)
 }

@@ -86,6 +86,9 @@ pub struct CouncilView {
     #[rule(items(0, 200))]
     #[schema(example = json!(["quorum"]))]
     pub silent: Vec<String>,
+    /// Whether that edition has a tracker.
+    #[schema(example = true)]
+    pub has_trackers: bool,
     /// The rulebook or plugin that provides the policy.
     pub plugin: PluginView,
     /// Only with the parameter `sha256`: every clause and rule of every edition, as in a built rulebook file.
@@ -260,6 +263,7 @@ impl CouncilView {
             editions: editions.map(|policy| EditionView::from(&policy.rulebook.edition)).collect(),
             panels: panels.map(|panel| PanelView::new(panel, policy)).collect(),
             silent: policy.rulebook.silent.iter().map(|silence| silence.topic.clone()).collect(),
+            has_trackers: !policy.rulebook.trackers.is_empty(),
             plugin: council.plugin().into(),
             rulebook: None,
         }

@@ -98,7 +98,13 @@ on_both_databases!(
         assert_eq!(entry["content"], note);
         let table = office.clerk().get("/tracker-entries").header("accept", "text/csv");
         let table = table.await.expect(200).text;
-        assert!(table.lines().next().is_some_and(|it| it.contains(",child,decisions,")), "{table}");
+        assert!(
+            table
+                .lines()
+                .next()
+                .is_some_and(|it| it.contains(",child,content.adherence,decisions,")),
+            "{table}"
+        );
         office.verify().await;
     }
 

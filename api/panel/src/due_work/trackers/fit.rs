@@ -1,0 +1,195 @@
+//! Compares one child with the conditions of the trackers, without IO.
+
+use chrono::NaiveDate;
+use permanence_cases::facts::child::Child;
+use permanence_cases::imported::IMPORT_UNDONE;
+use permanence_cases::record::Case;
+use permanence_core::Code;
+use permanence_core::rulebook::{FittingSection, Tracker};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::{CaseId, TrackerEntryId};
+
+use crate::trackers::record::{BY_SERVER, TrackerEntry};
+
+/// How a child's records agree with the conditions today.
+#[derive(Debug, Clone, Default)]
+pub struct Fit {
+    /// The sections whose conditions the child meets, in the order of the rulebook.
+    pub sections: Vec<FittingSection>,
+    /// The open entries whose condition the child met and no longer meets.
+    pub no_longer_fitting: Vec<TrackerEntryId>,
+}
+
+/// A child's fit, and the changes that follow from it.
+#[derive(Clone)]
+pub(super) struct Assessed {
+    pub(super) case_id: CaseId,
+    pub(super) fit: Fit,
+    /// All of the child's entries, as they were read.
+    pub(super) entries: Vec<TrackerEntry>,
+    pub(super) ended: Vec<TrackerEntry>,
+    pub(super) joined: Vec<TrackerEntry>,
+}
+
+impl Assessed {
+    fn new(case_id: CaseId, entries: Vec<TrackerEntry>) -> Self {
+        Self { case_id, fit: Fit::default(), entries, ended: Vec::new(), joined: Vec::new() }
+    }
+
+    pub(super) const fn has_changes(&self) -> bool {
+        !self.ended.is_empty() || !self.joined.is_empty()
+    }
+
+    /// A closed case fits nowhere. If its import was undone, no meeting needs to archive it.
+    pub(super) fn of_closed(
+        context: &CouncilContext,
+        case: &Case,
+        entries: Vec<TrackerEntry>,
+    ) -> Self {
+        let (mut assessed, today) = (Self::new(case.id, entries), context.services.today());
+        let is_undone = case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
+        for entry in assessed.entries.iter().filter(|it| it.left_on.is_none()) {
+            assessed.fit.no_longer_fitting.push(entry.id);
+            if is_undone && entry.is_untouched() {
+                assessed.ended.push(TrackerEntry { left_on: Some(today), ..entry.clone() });
+            }
+        }
+        assessed
+    }
+
+    pub(super) fn of_child(
+        context: &CouncilContext,
+        child: &Child,
+        entries: Vec<TrackerEntry>,
+    ) -> Result<Self, ServiceError> {
+        let (mut assessed, today) = (Self::new(child.case.id, entries), context.services.today());
+        assessed.fit.sections = fitting_on(context, child, today)?;
+        let trackers = &context.policy(today)?.rulebook.trackers;
+        for tracker in trackers.iter().filter(|it| it.conditions().next().is_some()) {
+            assessed.follow(context, child, tracker)?;
+        }
+        Ok(assessed)
+    }
+
+    fn follow(
+        &mut self,
+        context: &CouncilContext,
+        child: &Child,
+        tracker: &Tracker,
+    ) -> Result<(), ServiceError> {
+        let today = context.services.today();
+        let own: Vec<&TrackerEntry> =
+            self.entries.iter().filter(|it| it.tracker == tracker.code).collect();
+        let mut open: Vec<&TrackerEntry> =
+            own.iter().copied().filter(|it| it.left_on.is_none()).collect();
+        let mut fitting: Vec<&FittingSection> =
+            self.fit.sections.iter().filter(|it| it.tracker == tracker.code).collect();
+
+        // A merge can bring two entries together.
+        while open.len() > 1
+            && let Some(place) = open.iter().rposition(|it| it.is_untouched())
+        {
+            self.ended.push(TrackerEntry { left_on: Some(today), ..open.remove(place).clone() });
+        }
+        // An entry from before an adoption is sealed: no meeting could see the child on it, or move them.
+        if child.case.restricted
+            && !fitting.is_empty()
+            && let Some(back_on) = back_in_care_on(context, child)?
+        {
+            let earlier = open.extract_if(.., |it| it.joined_on < back_on);
+            self.ended
+                .extend(earlier.map(|it| TrackerEntry { left_on: Some(back_on), ..it.clone() }));
+        }
+        for entry in &open {
+            if !is_among(entry, &self.fit.sections) && has_fitted(context, child, entry)? {
+                self.fit.no_longer_fitting.push(entry.id);
+            }
+        }
+        if !open.is_empty() || fitting.is_empty() {
+            return Ok(());
+        }
+        // Staff who took the child off knew what the records showed then. Only a change brings the child back.
+        if let Some(left_on) = own.iter().filter_map(|it| it.taken_off_on()).max()
+            && back_in_care_on(context, child)?.is_none_or(|on| on <= left_on)
+        {
+            let then = fitting_on(context, child, left_on)?;
+            fitting.retain(|it| !then.contains(it));
+        }
+        if let Some(first) = fitting.first() {
+            let section = first.section.as_ref().and_then(|code| tracker.section(code));
+            let lead = match section.map(|it| it.lead.as_slice()) {
+                Some([only]) => Some(only.clone()),
+                _ => None,
+            };
+            let judged_by = context.judged_by(context.policy(today)?);
+            let now = context.services.now();
+            self.joined.push(TrackerEntry {
+                section: first.section.clone(),
+                lead,
+                added_by: Code::new(BY_SERVER).ok(),
+                ..TrackerEntry::blank(tracker.code.clone(), child.case.id, judged_by, now)
+            });
+        }
+        Ok(())
+    }
+}
+
+/// Whether the server added a child because of a record that has since been corrected: they fitted nowhere on that day, and do
+/// not today.
+pub fn joined_in_error(
+    context: &CouncilContext,
+    child: &Child,
+    entry: &TrackerEntry,
+) -> Result<bool, ServiceError> {
+    if !entry.is_by_condition() || !entry.moves.is_empty() {
+        return Ok(false);
+    }
+    for day in [entry.joined_on, context.services.today()] {
+        if fitting_on(context, child, day)?.iter().any(|it| it.tracker == entry.tracker) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// By today's conditions, also for an earlier day.
+fn fitting_on(
+    context: &CouncilContext,
+    child: &Child,
+    day: NaiveDate,
+) -> Result<Vec<FittingSection>, ServiceError> {
+    if child.is_stated_carer() {
+        return Ok(Vec::new());
+    }
+    let policy = context.policy(context.services.today())?;
+    let facts = child.facts(policy.dictionary(), day)?;
+    Ok(policy.fitting_sections(&context.council.ask(day, facts).question))
+}
+
+/// A child whom staff put in a section without a record that shows it has never fitted, so nothing has changed.
+fn has_fitted(
+    context: &CouncilContext,
+    child: &Child,
+    entry: &TrackerEntry,
+) -> Result<bool, ServiceError> {
+    let has_moved = entry.moves.iter().any(|it| it.from_section != it.to_section);
+    Ok((entry.is_by_condition() && !has_moved)
+        || is_among(entry, &fitting_on(context, child, entry.joined_on)?))
+}
+
+fn is_among(entry: &TrackerEntry, sections: &[FittingSection]) -> bool {
+    sections.iter().any(|it| it.tracker == entry.tracker && it.section == entry.section)
+}
+
+/// The first day of the latest time in care, if there was one before it.
+fn back_in_care_on(
+    context: &CouncilContext,
+    child: &Child,
+) -> Result<Option<NaiveDate>, ServiceError> {
+    let today = context.services.today();
+    let timeline = child.timeline(context.policy(today)?.dictionary(), today)?;
+    Ok(match timeline.times_in_care() {
+        [.., _, latest] => Some(latest.started_on),
+        _ => None,
+    })
+}

@@ -1,0 +1,146 @@
+//! Puts children on trackers by the conditions of the rulebook.
+//!
+//! The entry is stored, because a child stays after the records that met the condition have changed. It is dated today, so
+//! nothing falls due for an earlier time.
+
+mod fit;
+
+use std::collections::HashMap;
+
+use permanence_cases::facts::child::children_load;
+use permanence_cases::record::CaseStatus;
+use permanence_cases::store::{case_list_by_ids, case_lock_in_txn};
+use permanence_service::audit::kinds::Cache;
+use permanence_service::board::Board;
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::StoreError;
+use permanence_store::ids::{CaseId, TrackerEntryId};
+use permanence_store::of_cases::{by_case, distinct};
+
+use super::LOG_TARGET;
+use super::memory::PerCase;
+use super::store::case_ids;
+use crate::follow_ups::engine::own_work;
+use crate::trackers::record::TrackerEntry;
+use crate::trackers::store::tracker_entries_of_cases;
+use fit::Assessed;
+pub use fit::{Fit, joined_in_error};
+
+/// Number of cases read at a time.
+const PAGE: usize = 200;
+
+/// Does the work for these cases or for all, if they changed since it was last done today. Returns how each child fits.
+pub async fn update_trackers(
+    context: &CouncilContext,
+    only: Option<Vec<CaseId>>,
+) -> Result<HashMap<CaseId, Fit>, ServiceError> {
+    let today = context.services.today();
+    if !context.policy(today)?.rulebook.has_tracker_conditions() {
+        return Ok(HashMap::new());
+    }
+    let board = context.services.kept.of::<Board<Fit>>(&context.caller.council);
+    let memory = PerCase::load(context, &*board, Cache::Findings, today).await?;
+    let mut unknown = distinct(match only {
+        Some(ids) => ids,
+        None => {
+            context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?
+        }
+    });
+    let mut fits = memory.find(&unknown);
+    unknown.retain(|id| !fits.contains_key(id));
+    for page in unknown.chunks(PAGE) {
+        let assessed = match Box::pin(assess(context, page.to_vec())).await {
+            Err(ServiceError::Internal(StoreError::Document(_))) => {
+                Box::pin(assess_each(context, page)).await?
+            }
+            other => other?,
+        };
+        fits.extend(assessed.iter().map(|it| (it.case_id, it.fit.clone())));
+        let (changed, settled): (Vec<Assessed>, Vec<Assessed>) =
+            assessed.into_iter().partition(Assessed::has_changes);
+        memory.keep(settled.into_iter().map(|it| (it.case_id, it.fit)));
+        if changed.is_empty() {
+            continue;
+        }
+        match own_work(context).write(async move |unit| write_in_txn(unit, changed).await).await {
+            // Another request was faster. The next one looks again.
+            Err(ServiceError::Stale | ServiceError::AlreadyExists(_) | ServiceError::Busy(_)) => {}
+            other => other?,
+        }
+    }
+    Ok(fits)
+}
+
+/// The results are in the order of the ids, in which the cases are locked.
+async fn assess(context: &CouncilContext, ids: Vec<CaseId>) -> Result<Vec<Assessed>, ServiceError> {
+    let read = context.work().list(async move |conn, caller| {
+        let entries = tracker_entries_of_cases(conn, &caller.council, &ids).await?;
+        let cases = case_list_by_ids(conn, &caller.council, &ids).await?;
+        let (open, closed): (Vec<_>, Vec<_>) =
+            cases.into_iter().partition(|it| it.status == CaseStatus::Open);
+        let children = children_load(conn, &caller.council, open).await?;
+        Ok::<_, StoreError>((entries, children, closed))
+    });
+    let (entries, children, closed) = read.await?;
+    let compute = context.off_the_async_threads(move |context| {
+        let mut entries = by_case(entries.into_iter().map(|it| (it.case_id, it)));
+        let mut own = |id: CaseId| entries.remove(&id).unwrap_or_default();
+        let mut all = Vec::new();
+        for child in &children {
+            all.push(Assessed::of_child(context, child, own(child.case.id))?);
+        }
+        for case in &closed {
+            all.push(Assessed::of_closed(context, case, own(case.id)));
+        }
+        all.sort_by_key(|it| it.case_id);
+        Ok(all)
+    });
+    compute.await
+}
+
+/// A damaged record must not keep other children off a tracker.
+async fn assess_each(
+    context: &CouncilContext,
+    ids: &[CaseId],
+) -> Result<Vec<Assessed>, ServiceError> {
+    let mut all = Vec::new();
+    for id in ids {
+        match assess(context, vec![*id]).await {
+            Err(ServiceError::Internal(StoreError::Document(cause))) => {
+                tracing::error!(target: LOG_TARGET, %cause, "a child was left off the trackers: a record is damaged");
+            }
+            other => all.extend(other?),
+        }
+    }
+    Ok(all)
+}
+
+/// Leaves out a child whose entries have changed since they were read.
+async fn write_in_txn(unit: &mut Unit<'_>, changed: Vec<Assessed>) -> Result<(), ServiceError> {
+    let mut ids = Vec::new();
+    for one in &changed {
+        // No index prevents a second entry on a tracker without sections.
+        ids.extend(
+            case_lock_in_txn(unit.tx, unit.council, one.case_id).await?.map(|_| one.case_id),
+        );
+    }
+    let stored = tracker_entries_of_cases(unit.tx, unit.council, &ids).await?;
+    let stored = by_case(stored.into_iter().map(|it| (it.case_id, it)));
+    let versions = |entries: &[TrackerEntry]| -> Vec<(TrackerEntryId, i64)> {
+        entries.iter().map(|it| (it.id, it.version)).collect()
+    };
+    for one in changed.into_iter().filter(|it| ids.contains(&it.case_id)) {
+        let now = stored.get(&one.case_id).map(Vec::as_slice).unwrap_or_default();
+        if versions(now) != versions(&one.entries) {
+            continue;
+        }
+        for entry in one.ended {
+            unit.update(entry, None).await?;
+        }
+        for entry in one.joined {
+            let entry = TrackerEntry { created_at: unit.now, updated_at: unit.now, ..entry };
+            unit.create(&entry, None).await?;
+        }
+    }
+    Ok(())
+}
