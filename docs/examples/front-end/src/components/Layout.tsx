@@ -11,6 +11,7 @@ const MENU: [address: string, name: string, isShown: boolean][] = [
   ["/overview", "Overview", can("exceptions.read") && (isManager || can("reports.read"))],
   ["/tasks", "My work", true],
   ["/weekly-list", "Weekly list", can("exceptions.read")],
+  ["/trackers", "Trackers", can("exceptions.read") && council.hasTrackers],
   ["/children", "Find a child", can("cases.read")],
   ["/sittings", "Sittings", can("panel.read")],
   ["/members", "Panel members", can("panel.read")],
