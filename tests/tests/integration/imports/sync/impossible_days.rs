@@ -90,9 +90,10 @@ async fn care_before_the_birth_counts_from_the_first_other_record() {
     assert_eq!(listed(&app, "questions").await, [""; 0]);
 
     // Records that agree with each other keep their deadlines despite a wrong date of birth.
-    sent["dateOfBirth"] = "2026-02-11".into();
-    sync(&app, &sent).await;
-    assert_eq!(start().await, [json!(true), json!("2025-10-01")]);
+    let mut other = child(2);
+    other["dateOfBirth"] = "2026-02-11".into();
+    let case = case_path(&sync(&app, &other).await);
+    assert_eq!(facts(&app, &case, ["becameLookedAfterOn"]).await, ["2025-10-01"]);
     assert_eq!(listed(&app, "questions").await, ["care_before_birth"]);
 }
 
