@@ -69,10 +69,13 @@ clauses:
     at: App. 1 (list A-J)
     topic: tracker
     kind: rule
-    says: The software proposes every section that applies to the child, and the tracker meeting chooses one.
-    reading: The sections overlap, and the policy does not rank them. The legal status plo means pre-proceedings. A child
-      with an approved match counts as matched. Section J no longer applies once the Care Order ends. Early permanence
-      counts as an adoption plan (6.3.5). A Placement Order that the plan only seeks does not count.
+    says: A child joins the first section that applies. The software proposes every section that applies, and the tracker
+      meeting can choose another.
+    reading: The sections overlap, and the policy does not rank them, so they are taken from A to J. A child who has
+      permanence, or was in their long-term foster home before the council's first day here, joins only A, B, D or G. The
+      legal status plo means pre-proceedings. A child with an approved match counts as matched. Section J no longer applies
+      once the Care Order ends. Early permanence counts as an adoption plan (6.3.5). A Placement Order that the plan only
+      seeks does not count.
   - id: BRA-TRACKER-04
     at: App. 1 (after list J)
     topic: tracker
@@ -91,28 +94,9 @@ clauses:
     at: App. 1 s2.1
     topic: tracker
     kind: rule
-    says: When the Legal Gateway Panel decides that a child will become looked after, the section's lead adds the child to
-      the tracker.
-    reading: If a section has several leads, any of them may add the child. If no section is named, the lead of any section
-      that applies may do so. The step ends if the panel reverses its decision and the child is not in care.
-    when:
-      all:
-        # A question with a section is about an entry.
-        - &not_an_entry
-          all:
-            - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
-            - {fact: section, absent: true}
-        - {fact: gateway_agreed_care_on, recorded: true}
-        - not: {all: [{fact: gateway_refused_care_on, after: gateway_agreed_care_on}, {not: {fact: looked_after, is: true}}]}
-    requires: {any: [{fact: on_tracker_from, recorded: true}, {fact: left_tracker_on, on_or_after: gateway_agreed_care_on}]}
-    since: gateway_agreed_care_on
-    after_care: true
-    flag: not_on_tracker
-    responsible: care_proceedings_case_manager
-    message: It was decided that the child will become looked after, and the child is not on the permanence tracker.
-    matter: permanence_tracker
-    next_step: Ask the lead of the relevant section to add the child to the tracker.
-    long: {if_unknown: ignore, step: once}
+    says: When the Legal Gateway Panel decides that a child will become looked after, the child joins the tracker.
+    reading: The software adds the child, to section G if no other applies yet. Only a lead of the section may add a child
+      by hand. If no section is named, the lead of any section that applies may do so.
   - id: BRA-TRACKER-07
     at: App. 1 s2.2; list E
     topic: tracker
@@ -120,34 +104,8 @@ clauses:
     says: An unmatched child under 16 with a fostering plan joins section E after the panel or after the referral for family
       finding.
     reading: The earlier of the two days is used, with the child's age on that day. A child who has since been matched is no
-      longer in the section. Any hearing in this time in care counts, even one before fostering became the plan.
-    when:
-      all:
-        - *not_an_entry
-        - &waits_for_a_match
-          all:
-            - any:
-                - {fact: date_of_birth, after: {fact: as_of, offset: -16 years}}
-                - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 15}]
-            - {fact: option, is: permanent_fostering}
-            - {not: {fact: matched, is: true}}
-            - {not: {fact: matched_on, known: true}}
-            - {not: {all: [{fact: match_approved_on, known: true}, {not: {fact: matched, is: false}}]}}
-            # The code of a stored placement may not show the match yet.
-            - {not: {all: [{fact: match_approved_on, known: true}, &stored {fact: facts_known_to, absent: false}]}}
-        - not: {fact: looked_after, is: false}
-        - {fact: [permanence_panel_on, family_finding_referral_on], on_or_before: as_of}
-    # Any section counts, because the tracker meeting chooses among those that apply.
-    requires: {fact: on_tracker_from, recorded: true}
-    after_care: true
-    flag: not_on_tracker
-    responsible: through_care_service_manager
-    message: The child has a fostering plan and no match, and is not on the permanence tracker.
-    matter: permanence_tracker
-    next_step: Add the child to section E of the tracker.
-    since: panel_or_referral_on
-    earlier: counted
-    long: {if_unknown: ignore}
+      longer in the section. Any hearing in this time in care counts, even one before fostering became the plan. A child
+      whose plan is older than the council's first day here joins at once, because their hearing is not on record.
   - id: BRA-TRACKER-08
     at: App. 1 s2.3
     topic: tracker
@@ -193,16 +151,161 @@ trackers:
     title: Permanence tracker
     clauses: [BRA-TRACKER-01, BRA-TRACKER-02, BRA-TRACKER-03, BRA-TRACKER-05, BRA-TRACKER-08]
     sections:
-      - {code: pre_adoptive_placement, title: 'A: in an adoptive placement, no order yet', called: [A], lead: [social_work_service_manager], clauses: [BRA-TRACKER-02]}
-      - {code: placement_order, title: 'B: on a Placement Order', called: [B], lead: [social_work_service_manager], clauses: [BRA-TRACKER-02]}
-      - {code: pre_shobpa, title: 'C: before the decision to place for adoption', called: [C], lead: [social_work_service_manager], clauses: [BRA-TRACKER-02]}
-      - {code: placement_order_no_adoption_plan, title: 'D: on a Placement Order without an adoption plan', called: [D], lead: [social_work_service_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04]}
-      - {code: fostering_plan_unmatched_under_16, title: 'E: fostering plan, unmatched, under 16', called: [E], lead: [through_care_service_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04, BRA-TRACKER-07]}
-      - {code: section_20, title: 'F: under section 20', called: [F], lead: [social_work_service_manager, through_care_service_manager, resources_service_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04]}
-      - {code: plo, title: 'G: in the PLO', called: [G], lead: [care_proceedings_case_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04]}
-      - {code: residential, title: 'H: in residential care', called: [H], lead: [through_care_service_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04]}
-      - {code: connected_carer, title: 'I: with a connected carer', called: [I], lead: [social_work_service_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04]}
-      - {code: placed_with_parents, title: 'J: at home under an order', called: [J], lead: [social_work_service_manager], clauses: [BRA-TRACKER-02, BRA-TRACKER-04]}
+      - code: pre_adoptive_placement
+        title: 'A: in an adoptive placement, no order yet'
+        called: [A]
+        lead: [social_work_service_manager]
+        clauses: [BRA-TRACKER-02]
+        when:
+          all:
+            - &in_care {all: [{not: {fact: looked_after, is: false}}, {not: {fact: legal_status, is: short_breaks}}]}
+            - &fits_a {all: [{fact: placement_type, is: adoptive_placement}, {not: {fact: adoption_order_on, known: true}}]}
+      - code: placement_order
+        title: 'B: on a Placement Order'
+        called: [B]
+        lead: [social_work_service_manager]
+        clauses: [BRA-TRACKER-02]
+        when:
+          all:
+            - *in_care
+            - &fits_b
+              all:
+                # A placement order is in force until it is revoked or the child is adopted.
+                - &placement_order
+                  all:
+                    - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
+                    - {not: {fact: placement_order_revoked_on, known: true}}
+                - {not: {fact: adoption_order_on, known: true}}
+                - &adoption_plan {fact: option, one_of: [adoption, early_permanence, fostering_for_adoption]}
+                - {not: {fact: placement_type, is: adoptive_placement}}
+      - code: pre_shobpa
+        title: 'C: before the decision to place for adoption'
+        called: [C]
+        lead: [social_work_service_manager]
+        clauses: [BRA-TRACKER-02]
+        when:
+          all:
+            - &awaits_permanence
+              all:
+                - *in_care
+                - {fact: may_leave_tracker, is: false}
+                # The approval of an earlier match is not on record.
+                - not: {all: [{fact: matched, is: true}, {not: {fact: long_term_since, on_or_after: steps_tracked_from}}]}
+            - &fits_c
+              all:
+                - *adoption_plan
+                - {not: {fact: shobpa_decision, is: true}}
+                - {not: {fact: shobpa_decision_on, known: true}}
+                - not: *placement_order
+      - code: placement_order_no_adoption_plan
+        title: 'D: on a Placement Order without an adoption plan'
+        called: [D]
+        lead: [social_work_service_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04]
+        when:
+          all:
+            - *in_care
+            - &fits_d
+              all:
+                - *placement_order
+                - {not: {fact: adoption_order_on, known: true}}
+                - {fact: option, absent: false}
+                - {not: *adoption_plan}
+      - code: fostering_plan_unmatched_under_16
+        title: 'E: fostering plan, unmatched, under 16'
+        called: [E]
+        lead: [through_care_service_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04, BRA-TRACKER-07]
+        when:
+          all:
+            - *awaits_permanence
+            - &fits_e
+              all:
+                - any:
+                    - {fact: date_of_birth, after: {fact: as_of, offset: -16 years}}
+                    - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 15}]
+                - {fact: option, is: permanent_fostering}
+                - {not: {fact: matched, is: true}}
+                - {not: {fact: matched_on, known: true}}
+                - {not: {all: [{fact: match_approved_on, known: true}, {not: {fact: matched, is: false}}]}}
+                # The code of a stored placement may not show the match yet.
+                - {not: {all: [{fact: match_approved_on, known: true}, &stored {fact: facts_known_to, absent: false}]}}
+            - &was_heard
+              any:
+                - {fact: panel_or_referral_on, on_or_before: as_of}
+                - all: [{fact: steps_tracked_from, known: true}, {not: {fact: permanence_plan_on, on_or_after: steps_tracked_from}}]
+      - code: section_20
+        title: 'F: under section 20'
+        called: [F]
+        lead: [social_work_service_manager, through_care_service_manager, resources_service_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04]
+        when:
+          all: [*awaits_permanence, &fits_f {fact: legal_status, is: section_20}]
+      - code: plo
+        title: 'G: in the PLO'
+        called: [G]
+        lead: [care_proceedings_case_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04]
+        when:
+          any:
+            - &fits_g
+              any:
+                - {fact: in_pre_proceedings, is: true}
+                - all: [{fact: legal_status, is: plo}, {not: {fact: in_pre_proceedings, is: false}}]
+                - all:
+                    - *stored
+                    - any: [{fact: plo_threshold_decision_on, known: true}, {fact: plo_letter_sent_on, known: true}]
+                    - {fact: in_pre_proceedings, absent: true}
+                    - any: [{fact: pre_proceedings_ended_on, yes: false}, {fact: pre_proceedings_ended_on, before: plo_letter_sent_on}]
+                    - any: [{fact: proceedings_issued_on, yes: false}, {fact: proceedings_issued_on, before: plo_letter_sent_on}]
+                    - not: {fact: legal_status, one_of: [interim_care_order, care_order, placement_order]}
+            # The Legal Gateway Panel has agreed to care, and no other section applies yet (BRA-TRACKER-06).
+            - all:
+                - {fact: gateway_agreed_care_on, known: true}
+                - any:
+                    - all: [{fact: looked_after, is: true}, *awaits_permanence]
+                    - not:
+                        any:
+                          - {fact: looked_after, is: true}
+                          - {fact: [gateway_refused_care_on, care_ended_on], after: gateway_agreed_care_on}
+                - not:
+                    all:
+                      - {fact: looked_after, is: true}
+                      - any:
+                          - {fact: legal_status, one_of: [section_20, care_order, placement_order]}
+                          - {fact: placement_type, one_of: [residential, connected_person, with_parents]}
+                          - *adoption_plan
+                          - all: [*fits_e, *was_heard]
+      - code: residential
+        title: 'H: in residential care'
+        called: [H]
+        lead: [through_care_service_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04]
+        when:
+          all: [*awaits_permanence, &fits_h {fact: placement_type, is: residential}]
+      - code: connected_carer
+        title: 'I: with a connected carer'
+        called: [I]
+        lead: [social_work_service_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04]
+        when:
+          all: [*awaits_permanence, &fits_i {fact: placement_type, is: connected_person}]
+      - code: placed_with_parents
+        title: 'J: at home under an order'
+        called: [J]
+        lead: [social_work_service_manager]
+        clauses: [BRA-TRACKER-02, BRA-TRACKER-04]
+        when:
+          all:
+            - *awaits_permanence
+            - &fits_j
+              all:
+                - {fact: placement_type, is: with_parents}
+                - any:
+                    - {fact: legal_status, one_of: [care_order, interim_care_order]}
+                    - {fact: legal_orders, contains: care_order}
+                    - {fact: legal_orders, contains: interim_care_order}
+                - {not: {fact: care_order_discharged_on, known: true}}
     schema:
       type: object
       additionalProperties: false
@@ -214,7 +317,7 @@ trackers:
         permanencePanelOn: {type: string, format: date, description: Day on which the panel considered the child}
         familyFindingReferralOn: {type: string, format: date, description: Day of the referral for family finding}
         matchedOn: {type: string, format: date, description: Day on which a match was made}
-        trackerMeetingOn: {type: string, format: date, description: The tracker meeting that looked at the child last}
+        trackerMeetingOn: {type: string, format: date, x-meeting-day: true, description: The tracker meeting that looked at the child last}
         outcome: {type: string, enum: [transferred, archived, unchanged], description: What it decided}
         changeOfCircumstances: {type: string, maxLength: 4000, description: What has changed}
         permanenceAchieved: {type: boolean, description: Whether permanence is achieved}
@@ -231,66 +334,21 @@ rules:
         ended_only: true
         returns: months_without_meeting
 
-  # A placement order is in force until it is revoked or the child is adopted.
   - clauses: [BRA-TRACKER-03]
     rule:
       candidates:
         returns: candidate_sections
         of:
-          - name: A
-            when: {all: [{fact: placement_type, is: adoptive_placement}, {not: {fact: adoption_order_on, known: true}}]}
-          - name: B
-            when:
-              all:
-                - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
-                - {not: {fact: placement_order_revoked_on, known: true}}
-                - {not: {fact: adoption_order_on, known: true}}
-                - &adoption_plan {fact: option, one_of: [adoption, early_permanence, fostering_for_adoption]}
-                - {not: {fact: placement_type, is: adoptive_placement}}
-          - name: C
-            when:
-              all:
-                - *adoption_plan
-                - {not: {fact: shobpa_decision, is: true}}
-                - {not: {fact: shobpa_decision_on, known: true}}
-                - not:
-                    all:
-                      - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
-                      - {not: {fact: placement_order_revoked_on, known: true}}
-          - name: D
-            when:
-              all:
-                - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
-                - {not: {fact: placement_order_revoked_on, known: true}}
-                - {not: {fact: adoption_order_on, known: true}}
-                - {fact: option, absent: false}
-                - {not: *adoption_plan}
-          - name: E
-            when: *waits_for_a_match
-          - {name: F, when: {fact: legal_status, is: section_20}}
-          - name: G
-            when:
-              any:
-                - {fact: in_pre_proceedings, is: true}
-                - all: [{fact: legal_status, is: plo}, {not: {fact: in_pre_proceedings, is: false}}]
-                - all:
-                    - *stored
-                    - any: [{fact: plo_threshold_decision_on, known: true}, {fact: plo_letter_sent_on, known: true}]
-                    - {fact: in_pre_proceedings, absent: true}
-                    - any: [{fact: pre_proceedings_ended_on, yes: false}, {fact: pre_proceedings_ended_on, before: plo_letter_sent_on}]
-                    - any: [{fact: proceedings_issued_on, yes: false}, {fact: proceedings_issued_on, before: plo_letter_sent_on}]
-                    - not: {fact: legal_status, one_of: [interim_care_order, care_order, placement_order]}
-          - {name: H, when: {fact: placement_type, is: residential}}
-          - {name: I, when: {fact: placement_type, is: connected_person}}
-          - name: J
-            when:
-              all:
-                - {fact: placement_type, is: with_parents}
-                - any:
-                    - {fact: legal_status, one_of: [care_order, interim_care_order]}
-                    - {fact: legal_orders, contains: care_order}
-                    - {fact: legal_orders, contains: interim_care_order}
-                - {not: {fact: care_order_discharged_on, known: true}}
+          - {name: A, when: *fits_a}
+          - {name: B, when: *fits_b}
+          - {name: C, when: *fits_c}
+          - {name: D, when: *fits_d}
+          - {name: E, when: *fits_e}
+          - {name: F, when: *fits_f}
+          - {name: G, when: *fits_g}
+          - {name: H, when: *fits_h}
+          - {name: I, when: *fits_i}
+          - {name: J, when: *fits_j}
 
   # Sections A to C are not reported.
   - clauses: [BRA-TRACKER-04]

@@ -27,11 +27,11 @@ steps:
 - social_worker createCase: { reference: CH-2, dateOfBirth: 2021-04-02 }
   name: wren
 - social_worker submitForm: { form: legal_gateway_decision, content: { decidedOn: 2026-05-05, decidedBy: legal_gateway_panel, becomesLookedAfter: true } }
-- team_manager listExceptions: { caseId: $wren }
-  finds: { BRA-TRACKER-06: not_on_tracker }
+- team_manager listTrackerEntries: { caseId: $wren }
+  has: { items: [{ section: plo, noLongerFits: false }] }
 - social_worker submitForm: { form: legal_gateway_decision, content: { decidedOn: 2026-05-12, decidedBy: legal_gateway_panel, becomesLookedAfter: false } }
-- team_manager listExceptions: { caseId: $wren }
-  clears: [BRA-TRACKER-06]
+- team_manager listTrackerEntries: { caseId: $wren }
+  has: { items: [{ section: plo, noLongerFits: true }] }
 
 - social_worker createCase: { reference: CH-3, dateOfBirth: 2021-04-02 }
   name: wren

@@ -1,4 +1,4 @@
-title: A child joins the tracker through its lead, moves at a meeting, and leaves with permanence
+title: A child joins the tracker, a lead corrects the entry, and the child moves at a meeting and leaves with permanence
 steps:
 - day: 2026-03-02
 - include: child_in_care
@@ -6,15 +6,13 @@ steps:
 - social_worker submitForm:
     form: legal_gateway_decision
     content: { decidedOn: 2026-02-26, decidedBy: legal_gateway_panel, becomesLookedAfter: true }
-- team_manager listExceptions:
-  finds: { BRA-TRACKER-06: { code: not_on_tracker, since: 2026-02-26 } }
+- team_manager listTrackerEntries: { tracker: permanence_tracker }
+  has: { items: [{ section: section_20, joinedByCondition: true, fittingSections: [section_20, connected_carer] }] }
 - panel_administrator recordTrackerEntry: { tracker: permanence_tracker, section: section_20, addedBy: care_proceedings_case_manager }
   refused: { BRA-TRACKER-06: role_not_authorised }
 - panel_administrator recordTrackerEntry: { tracker: permanence_tracker, section: section_20, addedBy: resources_service_manager }
   clears: [BRA-TRACKER-06]
   gives: { BRA-TRACKER-03: { candidateSections: [F, I] } }
-- team_manager listExceptions:
-  clears: [BRA-TRACKER-06]
 - day: 2026-04-08
 - panel_administrator transferTrackerEntry: { toSection: connected_carer }
   refused: { BRA-TRACKER-05: tracker_meeting_required }
@@ -31,11 +29,10 @@ steps:
 - include: child_in_care
   with: { ref: CH-2, born: 2015-04-02, since: 2026-01-05, status: C2, placement: U6 }
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: permanent_fostering } }
+- team_manager listTrackerEntries: { section: [fostering_plan_unmatched_under_16] }
+  has: { items: [] }
 - include: decided
   with: { type: care_planning_advice, on: 2026-04-14, outcome: advice_given }
-- team_manager listExceptions:
-  finds: { BRA-TRACKER-07: { code: not_on_tracker, responsibleRole: through_care_service_manager } }
-- panel_administrator recordTrackerEntry: { tracker: permanence_tracker, section: fostering_plan_unmatched_under_16 }
+- team_manager getCaseOverview:
   gives: { BRA-TRACKER-07: { section: E, joinsOn: 2026-04-14 } }
-- team_manager listExceptions:
-  clears: [BRA-TRACKER-07]
+  has: { trackerEntries: [{ section: fostering_plan_unmatched_under_16, lead: through_care_service_manager }] }

@@ -75,27 +75,7 @@
   as_of: 2025-05-08
   facts: { second_statutory_review_on: 2025-05-08, tracked: false, looked_after: true }
   results: { tracked_from: 2025-05-08 }
-  findings: [not_on_tracker]
-  certainty: certain
-
-- clause: SOM-TRACKER-01
-  about: whether the child is on it is not known
-  as_of: 2025-05-08
-  facts: { second_statutory_review_on: 2025-05-08 }
-  findings: [not_on_tracker]
-  certainty: cannot_be_known
-
-- clause: SOM-TRACKER-01
-  about: on the tracker since that day
-  as_of: 2025-05-08
-  facts: { second_statutory_review_on: 2025-05-08, on_tracker: 2025-05-08 }
   findings: []
-
-- clause: SOM-TRACKER-01
-  about: to be put on it tomorrow
-  as_of: 2025-05-08
-  facts: { second_statutory_review_on: 2025-05-08, tracked: 2025-05-09 }
-  findings: [not_on_tracker]
 
 - clause: SOM-TRACKER-01
   about: no longer looked after

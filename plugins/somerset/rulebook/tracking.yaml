@@ -10,7 +10,7 @@ clauses:
     ends once there is a plan. A child who now has a plan, or is on remand, is not listed as overdue. If imported
     records do not show the second review, the plan is due {plan_limit_without_review} after the child came into care.
   values: { review: second_statutory_review }
-  when: &since_second_review
+  when:
     all:
       - { fact: second_statutory_review_on, on_or_before: as_of }
       - not: &no_longer_looked_after { fact: looked_after, absent: false, yes: false }
@@ -65,25 +65,9 @@ clauses:
   says: From the second looked-after review, the panel tracks each child's permanence plan.
   reading: >-
     Tracking starts on the day of the review. The policy gives no end, so it ends when the child is no longer looked
-    after. A child is tracked while they are on the panel's tracker: a booking or a tracking form alone is not enough.
+    after. The software puts the child on the panel's tracker. If imported records do not show the second review, it
+    does so {plan_limit_without_review} after the child came into care.
   values: { request_type: permanence_plan_tracking }
-  when: *since_second_review
-  requires: { fact: tracked, yes: true }
-  since: second_statutory_review_on
-  flag: not_on_tracker
-  responsible: panel_administrator
-  message: The child has had the second statutory review, and is not on the panel's tracker.
-  matter: panel_tracking
-  next_step: Add the child to the panel's tracker.
-  long:
-    if_unknown: ignore
-    step: once
-    settled_by: [tracked]
-    # A council that has only imported its return may keep the tracker elsewhere.
-    certain_when:
-      all:
-        - &stored { fact: has_social_worker, absent: false }
-        - { any: [{ fact: records_known_to, absent: true }, { fact: steps_tracked_from, known: true }] }
   rules:
     - when: { not: *no_longer_looked_after }
       otherwise: { tracked_from: null }
@@ -284,7 +268,7 @@ clauses:
             any:
               - { fact: update_timetabled_on, on_or_before: gateway_due_on }
               - { fact: update_timetabled_on, is: true }
-              - all: [*stored, { fact: gateway_due_on, before: as_of }, { fact: update_timetabled_on, after: gateway_due_on }]
+              - all: [&stored { fact: has_social_worker, absent: false }, { fact: gateway_due_on, before: as_of }, { fact: update_timetabled_on, after: gateway_due_on }]
               # The next sitting of a stored child may be about something else.
               - all: [{ not: *stored }, { fact: panel_date, on_or_before: agreed_timescale_on }]
           flag: gateway_update_not_timetabled

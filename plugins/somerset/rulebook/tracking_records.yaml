@@ -51,12 +51,21 @@ trackers:
 - code: permanence_panel_tracker
   title: Children whose permanence plans the panel tracks
   clauses: [SOM-TRACKER-01]
+  when:
+    all:
+      - not: { fact: looked_after, absent: false, yes: false }
+      - any:
+          - { fact: second_statutory_review_on, on_or_before: as_of }
+          - all:
+              - { fact: second_statutory_review_on, absent: true }
+              - { fact: records_known_to, known: true }
+              - { fact: as_of, after: { fact: became_looked_after_on, offset: plan_limit_without_review } }
   schema:
     type: object
     additionalProperties: false
     properties:
       trackedOn: { type: string, format: date, description: Day from which the child is tracked }
-      lastLookedAtOn: { type: string, format: date, description: Day on which the panel last looked at the plan }
+      lastLookedAtOn: { type: string, format: date, x-meeting-day: true, description: Day on which the panel last looked at the plan }
       concernsIdentified: { type: boolean, description: Whether tracking raised a concern about permanence }
       comment: { type: string, maxLength: 4000, description: The panel's notes }
 - code: legal_gateway_decisions

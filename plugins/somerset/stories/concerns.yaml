@@ -9,10 +9,8 @@ steps:
 - panel_administrator submitForm: { form: permanence_tracking, content: { panelDate: 2026-01-22, concernsIdentified: true } }
 - panel_chair recordDecision: &ratified { outcome: ratified, rationale: The panel looked at the plan., timescale: Within a month }
   lacks: { findings: [{ code: paperwork_late }, { code: paperwork_incomplete }] }
-# A tracking form does not put the child on the tracker.
 - team_manager listExceptions:
-  finds: { SOM-TRACKER-01: not_on_tracker, SOM-ATTENDANCE-01: concerns_not_booked }
-  says: [is not on the panel's tracker]
+  finds: { SOM-ATTENDANCE-01: concerns_not_booked }
 - day: 2026-01-26
 - panel_administrator createSitting: { heldOn: 2026-02-19 }
 - panel_administrator createBooking: { requestType: permanence_plan_tracking }

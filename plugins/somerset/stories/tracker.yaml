@@ -4,12 +4,13 @@ steps:
 - include: child_in_care
 - team_manager listExceptions:
   finds:
-    SOM-TRACKER-01: { code: not_on_tracker, since: 2025-12-15, responsibleRole: panel_administrator }
     SOM-CHECKPOINT-01: { code: permanence_plan_missing, since: 2025-12-15, responsibleRole: social_worker }
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-01-05, details: { option: permanent_fostering } }
-- panel_administrator recordTrackerEntry: { tracker: permanence_panel_tracker }
 - team_manager listExceptions:
-  clears: [SOM-TRACKER-01, SOM-CHECKPOINT-01]
+  clears: [SOM-CHECKPOINT-01]
+- team_manager getCaseOverview:
+  gives: { SOM-TRACKER-01: { trackedFrom: 2025-12-15 } }
+  has: { trackerEntries: [{ tracker: permanence_panel_tracker, joinedOn: 2026-01-05, joinedByCondition: true }] }
 
 # Routine tracking needs neither papers nor the social worker.
 - panel_administrator createSitting: { heldOn: 2026-01-08 }

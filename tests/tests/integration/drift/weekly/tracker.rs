@@ -253,14 +253,14 @@ fn a_step_that_no_file_shows_is_one_sentence_and_old_data_is_named_under_a_polic
     assert!(invent.current_dir(&folder).output().unwrap().status.success());
     let printed = report(
         &folder,
-        "--council somerset --steps-tracked-from 2025-04-01 --as-of 2026-04-20 --out week.csv",
+        "--council derby --steps-tracked-from 2025-04-01 --as-of 2026-04-20 --out week.csv",
     );
-    assert_eq!(printed.matches("SOM-TRACKER-01").count(), 1, "{printed}");
+    assert_eq!(printed.matches("DER-CHECKPOINT-01").count(), 1, "{printed}");
     assert!(printed.contains("The data is 52 days old."), "{printed}");
     assert!(
         !std::fs::read_to_string(folder.path().join("week.csv"))
             .unwrap()
-            .contains("SOM-TRACKER-01")
+            .contains("DER-CHECKPOINT-01")
     );
 
     // This policy reads the first review, which some of the children have not had.

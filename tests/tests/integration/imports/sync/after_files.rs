@@ -161,13 +161,13 @@ async fn without_a_day_for_steps_they_count_from_the_first_sync() {
 
 #[tokio::test]
 async fn a_one_off_step_that_was_due_earlier_is_counted_and_is_no_finding() {
-    let tracked = [("PERMANENCE__COUNCILS__SOMERSET__STEPS_TRACKED_FROM", "2026-11-01")];
-    let pilot = Pilot::on(&TestDatabase::sqlite(), "somerset", "2026-11-09", &tracked).await;
-    pilot.deliver(Way::Sync, &november()[2]).await;
-    let counted = json!({ "clause": "SOM-TRACKER-01", "children": 1 });
+    let tracked = [("PERMANENCE__COUNCILS__DERBY__STEPS_TRACKED_FROM", "2026-11-01")];
+    let pilot = Pilot::on(&TestDatabase::sqlite(), "derby", "2026-11-09", &tracked).await;
+    pilot.deliver(Way::Sync, &with("EARLIER", &[stay("2024-06-03", "S C2 U6")])).await;
+    let counted = json!({ "clause": "DER-CHECKPOINT-01", "children": 1 });
     assert!(pilot.summary().await["notCheckedClauses"].as_array().unwrap().contains(&counted));
     assert!(
-        pilot.by(Role::HeadOfService).all("/exceptions?clause=SOM-TRACKER-01").await.is_empty()
+        pilot.by(Role::HeadOfService).all("/exceptions?clause=DER-CHECKPOINT-01").await.is_empty()
     );
 }
 

@@ -31,7 +31,7 @@ fn a_story_in_a_folder_counts_without_a_build_and_unproved_clauses_fail_nothing(
     let council = &serde_json::from_str::<Value>(&output).unwrap()["councils"][0];
     assert_eq!(council["enforced"], 1);
     assert!(council["notProved"].as_u64().unwrap() > 0);
-    assert_eq!(council["proofs"]["SOM-TRACKER-01"]["story"], "own");
+    assert_eq!(council["proofs"]["SOM-CHECKPOINT-01"]["story"], "own");
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn a_story_that_fails_makes_the_command_fail_and_proves_nothing() {
     assert!(!succeeds);
     for part in [
         "own.yaml:3, in opening.yaml:3: social_worker createCase",
-        "not proved: SOM-TRACKER-01",
+        "not proved: SOM-CHECKPOINT-01",
         "failed: somerset, own.yaml:9: auditor getCase: expected success, but the response is 403",
     ] {
         assert!(output.contains(part), "{part} is not in {output}");

@@ -8,7 +8,7 @@ use permanence_core::story::Standing;
 
 use crate::support::councils;
 
-/// A child after the second review, who is not on the tracker.
+/// A child after the second review, who has no plan.
 pub const OPENING: &str = "steps:
 - day: 2026-01-05
 - social_worker createCase: { reference: CH-1, dateOfBirth: 2019-04-02 }
@@ -19,13 +19,13 @@ pub const OPENING: &str = "steps:
 ";
 
 pub const FOUND: &str = "- team_manager listExceptions:
-  finds: { SOM-TRACKER-01: not_on_tracker }
+  finds: { SOM-CHECKPOINT-01: permanence_plan_missing }
 ";
 
 pub const CLEARED: &str =
-    "- panel_administrator recordTrackerEntry: { tracker: permanence_panel_tracker }
+    "- social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-01-05, details: { option: adoption } }
 - team_manager listExceptions:
-  clears: [SOM-TRACKER-01]
+  clears: [SOM-CHECKPOINT-01]
 ";
 
 /// Runs one story for each of these steps, after the opening.
@@ -57,7 +57,7 @@ fn a_finding_is_enforced_only_if_it_is_found_and_cleared() {
     let standing = |steps: &str| {
         let report = run(&[steps]);
         assert_eq!(report.outcomes[0].failure, None);
-        report.standings["SOM-TRACKER-01"].clone()
+        report.standings["SOM-CHECKPOINT-01"].clone()
     };
     let whole = format!("{FOUND}{CLEARED}");
     assert_eq!(standing(&whole), Standing::Enforced { story: "story_00".to_owned() });
@@ -79,8 +79,8 @@ fn a_mistake_is_named_with_its_place_and_the_right_word() {
             ("- social_worker createCase: { referencx: CH-2 }", "did you mean `reference`?"),
             ("- team_manager listExceptions:\n  find: {}", "did you mean `finds`?"),
             (
-                "- team_manager listExceptions:\n  clears: [SOM-TRACKR-01]",
-                "did you mean `SOM-TRACKER-01`?",
+                "- team_manager listExceptions:\n  clears: [SOM-CHECKPONT-01]",
+                "did you mean `SOM-CHECKPOINT-01`?",
             ),
             (
                 "- team_manager listExceptions:\n  lacks: { items: [{ referencx: CH-1 }] }",
@@ -118,7 +118,7 @@ fn a_story_cannot_state_what_records_must_give() {
         &[
             ("- social_worker evaluateExceptions: { facts: {} }", "may not call"),
             (
-                "- social_worker evaluateClause: { clauseId: SOM-TRACKER-01, facts: {} }",
+                "- social_worker evaluateClause: { clauseId: SOM-CHECKPOINT-01, facts: {} }",
                 "may not call",
             ),
             ("- head_of_service compareCouncils:", "may not call"),
@@ -136,7 +136,7 @@ fn a_story_cannot_state_what_records_must_give() {
                 "care event",
             ),
             (
-                "- social_worker listClauses:\n  gives: { SOM-TRACKER-01: { kind: rule } }",
+                "- social_worker listClauses:\n  gives: { SOM-CHECKPOINT-01: { kind: rule } }",
                 "reads no stored record",
             ),
         ],
@@ -149,20 +149,20 @@ fn a_claim_holds_only_if_the_response_cites_the_clause_for_it() {
         "- team_manager listExceptions:\n  ",
         &[
             (
-                "finds: { SOM-TRACKER-01: another_code }",
-                "has\n    the finding {\"code\":\"not_on_tracker\"",
+                "finds: { SOM-CHECKPOINT-01: another_code }",
+                "has\n    the finding {\"code\":\"permanence_plan_missing\"",
             ),
-            ("finds: { SOM-DECISION-02: not_on_tracker }", "the response cites only"),
-            ("finds: { SOM-TRACKER-01: {} }", "needs a code"),
+            ("finds: { SOM-DECISION-02: permanence_plan_missing }", "the response cites only"),
+            ("finds: { SOM-CHECKPOINT-01: {} }", "needs a code"),
             (
-                "gives: { SOM-TRACKER-01: { missing: [], dueOn: null } }",
+                "gives: { SOM-CHECKPOINT-01: { missing: [], dueOn: null } }",
                 "a value that is not empty",
             ),
             (
-                "gives: { SOM-TRACKER-01: { clauses: [SOM-TRACKER-01] } }",
+                "gives: { SOM-CHECKPOINT-01: { clauses: [SOM-CHECKPOINT-01] } }",
                 "a value that is not empty",
             ),
-            ("refused: { SOM-TRACKER-01: not_on_tracker }", "expected a refusal"),
+            ("refused: { SOM-CHECKPOINT-01: permanence_plan_missing }", "expected a refusal"),
             ("status: 403", "expected status 403"),
             (
                 "has: { items: [{ reference: CH-2 }] }",
@@ -194,7 +194,7 @@ fn a_finding_is_not_cleared_by_looking_elsewhere() {
             "still has",
         ),
     ];
-    let steps = wrong.map(|(steps, _)| format!("{steps}\n  clears: [SOM-TRACKER-01]"));
+    let steps = wrong.map(|(steps, _)| format!("{steps}\n  clears: [SOM-CHECKPOINT-01]"));
     let wrong: Vec<(&str, &str)> =
         steps.iter().zip(wrong).map(|(steps, (_, words))| (steps.as_str(), words)).collect();
     assert_fail(FOUND, &wrong);
