@@ -39,7 +39,7 @@ test("a meeting notes, moves and archives the children of a section on one scree
   await user.follow("Trackers");
   assert.match(await main.getByRole("row", { name: /^H: / }).innerText(), /4\s+2$/);
   await user.follow("H: in residential care");
-  const status = main.locator("p[role=status]");
+  const status = main.locator("p > output");
   assert.equal(await status.innerText(), "4 children, 1 new, 2 no longer fitting, 4 still to look at.");
   assert.match(await main.getByRole("row", { name: /Wren/ }).innerText(), /New/);
   /** @type {string[]} */

@@ -103,7 +103,9 @@ function OfSection({ section, sections }: { section: Section; sections: Section[
           </button>
         )}
       </div>
-      <p role="status">{joined([message, `${joined(numbers)}.`], " ")}</p>
+      <p>
+        <output>{joined([message, `${joined(numbers)}.`], " ")}</output>
+      </p>
       {open && (
         <ChildAtMeeting
           key={open.id}
