@@ -8,9 +8,11 @@ import { AccessList } from "./screens/access/AccessList";
 import { CaseAccess } from "./screens/access/CaseAccess";
 import { EndAccess } from "./screens/access/EndAccess";
 import { GiveAccess } from "./screens/access/GiveAccess";
+import { Readers } from "./screens/access/Readers";
 import { Restrict } from "./screens/access/Restrict";
 import { RestrictedCases } from "./screens/access/RestrictedCases";
 import { TakeEmergencyAccess } from "./screens/access/TakeEmergencyAccess";
+import { AskChair } from "./screens/bookings/AskChair";
 import { Booking } from "./screens/bookings/Booking";
 import { ChangeCarers } from "./screens/bookings/ChangeCarers";
 import { CorrectDecision } from "./screens/bookings/CorrectDecision";
@@ -39,6 +41,7 @@ import { EnterFact } from "./screens/children/EnterFact";
 import { FillInForm } from "./screens/children/FillInForm";
 import { FindChild } from "./screens/children/FindChild";
 import { History } from "./screens/children/History";
+import { PrepareCopy } from "./screens/children/PrepareCopy";
 import { RecordEvent } from "./screens/children/RecordEvent";
 import { RecordMove } from "./screens/children/RecordMove";
 import { Report } from "./screens/children/Report";
@@ -70,6 +73,9 @@ import { Sitting } from "./screens/sittings/Sitting";
 import { Sittings } from "./screens/sittings/Sittings";
 import { WithdrawApologies } from "./screens/sittings/WithdrawApologies";
 import { WriteMinutes } from "./screens/sittings/WriteMinutes";
+import { Meeting } from "./screens/trackers/Meeting";
+import { Trackers } from "./screens/trackers/Trackers";
+import { Trend } from "./screens/trend/Trend";
 import { Changes } from "./screens/week/Changes";
 import { Overview } from "./screens/week/Overview";
 import { Reports } from "./screens/week/Reports";
@@ -103,7 +109,10 @@ export default function App(): ReactElement {
           <Route path="weekly-list" element={<WeeklyList />} />
           <Route path="reports" element={<Reports />} />
           <Route path="reports/reasons" element={<UndecidedReasons />} />
+          <Route path="trend" element={<Trend />} />
           <Route path="set-aside" element={<SetAside />} />
+          <Route path="trackers" element={<Trackers />} />
+          <Route path="trackers/:id" element={<Meeting />} />
           <Route path="asked" element={<Asked />} />
           <Route path="cover" element={<Cover />} />
           <Route path="follow-ups/:id" element={<Task />} />
@@ -114,6 +123,8 @@ export default function App(): ReactElement {
           <Route path="children" element={<FindChild />} />
           <Route path="children/:id" element={<Child />} />
           <Route path="children/:id/history" element={<History />} />
+          <Route path="children/:id/readers" element={<Readers />} />
+          <Route path="children/:id/copy" element={<PrepareCopy />} />
           <Route path="children/:id/details" element={<ChangeDetails />} />
           <Route path="children/:id/book" element={<Book />} />
           <Route path="children/:id/fact" element={<EnterFact />} />
@@ -124,7 +135,6 @@ export default function App(): ReactElement {
           <Route path="children/:id/form" element={<FillInForm />} />
           <Route path="children/:id/tracker" element={<Tracker />} />
           <Route path="children/:id/task" element={<AgreeAction />} />
-          <Route path="children/:id/ask-chair" element={<AgreeAction isForChair />} />
           <Route path="children/:id/report" element={<WriteReport />} />
           <Route path="children/:id/accept" element={<AcceptDelay />} />
           <Route path="children/:id/challenge" element={<ChallengeDelay />} />
@@ -138,6 +148,7 @@ export default function App(): ReactElement {
           <Route path="form-submissions/:id" element={<SubmittedForm />} />
           <Route path="form-submissions/:id/change" element={<ChangeForm />} />
           <Route path="bookings/:id" element={<Booking />} />
+          <Route path="bookings/:id/ask-chair" element={<AskChair />} />
           <Route path="bookings/:id/carers" element={<ChangeCarers />} />
           <Route path="bookings/:id/paper" element={<SendPaper />} />
           <Route path="bookings/:id/papers" element={<SendPapers />} />

@@ -98,10 +98,13 @@ async function visitChildren({ call, signIn }) {
     "/weekly-list",
     "/overview",
     "/changes",
+    "/trend",
     "/reports",
     "/reports/reasons",
     "/nowhere",
   ]);
+  await visitAll(user, "", ["/trackers", "/trackers/permanence_tracker-residential"]);
+  seen.add("trackers/:id");
   await saveAll(user, "", { "/cover": /cover is arranged/ });
   await visitAll(user, report, ["/correct", "/withdraw", "/send-back", ""]);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
@@ -129,7 +132,7 @@ async function visitChildren({ call, signIn }) {
     TODAY,
     "the saved fact cannot be changed",
   );
-  await visitAll(user, child, ["", "/history", "/move", "/fact/withdraw", "/ask-chair"]);
+  await visitAll(user, child, ["", "/history", "/move", "/fact/withdraw"]);
   await visit(user, `/children/${rows[1].caseId}/accept`);
   await user.main.getByRole("checkbox").first().check();
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
@@ -234,6 +237,7 @@ async function visitPanel({ call, signIn, moveClock }) {
   await saveAll(chair, `/decisions/${decisionId}`, { "/withdraw": /withdrawn/ });
   await moveClock(listed.heldOn);
   const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
+  await visit(user, `${removed}/ask-chair`);
   await visit(chair, `${removed}/put-back`);
   assert.doesNotMatch(await chair.main.locator("form").innerText(), /Social worker/);
   await chair.press("Put it back");
@@ -326,6 +330,9 @@ async function visitAccess({ call, signIn }) {
   await visitAll(head, "", [access, "/access/restricted", "/access"]);
   await head.follow(reference);
   await saveAll(head, access, { "/restriction": /is lifted/ });
+  const officer = await signIn("data_protection_officer");
+  await visitAll(officer, `/children/${caseId}`, ["/copy", "/readers"]);
+  await officer.leave();
   assert.deepEqual(await Promise.all(["head_of_service", ADMINISTRATOR].map(sees)), [true, false]);
   await head.follow(head.main.getByRole("row", { name: "Exclusion" }).getByRole("link"));
   await save(head, /exclusion has ended/);
