@@ -183,6 +183,8 @@ impl<'a> Walk<'a> {
             let mut read = read.map_err(|fault| format!("{reference}: {fault}"))?;
             // Lists do not ask the rules about each entry.
             read["check"] = Value::Null;
+            // Only lists say whether a child still fits. One whom staff have added is not marked.
+            read["noLongerFits"] = json!(tracker.has_condition(section).then_some(false));
             if read["content"] != content || read["section"] != json!(section) {
                 return Err(format!("{content} was read back as {read}"));
             }
