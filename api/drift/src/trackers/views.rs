@@ -101,7 +101,7 @@ pub struct TrackerEntryView {
     #[value(entry.is_by_condition())]
     pub joined_by_condition: bool,
     /// Whether the child met the section's condition and no longer does, or their case is closed. Only `listTrackerEntries` gives
-    /// it. Null after the child has left, and if the section has no condition.
+    /// it. Absent after the child has left, and if the section has no condition.
     #[schema(example = json!(null))]
     #[value(None)]
     pub no_longer_fits: Option<bool>,

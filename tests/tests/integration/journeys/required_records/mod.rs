@@ -184,7 +184,9 @@ impl<'a> Walk<'a> {
             // Lists do not ask the rules about each entry.
             read["check"] = Value::Null;
             // Only lists say whether a child still fits. One whom staff have added is not marked.
-            read["noLongerFits"] = json!(tracker.has_condition(section).then_some(false));
+            if tracker.has_condition(section) {
+                read["noLongerFits"] = false.into();
+            }
             if read["content"] != content || read["section"] != json!(section) {
                 return Err(format!("{content} was read back as {read}"));
             }
