@@ -44,6 +44,7 @@ pub const REFERENCE: Reference = Reference {
         "weekly-list",
         "imports",
         "reports",
+        "trend",
         "law",
         "panels",
         "everyday-tasks",
@@ -170,11 +171,15 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Access and audit",
-        about: "Restricted cases, the audit log, subject access requests, holds and redactions.",
+        about: "Restricted cases, who has read them, and the audit log.",
         operations: "setCaseRestriction getCaseRestriction listRestrictedCases grantCaseAccess takeEmergencyAccess
-            listCaseAccess revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
-            exportCasePage getExportChoices listCaseReaders createHold listHolds releaseHold createRedaction listRedactions getRedaction
-            decideRedaction",
+            listCaseAccess revokeCaseAccess getCaseHistory getCaseAsOf listCaseReaders listAuditEvents verifyAuditChain",
+    },
+    Group {
+        name: "Data protection",
+        about: "Subject access requests, holds and redactions.",
+        operations: "exportCase exportCasePage getExportChoices createHold listHolds releaseHold createRedaction
+            listRedactions getRedaction decideRedaction",
     },
     Group {
         name: "Policy questions",

@@ -4,3 +4,4 @@ pub mod audience;
 pub mod council;
 pub mod datasets;
 mod routes_audience;
+pub mod trend;

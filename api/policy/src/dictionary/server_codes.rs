@@ -159,7 +159,8 @@ const LISTS: &[List] = &[
         codes: "acceptance_ended accepted admitted breaches care_order due_soon duty_done duty_ended gravity home home_lost in_care
             interim_care_order left_care match_ended
             matched merged missing_data moved new new_question newly_overdue newly_waiting no_permanent_home not_in_care not_in_files
-            not_known off_list placement_order questions resolved section_20 to_do turned_adult waiting_longest",
+            not_known off_list placement_order questions resolved section_20 to_do turned_adult waiting_longest
+            children days hidden known no_children percent",
     },
     List {
         name: SERVER.0,

@@ -17,7 +17,6 @@ use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use permanence_store::of_cases::{by_case, distinct};
 
-use super::LOG_TARGET;
 use super::memory::PerCase;
 use super::store::case_ids;
 use crate::follow_ups::engine::own_work;
@@ -25,6 +24,8 @@ use crate::trackers::record::TrackerEntry;
 use crate::trackers::store::tracker_entries_of_cases;
 use fit::Assessed;
 pub use fit::{Fit, joined_in_error};
+
+const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
 /// Number of cases read at a time.
 const PAGE: usize = 200;

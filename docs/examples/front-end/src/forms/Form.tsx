@@ -48,6 +48,8 @@ interface Props<Body> {
   asksIfUnusual?: boolean;
   /** `before` has the stored values that the user saw when they began. `isConfirmed` says that they chose to save anyway. */
   save(answers: Body, header: Guards, before: Body, isConfirmed: boolean): Promise<Saved>;
+  /** For a screen that stays open, with the records that it has read, after the form is saved or cancelled. */
+  inPlace?: { onSaved(saved: Saved): void; onCancel(): void };
   children?: ReactNode;
 }
 
@@ -112,6 +114,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       // The server checks the answers against the type.
       const saved = await props.save(request as Body, header, draft.recorded as Body, isConfirmed);
       drafts.delete(address);
+      if (props.inPlace) return props.inPlace.onSaved(saved);
       const about = document.querySelector("main .govuk-caption-l")?.textContent;
       const record = [origin, props.cancel].includes(saved.to) ? undefined : saved.to;
       announce({ ...saved, fromRow: origin ? { about, record } : undefined });
@@ -172,7 +175,11 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
             className="govuk-link"
             to={origin ?? props.cancel}
             state={RETURN}
-            onClick={() => drafts.delete(address)}
+            onClick={(event) => {
+              drafts.delete(address);
+              if (props.inPlace) event.preventDefault();
+              props.inPlace?.onCancel();
+            }}
           >
             Cancel
           </Link>
