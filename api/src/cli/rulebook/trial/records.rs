@@ -25,6 +25,7 @@ pub(super) fn without_records(born: NaiveDate) -> Result<Child, Failure> {
         case,
         events,
         withdrawn,
+        impossible: Vec::new(),
         said,
         listed,
         stated,
