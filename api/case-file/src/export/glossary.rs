@@ -144,7 +144,7 @@ pub(super) const STAFF: [&str; 17] = [
 /// Members that say how the program and the council's rules work, and nothing about the child. The page says that it omits them.
 #[rustfmt::skip]
 pub(super) const TECHNICAL: &[&str] = &[
-    "correctedFrom", "filesDecision", "hasRefusedRow", "keepsOutcome",
+    "correctedFrom", "filesDecision", "fittedNowhere", "hasRefusedRow", "keepsOutcome",
     "restrictions",
     "siblingCarers",
     "unreadable",

@@ -150,7 +150,7 @@ impl Remedies {
                 Place::Feed,
             ),
             Source::Sync if self.has_quiet_feed && known_to >= episodes.to => (
-                "Have the case system send this child in its sync. If the sync has stopped for good, ask your IT service to end the data feed (endDataFeed).",
+                "Have the case system send this child in its sync. If the sync has stopped for good, ask your IT service to end the data feed.",
                 Place::Feed,
             ),
             Source::Sync if known_to >= episodes.to => {
@@ -163,7 +163,7 @@ impl Remedies {
                 Place::CaseSystem(Some(Episode)),
             ),
             _ if self.has_quiet_feed => (
-                "Have newer files imported. If the extracts have stopped for good, ask your IT service to end the data feed (endDataFeed).",
+                "Have newer files imported. If the extracts have stopped for good, ask your IT service to end the data feed.",
                 Place::Feed,
             ),
             _ => ("Have newer files imported.", Place::Feed),

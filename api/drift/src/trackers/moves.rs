@@ -5,7 +5,7 @@ use permanence_core::contract::{code, fact};
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, TrackerSection};
 use permanence_core::{Answer, Capability, Code, Effect, Finding};
-use permanence_panel::due_work::trackers::joined_in_error;
+use permanence_panel::due_work::trackers::{fits_nowhere, joined_in_error};
 use permanence_panel::follow_ups::plausibility::refuse_before_child;
 use permanence_panel::trackers::record::{Move, TrackerEntry};
 use permanence_service::ask::refuse_blocked;
@@ -119,6 +119,7 @@ pub async fn transfer(
         let message = "The entry has reached the maximum number of moves.";
         return Err(ServiceError::Conflict(message.into()));
     }
+    let fitted_nowhere = transfer.to == Destination::Off && fits_nowhere(context, &child, &entry)?;
     entry.moves.push(Move {
         moved_on,
         from_section: entry.section.clone(),
@@ -127,6 +128,7 @@ pub async fn transfer(
         to_lead: lead.clone(),
         meeting_on: transfer.meeting_on,
         reason: transfer.reason.clone(),
+        fitted_nowhere,
         findings,
         edition: answer.edition,
     });

@@ -40,7 +40,7 @@ fn wanted(system: &str, state: &SyncState, today: NaiveDate) -> Option<Wanted> {
         ),
     };
     let description = format!(
-        "On {}, the sync from {} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If staff are to keep the records here instead, ask them to end the data feed (endDataFeed).",
+        "On {}, the sync from {} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If staff are to keep the records here instead, ask them to end the data feed.",
         long_date(today),
         system.replace('_', " ")
     );

@@ -89,10 +89,10 @@ impl TrackerEntry {
             && self.moves.is_empty()
     }
 
-    /// The day on which staff took the child off the tracker.
-    pub(crate) fn taken_off_on(&self) -> Option<NaiveDate> {
+    /// The move with which staff took the child off the tracker.
+    pub(crate) fn taken_off(&self) -> Option<&Move> {
         let last = self.moves.last().filter(|it| it.to_section.is_none() && it.to_lead.is_none());
-        self.left_on.and(last.map(|it| it.moved_on))
+        self.left_on.and(last)
     }
 
     /// Whether it says only that the child is on the tracker, as one does that a decision has created.
@@ -129,6 +129,10 @@ pub struct Move {
     /// Date of the meeting that decided the move.
     pub meeting_on: Option<NaiveDate>,
     pub reason: Option<String>,
+    /// Whether the child was taken off while their records met no condition of the tracker. A later correction can change what
+    /// the records say about that day.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub fitted_nowhere: bool,
     /// Findings of the policy on the move.
     pub findings: Vec<permanence_core::Finding>,
     pub edition: String,

@@ -9,6 +9,9 @@ use super::measures::{Measure, TrendUnit};
 use super::shown::Shown;
 use crate::audience::Precision;
 
+/// The most that rounding adds to a number of children.
+const ROUNDED_UP_BY: u32 = 4;
+
 /// The measures of permanence for each of the last 36 whole months.
 #[dto]
 pub struct Trend {
@@ -45,6 +48,9 @@ pub struct TrendMeasure {
     /// Whether each value is for the twelve months up to its month, and not for that month's last day.
     #[schema(example = false)]
     pub is_over_twelve_months: bool,
+    /// Whether the numbers behind its values are rounded up, so that a change is only approximate.
+    #[schema(example = false)]
+    pub is_rounded: bool,
     /// One for each month, the earliest first. A caller who gets only whole quarters has every third month.
     #[rule(items(0, 36))]
     pub values: Vec<TrendValue>,
@@ -95,7 +101,7 @@ pub enum TrendState {
 
 impl Trend {
     pub(super) fn new(shown: &Shown<'_>) -> Self {
-        let measures = Measure::all().into_iter().map(|it| TrendMeasure::new(it, shown.values(it)));
+        let measures = Measure::all().into_iter().map(|it| TrendMeasure::new(it, shown));
         let measures: Vec<TrendMeasure> = measures.collect();
         let mut values = measures.iter().flat_map(|it| &it.values);
         let hidden = "A number from 1 to 4 that could identify a child is hidden, and so is any that would give it away.";
@@ -116,14 +122,17 @@ impl Trend {
 }
 
 impl TrendMeasure {
-    fn new(measure: Measure, values: Vec<TrendValue>) -> Self {
+    fn new(measure: Measure, shown: &Shown<'_>) -> Self {
+        let (values, is_rounded) = (shown.values(measure), shown.is_rounded(measure));
         let latest = values.iter().rfind(|it| it.state != TrendState::NotKnown).copied();
         let year_before = latest.and_then(|latest| {
             let month = |it: &TrendValue| (it.month_ends_on.year(), it.month_ends_on.month());
             let (year, number) = month(&latest);
             values.iter().find(|it| month(it) == (year - 1, number) && it.value.is_some()).copied()
         });
-        let change = latest.zip(year_before).and_then(|(now, then)| now.change_since(then));
+        let exact = |it: TrendValue| if is_rounded { it.before_rounding() } else { it };
+        let change =
+            latest.zip(year_before).and_then(|(now, then)| exact(now).change_since(exact(then)));
         let has_improved = change.zip(measure.is_higher_better());
         Self {
             code: measure.code(),
@@ -131,6 +140,7 @@ impl TrendMeasure {
             group: measure.group().to_owned(),
             unit: measure.unit(),
             is_over_twelve_months: measure.is_of_year(),
+            is_rounded,
             values,
             latest,
             year_before,
@@ -142,6 +152,15 @@ impl TrendMeasure {
 impl TrendValue {
     pub(super) const fn without_number(month_ends_on: NaiveDate, state: TrendState) -> Self {
         Self { month_ends_on, state, value: None, highest: None, count: None, out_of: None }
+    }
+
+    /// The range in which a share of rounded numbers lies. Any other value keeps its order when it is rounded up.
+    fn before_rounding(self) -> Self {
+        let (Some(count), Some(out_of)) = (self.count, self.out_of) else { return self };
+        let spread = self.highest.zip(self.value).map_or(0, |(high, low)| high - low);
+        let most = 100 * count / out_of.saturating_sub(ROUNDED_UP_BY).max(1) + 1 + spread;
+        let least = 100 * count.saturating_sub(ROUNDED_UP_BY) / out_of.max(1);
+        Self { value: Some(least), highest: Some(most), ..self }
     }
 
     /// `None` unless one range lies wholly above the other.

@@ -12,7 +12,7 @@ import { Readers } from "./screens/access/Readers";
 import { Restrict } from "./screens/access/Restrict";
 import { RestrictedCases } from "./screens/access/RestrictedCases";
 import { TakeEmergencyAccess } from "./screens/access/TakeEmergencyAccess";
-import { AskChair } from "./screens/bookings/AskChair";
+import { AskAboutBooking } from "./screens/bookings/AskAboutBooking";
 import { Booking } from "./screens/bookings/Booking";
 import { ChangeCarers } from "./screens/bookings/ChangeCarers";
 import { CorrectDecision } from "./screens/bookings/CorrectDecision";
@@ -148,7 +148,8 @@ export default function App(): ReactElement {
           <Route path="form-submissions/:id" element={<SubmittedForm />} />
           <Route path="form-submissions/:id/change" element={<ChangeForm />} />
           <Route path="bookings/:id" element={<Booking />} />
-          <Route path="bookings/:id/ask-chair" element={<AskChair />} />
+          <Route path="bookings/:id/ask-chair" element={<AskAboutBooking whom="chair" />} />
+          <Route path="bookings/:id/ask-administrator" element={<AskAboutBooking whom="administrator" />} />
           <Route path="bookings/:id/carers" element={<ChangeCarers />} />
           <Route path="bookings/:id/paper" element={<SendPaper />} />
           <Route path="bookings/:id/papers" element={<SendPapers />} />

@@ -130,6 +130,12 @@ test("a social worker sees that a sitting is cancelled, and where the booking ha
   await stage.call(ADMINISTRATOR, "PATCH", `/sittings/${sittingId}`, { status: "cancelled", reason: "No chair." });
   const user = await stage.signIn(WORKER);
   assert.match(await user.main.innerText(), /The sitting of .* is cancelled, and .* needs another/);
+  await user.open(`/bookings/${id}`);
+  await user.follow("Ask the administrator to move it to another sitting");
+  await user.main.getByLabel("What do you ask for, and why?").fill("Not the next one, please.");
+  await user.save("Send to the administrator");
+  const tasks = (await stage.call(ADMINISTRATOR, "GET", "/tasks?mine=true&code=other_action")).items;
+  assert(tasks.some((/** @type {any} */ it) => it.followUp.details.aboutBookingId === id));
   const { items } = await stage.call(ADMINISTRATOR, "GET", `/sittings?status=scheduled&heldFrom=${heldOn}`);
   await stage.call(ADMINISTRATOR, "POST", `/bookings/${id}/relocation`, {
     sittingId: items[1].id,

@@ -237,7 +237,7 @@ async function visitPanel({ call, signIn, moveClock }) {
   await saveAll(chair, `/decisions/${decisionId}`, { "/withdraw": /withdrawn/ });
   await moveClock(listed.heldOn);
   const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
-  await visit(user, `${removed}/ask-chair`);
+  await visitAll(user, removed, ["/ask-chair", "/ask-administrator"]);
   await visit(chair, `${removed}/put-back`);
   assert.doesNotMatch(await chair.main.locator("form").innerText(), /Social worker/);
   await chair.press("Put it back");

@@ -69,6 +69,7 @@ test("each figure of the first screen leads to its children", async () => {
   await user.main.getByLabel("Stage").selectOption({ label: "Settled" });
   await user.follow(user.main.getByRole("button", { name: "Apply filters" }));
   await user.follow(/^All children/);
+  assert.match(await user.main.getByRole("heading", { level: 1 }).innerText(), /Weekly list: .*Settled/);
   assert((await user.main.locator("[data-row]").allInnerTexts()).every((row) => row.includes("Settled")));
   await user.leave();
 });

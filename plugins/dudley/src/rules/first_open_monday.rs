@@ -92,8 +92,8 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let code = (target.is_none() && !has_added_date).then_some("no_compliant_slot");
     give(&mut answer, "flag", code);
     if let Some(code) = code {
-        let raised = flag(&mut answer, context, rule, code, |label| {
-            format!("{label}: choose late papers or a further date.")
+        let raised = flag(&mut answer, context, rule, code, |_| {
+            "No Monday with time for the papers is left before this child's first panel is due. Ask the administrator to accept late papers, or to add a sitting.".to_owned()
         });
         if let Some(finding) = raised {
             finding.due_on = due;

@@ -19,8 +19,8 @@ const FOR_PROGRAMS: [&str; 7] = [
     "api/drift/src/weekly/routes",
 ];
 
-/// Words of the other sentences that only a program can get, or that staff pass on to their IT service.
-const NOT_FOR_STAFF: [&str; 9] = [
+/// Words of the other sentences that only a program can get.
+const NOT_FOR_STAFF: [&str; 7] = [
     "Send either ",
     "Change either ",
     "Send a code of the list ",
@@ -28,8 +28,6 @@ const NOT_FOR_STAFF: [&str; 9] = [
     "The form must have exactly one part",
     "`listFacts` has the names",
     "Send `Accept: ",
-    "sk your IT service to end the data feed",
-    "Ask your IT service to check the job",
 ];
 
 /// The texts in quotes that are whole sentences, without their placeholders.

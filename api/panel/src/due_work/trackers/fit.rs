@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
 use permanence_cases::imported::IMPORT_UNDONE;
-use permanence_cases::record::Case;
+use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::Code;
 use permanence_core::rulebook::{FittingSection, Tracker};
 use permanence_service::{CouncilContext, ServiceError};
@@ -109,10 +109,14 @@ impl Assessed {
             return Ok(());
         }
         // Staff who took the child off knew what the records showed then. Only a change brings the child back.
-        if let Some(left_on) = own.iter().filter_map(|it| it.taken_off_on()).max()
-            && back_in_care_on(context, child)?.is_none_or(|on| on <= left_on)
+        if let Some(last) = own
+            .iter()
+            .filter_map(|it| it.taken_off())
+            .max_by_key(|it| (it.moved_on, !it.fitted_nowhere))
+            && !last.fitted_nowhere
+            && back_in_care_on(context, child)?.is_none_or(|on| on <= last.moved_on)
         {
-            let then = fitting_on(context, child, left_on)?;
+            let then = fitting_on(context, child, last.moved_on)?;
             fitting.retain(|it| !then.contains(it));
         }
         if let Some(first) = fitting.first() {
@@ -150,6 +154,20 @@ pub fn joined_in_error(
         }
     }
     Ok(true)
+}
+
+/// Whether the entry's tracker has conditions, and the child meets none of them today.
+pub fn fits_nowhere(
+    context: &CouncilContext,
+    child: &Child,
+    entry: &TrackerEntry,
+) -> Result<bool, ServiceError> {
+    let today = context.services.today();
+    let mut trackers = context.policy(today)?.rulebook.trackers.iter();
+    let is_filled = |it: &Tracker| it.code == entry.tracker && it.conditions().next().is_some();
+    Ok(trackers.any(is_filled)
+        && (child.case.status == CaseStatus::Closed
+            || fitting_on(context, child, today)?.iter().all(|it| it.tracker != entry.tracker)))
 }
 
 /// By today's conditions, also for an earlier day.

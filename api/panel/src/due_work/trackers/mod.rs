@@ -23,7 +23,7 @@ use crate::follow_ups::engine::own_work;
 use crate::trackers::record::TrackerEntry;
 use crate::trackers::store::tracker_entries_of_cases;
 use fit::Assessed;
-pub use fit::{Fit, joined_in_error};
+pub use fit::{Fit, fits_nowhere, joined_in_error};
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 

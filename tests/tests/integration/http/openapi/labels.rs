@@ -12,7 +12,7 @@ use crate::support::{Callers as _, Day, Spec, councils, text};
 /// Fields with a word that a user or a council chose, and parts that repeat a request or describe one.
 const NOT_CODES: &str = "actor askedBy assigneeRef by cancelledBy completedBy content council councils createdBy decidedBy draftedBy
     grantedBy id ids person personRef placedBy recordedBy reference releasedBy requestedBy schema socialWorker subject
-    submittedBy system team withdrawnBy";
+    submittedBy system team user withdrawnBy";
 
 pub(super) const RECORDED: &str = include_str!("../../../../../openapi/responses.json");
 

@@ -13,10 +13,11 @@ use crate::support::Spec;
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/responses.json");
 
 /// Their values depend on when the background work ran, so only their fields are compared.
-const TIMED: [&str; 9] = [
+const TIMED: [&str; 10] = [
     "exportCase",
     "getCaseAsOf",
     "getCaseHistory",
+    "getExportChoices",
     "listCaseReaders",
     "listSittingChanges",
     "listWebhookDeliveries",

@@ -125,6 +125,10 @@ async fn a_child_who_no_longer_fits_stays_until_a_meeting_acts() {
     assert_eq!(lines(&clerk, BRADFORD).await, ["MOVES connected_carer"]);
     let sections = clerk.all("/tracker-sections?tracker=permanence_tracker").await;
     assert!(sections.iter().all(|it| it["lastMeetingOn"] == "2026-04-07"), "{sections:?}");
+
+    // The end of care was typed on the wrong child.
+    pilot.sync(&[with("HOME", &[stay(BEGAN, "S C2 K2")])]).await;
+    assert_eq!(lines(&clerk, BRADFORD).await, ["HOME residential", "MOVES connected_carer"]);
 }
 
 #[tokio::test]

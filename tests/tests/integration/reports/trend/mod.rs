@@ -171,6 +171,13 @@ on_both_databases!(
             }
         }
         assert!(small > 0);
+        for line in months["measures"].as_array().unwrap() {
+            let (code, verdict) = (text(&line["code"]), &line["hasImproved"]);
+            assert!(
+                verdict.is_null() || *verdict == measure(&exact, &code)["hasImproved"],
+                "{code}"
+            );
+        }
         for (time, number) in
             values(&months, "days_to_adoption").iter().zip(values(&months, "reached_adoption"))
         {

@@ -1,7 +1,9 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { api, body } from "../../api/client";
-import { label } from "../../api/council";
+import { can, label } from "../../api/council";
+import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { day, listOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 import { AccessPage, useRestriction } from "./AccessPage";
@@ -44,7 +46,22 @@ export function Restrict(): ReactElement {
           : "The staff whom the case names will still see the child, unless you exclude them. Everyone else, including you, will need to be given access. Brothers and sisters have their own cases: restrict each one that must be hidden."}
       </p>
       {!restricted && <p>The case names {named.join(", ") || "no one"}.</p>}
+      {!restricted && can("panel.read") && <Booked caseId={caseId} />}
       <Form name={title} schema={SCHEMA} etag={etag} button={title} cancel={to} save={save} />
     </AccessPage>
+  );
+}
+
+function Booked({ caseId }: { caseId: string }): ReactNode {
+  const { items } = useRead("bookings", () =>
+    body(api.GET("/bookings", { params: { query: { caseId, status: ["listed"] } } })),
+  );
+  return (
+    items.length > 0 && (
+      <p className="govuk-inset-text">
+        The child is on the agenda of {listOf(items.map(({ heldOn }) => day(heldOn)))}. The chair, the members and the
+        administrator will no longer see that item, so give access to those who are to hear it.
+      </p>
+    )
   );
 }

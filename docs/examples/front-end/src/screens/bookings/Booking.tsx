@@ -32,6 +32,8 @@ export function Booking(): ReactElement {
   );
   const whyNot = (wanted: Api["Operation"]): string | undefined =>
     notOffered.find(({ operation }) => operation === wanted)?.reason;
+  const isUnheard = !booking.decisionId && booking.status !== "withdrawn";
+  const canAsk = can("actions.write") && isUnheard;
   const whyNoDecision = whyNot("recordDecision");
   const whyNotBack =
     booking.status === "removed_from_list" && can("panel.record") && whyNot("overridePaperworkRemoval");
@@ -100,9 +102,14 @@ export function Booking(): ReactElement {
             </li>
           )}
           {whyNotBack && <li className="quiet">It cannot be put back: {prose(whyNotBack)}</li>}
-          {can("actions.write") && !can("panel.decide") && !booking.decisionId && view.asOf <= view.heldOn && (
+          {canAsk && !can("panel.decide") && view.asOf <= view.heldOn && (
             <li>
               <Link to="ask-chair">Ask the chair, for example to keep it on the agenda</Link>
+            </li>
+          )}
+          {canAsk && !can("panel.manage") && (
+            <li>
+              <Link to="ask-administrator">Ask the administrator to move it to another sitting</Link>
             </li>
           )}
           {booking.operations.includes("moveBooking") && (
@@ -121,7 +128,7 @@ export function Booking(): ReactElement {
         </ul>
       </div>
       <UrgentDecision decision={view.urgentDecision} />
-      {!booking.decisionId && <Findings findings={findings.filter(({ code }) => code !== "booked_carers_left")} />}
+      {isUnheard && <Findings findings={findings.filter(({ code }) => code !== "booked_carers_left")} />}
       <Recorded view={view} recommendationId={recommendationId} />
       {booking.decisionId && (
         <section>

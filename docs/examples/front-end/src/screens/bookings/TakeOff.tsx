@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
+import { Link } from "react-router";
 import { api } from "../../api/client";
+import { can } from "../../api/council";
 import { useBooking } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Choice } from "../../forms/Choice";
@@ -29,6 +31,12 @@ export function TakeOff(): ReactElement {
 
   return (
     <BookingPage title="Take off the agenda" operation={offered[0]?.[0] ?? "withdrawBooking"}>
+      {!booking.operations.includes("moveBooking") && can("actions.write") && (
+        <p className="narrow">
+          If only the date has to change, <Link to={`${to}/ask-administrator`}>ask the administrator to move it</Link>.
+          The booking then keeps its papers.
+        </p>
+      )}
       <Choice title="What happens to the request?" choices={offered} empty="">
         {form}
       </Choice>

@@ -4,7 +4,7 @@ import { api } from "../../api/client";
 import { useId, useOverview } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
-import { day, joined, prose } from "../../format";
+import { count, day, joined, prose } from "../../format";
 import { preselected } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, date, longText, object, tick } from "../../forms/schema";
@@ -83,7 +83,11 @@ export function AcceptDelay(): ReactElement {
     );
     await send(reasons, true);
     const accepted = chosen.length > 1 ? "The delays are accepted." : "The delay is accepted.";
-    return { to, message: ends ? "The acceptance has ended." : accepted };
+    const left = delays.filter((delay) => delay[0].acceptedUntil && !chosen.includes(delay)).length;
+    const ended = left
+      ? `The acceptance has ended for what you ticked. It goes on for ${count(left, "other delay")}.`
+      : "The acceptance has ended.";
+    return { to, message: ends ? ended : accepted };
   }
 
   return (

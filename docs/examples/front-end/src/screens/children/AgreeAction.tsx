@@ -16,6 +16,7 @@ const POSTS: Choices = [
   ["social_worker", "The child's social worker"],
   ["team_manager", "The child's team manager"],
   ["panel_chair", "The chair of the panel"],
+  ["panel_administrator", "The panel administrator"],
 ];
 
 export function AgreeAction(): ReactElement {
@@ -57,7 +58,7 @@ export function ActionForm({ name, post, question, opening = "", button, booking
   const staff = useCaseStaff(caseId);
   const holder = (wanted: string): string | undefined =>
     staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
-  const posts = POSTS.filter(([code]) => !holder(code) && (code !== "panel_chair" || code === post));
+  const posts = POSTS.filter(([code]) => !holder(code) && (!code.startsWith("panel_") || code === post));
   const who = useAssigneeField("Who is to do it?", staff, posts);
   const schema = object<Api["ActionCreation"]>(
     {

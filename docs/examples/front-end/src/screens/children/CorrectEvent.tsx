@@ -18,7 +18,8 @@ export function CorrectEvent(): ReactElement {
     body(api.GET("/cases/{caseId}/care-events/{careEventId}", { params: { path } })),
   );
   const to = `/children/${path.caseId}/history`;
-  const schema = object<Api["CareEventUpdate"]>({ ...fieldsOf(EVENTS[event.kind]), withdrawnOn }, ["startedOn"]);
+  const { startedOn, ...others } = fieldsOf(EVENTS[event.kind]);
+  const schema = object<Api["CareEventUpdate"]>({ startedOn, withdrawnOn, ...others }, ["startedOn"]);
   const stored = answersOf(schema, event);
 
   async function save(answers: Api["CareEventUpdate"], header: Guards): Promise<Saved> {
@@ -31,7 +32,7 @@ export function CorrectEvent(): ReactElement {
     const { warnings } = await body(
       api.PATCH("/cases/{caseId}/care-events/{careEventId}", { params: { path, header }, body: { ...answers, clear } }),
     );
-    return { to, message: "The record is corrected.", warnings };
+    return { to, message: answers.withdrawnOn ? "The record is withdrawn." : "The record is corrected.", warnings };
   }
 
   return (

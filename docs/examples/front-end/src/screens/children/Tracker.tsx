@@ -44,7 +44,9 @@ export function Tracker(): ReactElement {
     <ChildPage title="Add to a tracker, or update it" operation="recordTrackerEntry">
       <Choice
         title="Which tracker?"
-        choices={sections.map((one) => [codeOf(one), nameOf(one)])}
+        choices={sections
+          .toSorted((one, other) => nameOf(one).localeCompare(nameOf(other)))
+          .map((one) => [codeOf(one), nameOf(one)])}
         empty="The council's policy has no tracker."
       >
         {(code) => sections.filter((one) => codeOf(one) === code).map(form)}

@@ -11,6 +11,8 @@ import { type Entry, idOf, type Section } from "./sections";
 /** No section's code has a hyphen. */
 const [STAYS, ARCHIVED] = ["stays-here", "leaves-tracker"];
 
+const HINT = "The policy checks a move against the child's records, and against your answers above.";
+
 interface Outcome {
   content?: Values;
   place: string;
@@ -42,7 +44,10 @@ export function ChildAtMeeting(props: Props): ReactElement {
     [ARCHIVED, "Archive: take off the tracker"],
   ];
   const schema = object<Outcome>(
-    { content: Object.keys(fieldsOf(notes)).length > 0 && notes, place: oneOf("What did the meeting decide?", places) },
+    {
+      content: Object.keys(fieldsOf(notes)).length > 0 && notes,
+      place: oneOf("What did the meeting decide?", places, HINT),
+    },
     ["place"],
   );
   const to = `/trackers/${idOf(section)}`;

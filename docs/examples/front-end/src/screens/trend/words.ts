@@ -40,8 +40,9 @@ export function changeOf(measure: Measure): string {
     return latest ? "No change can be given" : "The records cannot tell";
   }
   const verdict = hasImproved === undefined ? "" : hasImproved ? "Better: " : "Worse: ";
-  if (latest.highest !== null || yearBefore.highest !== null) {
-    return `${verdict}${verdict ? "was" : "Was"} ${valueOf(measure, yearBefore)} a year before`;
+  if (measure.isRounded || latest.highest !== null || yearBefore.highest !== null) {
+    const about = measure.isRounded ? "about " : "";
+    return `${verdict}${verdict ? "was" : "Was"} ${about}${valueOf(measure, yearBefore)} a year before`;
   }
   const change = Math.round(10 * (shown(measure, latest.value) - shown(measure, yearBefore.value))) / 10;
   if (change === 0) return "As a year before";

@@ -9,7 +9,7 @@ import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { day, joined, prose } from "../../format";
 import { FilterBar } from "./FilterBar";
-import { listAt, useFigures, useFilters } from "./filters";
+import { filtersInWords, listAt, useFigures, useFilters } from "./filters";
 import { WeeklyFiles } from "./WeeklyFiles";
 
 /** Each list, with its name, its figure in the summary, and whether it has a tab while it is empty. */
@@ -46,6 +46,7 @@ export function WeeklyList(): ReactElement {
   return (
     <Page
       title="Weekly list"
+      heading={joined(["Weekly list", filtersInWords(filters, figures)], ": ")}
       caption={joined([day(summary.asOf), summary.knownTo && `data up to ${day(summary.knownTo)}`], " · ")}
     >
       <DataDay {...summary} />

@@ -4,6 +4,7 @@ import { api, body } from "../../api/client";
 import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { joined } from "../../format";
 
 export interface Filters {
   team?: string[];
@@ -52,4 +53,19 @@ export function workerName(worker: Pick<Api["WorkerCounts"], "socialWorker" | "s
 
 export function useFigures(team?: string[]): Api["WeeklyFigures"] {
   return useRead("figures", () => body(api.GET("/weekly-figures", { params: { query: { team } } })));
+}
+
+/** The filters in words, for a heading. */
+export function filtersInWords(filters: Filters, { teams, stages }: Api["WeeklyFigures"]): string {
+  const workers = teams.flatMap((one) => one.workers);
+  const nameOfWorker = (socialWorker: string): string =>
+    workerName(workers.find((one) => one.socialWorker === socialWorker) ?? { socialWorker, socialWorkerName: null });
+  return joined([
+    ...(filters.team ?? []).map((team) => `team ${team}`),
+    filters.withoutTeam && "no team",
+    ...(filters.socialWorker ?? []).map(nameOfWorker),
+    filters.withoutWorker && "no social worker",
+    ...stages.filter(({ stage }) => filters.stage?.includes(stage)).map(({ label }) => label),
+    filters.mine && "my children",
+  ]);
 }

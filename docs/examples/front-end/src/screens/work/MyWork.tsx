@@ -43,6 +43,11 @@ export function MyWork(): ReactElement {
       ))}
       {can("panel.read") ? (
         <List name="My work">{can("exceptions.read") ? <WithChildren /> : <WithoutChildren />}</List>
+      ) : can("reports.read") ? (
+        <p>
+          Your role has no tasks. You can read <Link to="/reports">the reports</Link> and{" "}
+          <Link to="/trend">the trend</Link>.
+        </p>
       ) : (
         <p>These pages have no work for your role. If you need to see children or panels, ask your IT service.</p>
       )}

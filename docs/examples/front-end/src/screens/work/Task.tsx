@@ -121,7 +121,7 @@ export function Task(): ReactElement {
         <Button to={`/bookings/${bookingId}/take-off`} when={isToDo && facts.code === CHECK_BOOKING} isMain>
           Withdraw the booking
         </Button>
-        {isToDo && aboutBookingId && <PutBackButton taskId={id} bookingId={aboutBookingId} />}
+        {isToDo && aboutBookingId && <BookingButtons task={task} bookingId={aboutBookingId} />}
         <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
         </Button>
@@ -171,17 +171,22 @@ function Holders({ caseId, post }: { caseId: string; post: string | null }): str
   return joined([label("roles", post), listOf(names)], ": ");
 }
 
-/** The form leads back to the task, so that the chair answers the request too. */
-function PutBackButton({ taskId, bookingId }: { taskId: string; bookingId: string }): ReactElement {
+/** Each form leads back to the task, so that the request is answered too. */
+function BookingButtons({ task, bookingId }: { task: Api["TaskView"]; bookingId: string }): ReactElement {
   const params = { path: { bookingId } };
   const view = useRead("booking", () =>
     body(api.GET("/bookings/{bookingId}", { params })).catch(nullOn(403)).catch(nullOn(404)),
   );
-  const when = view?.booking.operations.includes("overridePaperworkRemoval") ?? false;
+  const [offered, from] = [view?.booking.operations ?? [], `/follow-ups/${task.id}`];
   return (
-    <Button to={`/bookings/${bookingId}/put-back`} from={`/follow-ups/${taskId}`} when={when} isMain>
-      Agree, and put it back on the agenda
-    </Button>
+    <>
+      <Button to={`/bookings/${bookingId}/put-back`} from={from} when={offered.includes("overridePaperworkRemoval")}>
+        Agree, and put it back on the agenda
+      </Button>
+      <Button to={`/bookings/${bookingId}/move`} from={from} when={offered.includes("moveBooking")}>
+        Move to another sitting
+      </Button>
+    </>
   );
 }
 
