@@ -75,7 +75,9 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
     // Whether a dropped task becomes a row depends on which one staff drop.
     let by_chance = ["reopen_task"];
-    assert_eq!(taken.chain(by_task).chain(by_chance).collect::<BTreeSet<_>>(), kinds);
+    // The included rulebooks fill their trackers by conditions, so no row asks for an entry.
+    let unused = ["record_tracker_entry"];
+    assert_eq!(taken.chain(by_task).chain(by_chance).chain(unused).collect::<BTreeSet<_>>(), kinds);
 }
 
 #[test]

@@ -2,11 +2,11 @@
 
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::{About, Json, Query, Reply, Routes, Spreadsheet};
+use permanence_http::{About, Heading, Json, Query, Reply, Routes, Spreadsheet};
 
 use super::calculation::count;
 use super::shown::Shown;
-use super::table::table;
+use super::table::{COLUMNS, rows};
 use super::views::Trend;
 use crate::routes_audience::audience;
 
@@ -40,6 +40,12 @@ async fn get_trend(
     Ok(About::no_case(Json(trend(&who, &query).await?)))
 }
 
+struct Months;
+
+impl Heading for Months {
+    const COLUMNS: &'static [&'static str] = &COLUMNS;
+}
+
 /// Get the trend as a table
 ///
 /// Returns the values of `getTrend` as CSV for people to read, with a row for each month. In place of a number, a cell can have
@@ -48,9 +54,9 @@ async fn get_trend(
 async fn get_trend_table(
     who: Authz<scope::ReportsRead>,
     query: Query<GetTrend>,
-) -> Reply<About<Spreadsheet>> {
+) -> Reply<About<Spreadsheet<Months>>> {
     let name = format!("trend-{}", who.services().today());
-    Ok(About::no_case(Spreadsheet::new(name, table(&trend(&who, &query).await?))))
+    Ok(About::no_case(Spreadsheet::of(name, rows(&trend(&who, &query).await?))))
 }
 
 async fn trend(who: &Authz<scope::ReportsRead>, query: &GetTrend) -> Reply<Trend> {

@@ -1,14 +1,45 @@
 //! The trend as a table for people, with a row for each month.
 
-use permanence_pages::{Cell, csv};
+use permanence_pages::Cell;
 
 use super::measures::TrendUnit;
-use super::views::{Trend, TrendMeasure, TrendState, TrendValue};
+use super::views::{Trend, TrendState, TrendValue};
 
-pub fn table(trend: &Trend) -> Vec<u8> {
-    let first = ["Month ending".to_owned(), "Children counted".to_owned()];
-    let headings: Vec<String> =
-        first.into_iter().chain(trend.measures.iter().flat_map(headings)).collect();
+/// The measures are in the order of the trend. A share has three columns.
+pub const COLUMNS: [&str; 30] = [
+    "Month ending",
+    "Children counted",
+    "Children in care",
+    "No permanent home after one year",
+    "No permanent home after two years",
+    "Years with one carer, not recorded as long-term",
+    "Reached a permanent home, over twelve months",
+    "Median wait for a permanent home in days, over twelve months",
+    "Went home to a parent, over twelve months",
+    "Went home to a parent: median wait in days, over twelve months",
+    "Long-term fostering, over twelve months",
+    "Long-term fostering: median wait in days, over twelve months",
+    "Special guardianship, over twelve months",
+    "Special guardianship: median wait in days, over twelve months",
+    "Child arrangements order, over twelve months",
+    "Child arrangements order: median wait in days, over twelve months",
+    "Placed for adoption, over twelve months",
+    "Placed for adoption: median wait in days, over twelve months",
+    "Reviews in time, over twelve months: per cent",
+    "Reviews in time: number",
+    "Reviews in time: out of",
+    "Plan by the second review, over twelve months: per cent",
+    "Plan by the second review: number",
+    "Plan by the second review: out of",
+    "Three or more placements in a year: per cent",
+    "Three or more placements in a year: number",
+    "Three or more placements in a year: out of",
+    "Long in care, with one carer for two years: per cent",
+    "Long in care, with one carer for two years: number",
+    "Long in care, with one carer for two years: out of",
+];
+
+pub fn rows(trend: &Trend) -> Vec<Vec<Cell>> {
     let counted = trend.team.as_ref().map_or_else(
         || "The whole council".to_owned(),
         |team| format!("Team {team} today, without sealed and restricted cases"),
@@ -19,21 +50,7 @@ pub fn table(trend: &Trend) -> Vec<u8> {
         let first = [Cell::Day(month.month_ends_on), Cell::Text(counted.clone())];
         first.into_iter().chain(values.flat_map(|(unit, value)| cells(unit, value))).collect()
     });
-    csv(&headings.iter().map(String::as_str).collect::<Vec<_>>(), rows)
-}
-
-fn headings(measure: &TrendMeasure) -> Vec<String> {
-    let label = &measure.label;
-    let period = if measure.is_over_twelve_months { ", over twelve months" } else { "" };
-    match measure.unit {
-        TrendUnit::Children => vec![format!("{label}{period}")],
-        TrendUnit::Days => vec![format!("{label} in days{period}")],
-        TrendUnit::Percent => vec![
-            format!("{label}{period}: per cent"),
-            format!("{label}: number"),
-            format!("{label}: out of"),
-        ],
-    }
+    rows.collect()
 }
 
 fn cells(unit: TrendUnit, month: &TrendValue) -> Vec<Cell> {

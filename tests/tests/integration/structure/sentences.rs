@@ -1,5 +1,7 @@
 //! The screens show the server's refusals and warnings as they are, so these have no code and no name of a field.
 
+use std::sync::LazyLock;
+
 use regex::Regex;
 
 use super::{Source, sources};
@@ -30,14 +32,17 @@ const NOT_FOR_STAFF: [&str; 7] = [
     "Send `Accept: ",
 ];
 
+static PATTERNS: LazyLock<[Regex; 3]> = LazyLock::new(|| {
+    [r#"(?s)"((?:[^"\\]|\\.)*)""#, r"(?s)^[A-Z`{].* .*[.?]$", r"\{[^}]*\}|\\n"]
+        .map(|it| Regex::new(it).unwrap())
+});
+
 /// The texts in quotes that are whole sentences, without their placeholders.
 fn sentences(file: &Source) -> Vec<String> {
     let lines = file.code_lines().map(|(_, line)| line);
     let code: Vec<&str> = lines.filter(|it| !it.trim_start().starts_with("#[")).collect();
     let code = code.join("\n").replace("'\"'", "");
-    let quoted = Regex::new(r#"(?s)"((?:[^"\\]|\\.)*)""#).unwrap();
-    let sentence = Regex::new(r"(?s)^[A-Z`{].* .*[.?]$").unwrap();
-    let filled = Regex::new(r"\{[^}]*\}|\\n").unwrap();
+    let [quoted, sentence, filled] = &*PATTERNS;
     let texts = quoted.captures_iter(&code).map(|it| it[1].to_owned());
     texts.filter(|it| sentence.is_match(it)).map(|it| filled.replace_all(&it, " ").into()).collect()
 }

@@ -51,7 +51,12 @@ async fn check(operation: &Operation, ask: impl Fn() -> Asked) -> bool {
     let page = read("application/json, text/csv, application/problem+json").await.json();
     let items = page["items"].as_array().expect("items");
     let fixed = lines(&read("text/csv; columns=fixed").await.text);
-    let table = lines(&read("text/csv").await.text);
+    let mut table = lines(&read("text/csv").await.text);
+    // The newer columns of the trackers come last, so that the further columns keep their places.
+    if operation.id.starts_with("listTracker") {
+        let shared = table[0].iter().zip(&fixed[0]).take_while(|(one, other)| one == other).count();
+        table.iter_mut().for_each(|line| line[shared..].rotate_right(fixed[0].len() - shared));
+    }
     assert_eq!(&fixed[0], declared, "{}", operation.id);
     assert!(table[0].starts_with(&fixed[0]), "{}", operation.id);
     // Reading adds to the audit log, and the demo's jobs can add to others.

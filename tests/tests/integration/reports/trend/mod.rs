@@ -88,6 +88,19 @@ on_both_databases!(
         let rows: Vec<&str> = file.lines().collect();
         assert_eq!(rows.len(), 37);
         assert!(rows[0].contains("Month ending,Children counted,Children in care,"), "{}", rows[0]);
+        let mut table = csv::Reader::from_reader(file.as_bytes());
+        let (headings, last) = (table.headers().unwrap().clone(), table.records().last());
+        let cells: Vec<_> =
+            headings.iter().zip(last.unwrap().unwrap().iter().map(String::from)).collect();
+        let mut cells = cells.into_iter().skip(2);
+        for line in all["measures"].as_array().unwrap() {
+            let (heading, cell) = cells.next().unwrap();
+            assert!(heading.starts_with(&text(&line["label"])), "{heading}");
+            assert_eq!(cell.parse::<u64>().ok(), line["values"][35]["value"].as_u64(), "{heading}");
+            if line["unit"] == "percent" {
+                assert!(cells.nth(1).unwrap().0.ends_with(": out of"));
+            }
+        }
         let in_care = &values(&all, "in_care")[35]["value"];
         assert!(rows[36].starts_with(&format!("2026-02-28,The whole council,{in_care},")));
         assert!(rows[36].contains(",not known,not known,not known,"), "{}", rows[36]);
