@@ -16,8 +16,11 @@ const operations = Object.values(description.paths)
 const required = operations.flatMap(({ security = [] }) => security.flatMap(Object.values).flat());
 const { schemas } = description.components;
 schemas.Operation = { type: "string", enum: operations.map(({ operationId }) => operationId) };
-// No operation requires the last one: it only adds to a response.
-schemas.Permission = { type: "string", enum: [...new Set([...required, "minutes.privileged.read"])] };
+// No operation requires the last two: they only change a response.
+schemas.Permission = {
+  type: "string",
+  enum: [...new Set([...required, "minutes.privileged.read", "reports.monthly"])],
+};
 
 const operation = { $ref: "#/components/schemas/Operation" };
 for (const { properties } of Object.values(schemas)) {
