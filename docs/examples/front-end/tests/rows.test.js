@@ -103,18 +103,22 @@ test("the administrator sees when a paper is due and from whom, chases it, and s
   await user.leave();
 });
 
-test("a manager asks the chair to keep a booking, and hears back", async () => {
-  const { id, heldOn } = (await stage.call(MANAGER, "GET", "/bookings?status=listed")).items.at(-1);
-  await stage.moveClock(heldOn);
-  const manager = await stage.signIn(MANAGER, `/bookings/${id}`);
+test("a manager asks the chair to keep a booking, and hears back", async (context) => {
+  const derby = await startStage("derby", "--with-work");
+  context.after(() => derby.stop());
+  const { heldOn } = (await derby.call(MANAGER, "GET", "/bookings?status=listed")).items.at(-1);
+  await derby.moveClock(heldOn);
+  const [{ id }] = (await derby.call(MANAGER, "GET", "/bookings?status=removed_from_list")).items;
+  const manager = await derby.signIn(MANAGER, `/bookings/${id}`);
   assert.match(await manager.main.innerText(), /Taken off for late papers/);
   await manager.follow(/^Ask the chair/);
   await manager.main.getByLabel("What do you ask for, and why?").fill("Please keep it on.");
   await manager.save("Send to the chair");
 
-  const chair = await stage.signIn("panel_chair");
+  const chair = await derby.signIn("panel_chair");
   await chair.follow(/^About the sitting of .*: Please keep it on/);
   await chair.follow("Agree, and put it back on the agenda");
+  await chair.choose("In which post was it agreed?", "Head of service specialist services");
   await chair.fillIn(heldOn);
   await chair.save("Put it back");
   await chair.save("Send my answer");
