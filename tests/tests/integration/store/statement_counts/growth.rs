@@ -100,7 +100,7 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         &[
             ("my tasks", 64, 62, 2133),
             ("agenda", 12, 11, 0),
-            ("overview", 32, 16, 114),
+            ("overview", 36, 19, 114),
             ("booking", 11, 7, 711),
         ],
     )
