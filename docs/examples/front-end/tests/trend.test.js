@@ -18,11 +18,12 @@ test("the overview leads to charts that print on one side, and to their table", 
   await user.follow("See the trend over three years");
   await inspect(user.page, "the trend");
   assert.equal(await user.main.locator("svg").count(), measures.length);
+  // The sandbox's data ends during February.
   const [{ latest, yearBefore }] = measures;
   const change = Math.abs(latest.value - yearBefore.value);
   assert.match(
     await chartOf(user, "Children in care").innerText(),
-    new RegExp(`${latest.value} Feb 2026\\s+(${change} (more|fewer) than|As) a year before`),
+    new RegExp(`${latest.value} Jan 2026\\s+(${change} (more|fewer) than|As) a year before`),
   );
 
   const pages = execFileSync("pdftotext", ["-", "-"], { input: await user.page.pdf({ preferCSSPageSize: true }) });
@@ -36,7 +37,7 @@ test("the overview leads to charts that print on one side, and to their table", 
   assert.equal(await user.main.getByRole("table").first().getByRole("row").count(), 37);
   const { name, content } = await user.download("Download the table (CSV)");
   assert.equal(name, "trend-2026-03-02.csv");
-  assert.match(content.toString(), new RegExp(`\n2026-02-28,The whole council,${latest.value},`));
+  assert.match(content.toString(), new RegExp(`\n2026-01-31,The whole council,${latest.value},`));
   await user.leave();
 });
 
