@@ -86,7 +86,8 @@ fn plain(value: &Value) -> &str {
 }
 
 /// Lists of a policy or of the server, and those that have an item as soon as their record exists.
-const NEVER_EMPTY: [&str; 12] = [
+const NEVER_EMPTY: [&str; 13] = [
+    "listCaseReaders",
     "getCaseHistory",
     "getCaseTimeline",
     "listCaseFacts",
