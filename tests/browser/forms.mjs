@@ -231,7 +231,7 @@ class Desk {
       const facts = schema.properties.facts.properties.addresseeNames && { addresseeNames: ["Kit Invented", "Jo Invented"] };
       if (facts) {
         const ticked = { facts: { addresseeNames: true, childName: "Wren Invented", panelChairName: "Robin Invented" } };
-        await assert.rejects(this.call(`/follow-ups/${followUp.id}/completion`, ticked, followUp.etag), /facts\.addresseeNames/);
+        await assert.rejects(this.call(`/follow-ups/${followUp.id}/completion`, ticked, followUp.etag), /Missing: addressee names/);
       }
       await this.call(`/letters/${followUp.id}/draft`, { facts, text: "Thank you for coming." }, followUp.etag, "PUT");
     }

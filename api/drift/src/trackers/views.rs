@@ -102,7 +102,7 @@ pub struct TrackerEntryView {
     pub joined_by_condition: bool,
     /// Whether the child met the section's condition and no longer does, or their case is closed. Only `listTrackerEntries` gives
     /// it. Absent after the child has left, and if the section has no condition.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     #[value(None)]
     pub no_longer_fits: Option<bool>,
     /// The sections whose conditions the child meets today, in the order of the policy. Only `listTrackerEntries` gives them.

@@ -62,5 +62,5 @@ async fn get_trend_table(
 async fn trend(who: &Authz<scope::ReportsRead>, query: &GetTrend) -> Reply<Trend> {
     let audience = audience(who, query.team.as_deref()).await?;
     let counted = Box::pin(count(&who.context()?, &audience)).await?;
-    Ok(Trend::new(&Shown { counted: &counted, audience: &audience }))
+    Ok(Trend::new(&Shown::new(&counted, &audience)))
 }

@@ -17,11 +17,21 @@ const ROUNDED_DAYS: u32 = 30;
 
 /// The trend for one reader.
 pub struct Shown<'a> {
-    pub counted: &'a Counted,
+    counted: &'a Counted,
     pub audience: &'a Audience,
+    /// Whether the council's exact numbers, less those of its teams, would be those of a few restricted children.
+    pub hides_few: bool,
 }
 
-impl Shown<'_> {
+impl<'a> Shown<'a> {
+    pub fn new(counted: &'a Counted, audience: &'a Audience) -> Self {
+        let hidden = |month: usize| counted.tallies.sum(Measure::InCare, [month]).yes.hidden;
+        let mut months = 0..counted.calendar.last_days().len();
+        let hides_few = audience.precision == Precision::Days
+            && months.any(|month| (1..SMALLEST).contains(&u64::from(hidden(month))));
+        Self { counted, audience, hides_few }
+    }
+
     /// The index and the last day of each month that the reader gets.
     pub fn months(&self) -> impl Iterator<Item = (usize, NaiveDate)> {
         let months = self.counted.calendar.last_days().iter().copied().enumerate().skip(YEAR);
@@ -35,7 +45,7 @@ impl Shown<'_> {
 
     pub fn is_rounded(&self, measure: Measure) -> bool {
         match self.audience.precision {
-            Precision::Days => false,
+            Precision::Days => self.hides_few,
             Precision::Months => measure.is_of_year(),
             Precision::Quarters => true,
         }
@@ -142,5 +152,5 @@ impl Shown<'_> {
 }
 
 fn is_small(count: Count) -> bool {
-    count.has_hidden_child && u64::from(count.number) < SMALLEST
+    count.hidden > 0 && u64::from(count.number) < SMALLEST
 }

@@ -27,8 +27,8 @@ pub struct Waited {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Count {
     pub number: u32,
-    /// Whether it includes a child whom a small number must not single out.
-    pub has_hidden_child: bool,
+    /// The part of it that is about children whom a small number must not single out.
+    pub hidden: u32,
 }
 
 /// One measure in one month, or in several.
@@ -46,7 +46,7 @@ pub struct Tallies(BTreeMap<(Measure, usize), Tally>);
 impl AddAssign for Count {
     fn add_assign(&mut self, other: Self) {
         self.number += other.number;
-        self.has_hidden_child |= other.has_hidden_child;
+        self.hidden += other.hidden;
     }
 }
 
@@ -65,14 +65,14 @@ impl Tally {
 }
 
 impl Tallies {
-    pub fn add(&mut self, seen: Observation, has_hidden_child: bool) {
+    pub fn add(&mut self, seen: Observation, is_hidden: bool) {
         let tally = self.0.entry((seen.measure, seen.month)).or_default();
         let count = match seen.answer {
             Some(true) => &mut tally.yes,
             Some(false) => &mut tally.no,
             None => &mut tally.unknown,
         };
-        *count += Count { number: 1, has_hidden_child };
+        *count += Count { number: 1, hidden: u32::from(is_hidden) };
         tally.waits.extend(seen.wait);
     }
 

@@ -107,7 +107,9 @@ impl Trend {
         let hidden = "A number from 1 to 4 that could identify a child is hidden, and so is any that would give it away.";
         let hidden = values.any(|it| it.state == TrendState::Hidden).then_some(hidden);
         let rounding = match shown.audience.precision {
-            Precision::Days => None,
+            Precision::Days => shown.hides_few.then_some(
+                "This counts a few restricted children whose cases you may not read. So numbers are rounded up to a multiple of 5, and waits to a multiple of 30 days.",
+            ),
             Precision::Months => Some(
                 "Figures over twelve months are rounded up: numbers to a multiple of 5, and waits to a multiple of 30 days.",
             ),

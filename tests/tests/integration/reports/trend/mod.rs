@@ -159,8 +159,15 @@ on_both_databases!(
         manager.get("/trend?team=south").await.expect(403);
         manager.get("/trend/table?team=nowhere").await.expect(403);
 
-        // The council's own trend still counts the child.
-        assert_eq!(values(&trend(&head, "").await, "in_care"), values(&before, "in_care"));
+        // The council's own trend still counts the child, but less the teams it does not give the child's facts.
+        let after = trend(&head, "").await;
+        for code in ["in_care", "without_home_after_one_year"] {
+            for (now, then) in values(&after, code).iter().zip(values(&before, code)) {
+                assert_eq!(now["value"], then["value"].as_u64().unwrap().next_multiple_of(5));
+            }
+        }
+        assert!(after["measures"].as_array().unwrap().iter().all(|it| it["isRounded"] == true));
+        assert!(text(&after["cautions"][0]).contains("a few restricted children"));
     }
 
     async fn readers_without_the_cases_get_no_small_or_subtractable_numbers(
