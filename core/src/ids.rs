@@ -29,7 +29,7 @@ pub trait Ids: Clone + Eq + Debug {
     /// Of a decision.
     type Decision: Id;
     /// Of a follow-up.
-    type FollowUp: Id;
+    type Task: Id;
     /// Of a record in another system.
     type External: Clone + Eq + Debug + Serialize + DeserializeOwned;
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-use permanence_api::demo::{Wanted, invent};
+use permanence_api::demo::{InventOptions, invent};
 use permanence_api::plugins::{Asked, Council, Digest, LoadSettings, PinnedLibrary, Source, load};
 use permanence_api::returns::{self, SourceFile};
 use permanence_core::care;
@@ -102,7 +102,7 @@ fn request(facts: Map<String, Value>) -> Request {
 
 /// The facts of ten thousand children from an invented council's returns.
 fn invented_children() -> Vec<Map<String, Value>> {
-    let invented = invent(&Wanted::new(1_000, day()));
+    let invented = invent(&InventOptions::new(1_000, day()));
     let files: Vec<SourceFile<'_>> = invented
         .files
         .iter()

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
-use permanence_api::returns::invented::{Wanted, invent};
+use permanence_api::returns::invented::{InventOptions, invent};
 use reqwest::Client;
 use reqwest::multipart::Form;
 use serde_json::Value;
@@ -134,7 +134,7 @@ impl Service {
 }
 
 /// Writes an invented return to a folder, and returns its files.
-pub fn invented(wanted: &Wanted, folder: &Path) -> Vec<PathBuf> {
+pub fn invented(wanted: &InventOptions, folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     let mut bytes = 0;
     for file in invent(wanted).files {

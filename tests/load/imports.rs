@@ -28,7 +28,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use filled::{Service, database, invented, number, option, start};
-use permanence_api::returns::invented::Wanted;
+use permanence_api::returns::invented::InventOptions;
 use serde_json::json;
 
 /// Creates cases one after another until `ends` is set, and returns the response time of each.
@@ -56,9 +56,9 @@ async fn other_caller(service: Arc<Service>, ends: Arc<AtomicBool>) -> Vec<Durat
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
     let folder = tempfile::tempdir().unwrap();
-    let wanted = Wanted {
+    let wanted = InventOptions {
         years: number("--years", 5),
-        ..Wanted::new(number("--children", 15_000), chrono::Utc::now().date_naive())
+        ..InventOptions::new(number("--children", 15_000), chrono::Utc::now().date_naive())
     };
     let files = invented(&wanted, folder.path());
     let url = option("--database").expect("--database URL or FILE");

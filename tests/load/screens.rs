@@ -23,7 +23,7 @@ mod filled;
 use std::time::{Duration, Instant};
 
 use filled::{Service, database, invented, number, option, program, start, start_with};
-use permanence_api::returns::invented::Wanted;
+use permanence_api::returns::invented::InventOptions;
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -168,7 +168,7 @@ fn screens(
 async fn main() {
     let folder = tempfile::tempdir().unwrap();
     let drawn_on = chrono::Utc::now().date_naive() - chrono::Days::new(8);
-    let wanted = Wanted::new(number("--children", 1_400), drawn_on);
+    let wanted = InventOptions::new(number("--children", 1_400), drawn_on);
     let files = invented(&wanted, folder.path());
     let url = option("--database").expect("--database URL or FILE");
     let url = database(&url).await;

@@ -2,7 +2,7 @@
 
 pub mod comparisons;
 pub mod exception_reports;
-pub mod exceptions;
+pub mod findings;
 pub mod steps;
 pub mod trackers;
 pub mod weekly;

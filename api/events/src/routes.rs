@@ -3,7 +3,7 @@
 use permanence_api_macros::{dto, op};
 use permanence_core::rejection::with_choices;
 use permanence_http::auth::{Authz, scope};
-use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::problem::{FieldError, Problem, ProblemCode, RequestPart};
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use permanence_service::audit::{kinds, service};
 use permanence_store::audit::AuditFilter;
@@ -82,5 +82,5 @@ fn unknown_position() -> Problem {
         ProblemCode::BadQuery,
         "Start again with `since=0`, and read again the records that you keep.",
     )
-    .with([FieldError::at(Place::Query, "/since", "unknown_position", cause)])
+    .with([FieldError::at(RequestPart::Query, "/since", "unknown_position", cause)])
 }

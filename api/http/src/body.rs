@@ -23,7 +23,7 @@ use crate::faults::{escape, field_errors};
 use crate::idempotency::BodyDigest;
 use crate::openapi::{Sketch, Takes};
 use crate::outline::{Outline, shortened};
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, Problem, ProblemCode, RequestPart};
 
 pub(super) const JSON: &str = "application/json";
 
@@ -169,7 +169,9 @@ pub(super) fn parse<T: DeserializeOwned + Validate + ToSchema>(
     body: &[u8],
 ) -> Result<T, Problem> {
     let value: T = read_object(schema, body)?;
-    value.validate().map_err(|errors| Problem::invalid(field_errors(Place::Body, &errors)))?;
+    value
+        .validate()
+        .map_err(|errors| Problem::invalid(field_errors(RequestPart::Body, &errors)))?;
     Ok(value)
 }
 

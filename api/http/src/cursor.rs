@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, Problem, ProblemCode, RequestPart};
 
 #[derive(Serialize, Deserialize)]
 struct Inside<K> {
@@ -54,7 +54,7 @@ pub(crate) fn decode<K: DeserializeOwned>(
     };
     URL_SAFE_NO_PAD.decode(cursor).ok().and_then(position).ok_or_else(|| {
         let message = "This cursor was not issued for this query.";
-        let error = FieldError::at(Place::Query, "/cursor", "bad_cursor", message);
+        let error = FieldError::at(RequestPart::Query, "/cursor", "bad_cursor", message);
         Problem::new(ProblemCode::BadCursor, "Start again without a cursor.").with([error])
     })
 }

@@ -11,8 +11,8 @@ use permanence_core::case::{CaseKind, CaseStatus};
 use permanence_core::coverage::By;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::panel::{
-    BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpState,
-    FollowUpStatus, RequestStanding, SittingStatus,
+    BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpStatus,
+    RequestStanding, SittingStatus, TaskState,
 };
 use permanence_core::retention::RetentionBasis;
 use permanence_core::weekly::Stage;
@@ -109,7 +109,7 @@ names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateT
 names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
 names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus, RequestStanding);
 names_no_case!(CaseKind);
-names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, RetentionBasis, SittingStatus);
+names_no_case!(FollowUpKind, TaskState, FollowUpStatus, RetentionBasis, SittingStatus);
 names_no_case!(AllowedOutcome, Answer, By, Capability, Certainty, Finding, Stage);
 
 impl Discloses for crate::NotOffered {

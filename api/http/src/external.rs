@@ -4,7 +4,7 @@ use permanence_api_macros::dto;
 use permanence_service::external::record::ExternalRef;
 use validator::Validate as _;
 
-use crate::problem::{Place, Problem, ProblemCode};
+use crate::problem::{Problem, ProblemCode, RequestPart};
 use crate::{Reply, field_errors};
 
 /// Address of a record by its id in another system.
@@ -24,7 +24,7 @@ impl ExternalPath {
     pub fn key(&self) -> Reply<ExternalRef> {
         let key = ExternalRef { system: self.system.clone(), id: self.external_id.clone() };
         key.validate().map(|()| key).map_err(|errors| {
-            let errors = field_errors(Place::Path, &errors);
+            let errors = field_errors(RequestPart::Path, &errors);
             Problem::new(ProblemCode::BadRequest, "The path is invalid.").with(errors)
         })
     }

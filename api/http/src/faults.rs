@@ -4,17 +4,17 @@
 
 use validator::{ValidationError, ValidationErrors, ValidationErrorsKind};
 
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, Problem, ProblemCode, RequestPart};
 
 /// All violations found by validator, sorted by pointer.
-pub fn field_errors(place: Place, errors: &ValidationErrors) -> Vec<FieldError> {
+pub fn field_errors(place: RequestPart, errors: &ValidationErrors) -> Vec<FieldError> {
     let mut found = Vec::new();
     collect(place, "", errors, &mut found);
     found.sort_by(|one, other| one.pointer.cmp(&other.pointer));
     found
 }
 
-fn collect(place: Place, base: &str, errors: &ValidationErrors, found: &mut Vec<FieldError>) {
+fn collect(place: RequestPart, base: &str, errors: &ValidationErrors, found: &mut Vec<FieldError>) {
     for (field, kind) in errors.errors() {
         let pointer = format!("{base}/{}", member(field));
         match kind {
@@ -46,7 +46,7 @@ pub fn are_short_texts(texts: &[String]) -> Result<(), ValidationError> {
     Err(error)
 }
 
-fn fault(place: Place, pointer: &str, violation: &ValidationError) -> FieldError {
+fn fault(place: RequestPart, pointer: &str, violation: &ValidationError) -> FieldError {
     let limit =
         |name: &str| violation.params.get(name).map(ToString::to_string).unwrap_or_default();
     let (code, message) = match violation.code.as_ref() {
@@ -84,7 +84,7 @@ fn member(field: &str) -> String {
 }
 
 pub(super) fn invalid_header(name: &str, advice: &str) -> Problem {
-    let error = FieldError::at(Place::Header, format!("/{name}"), "invalid_value", advice);
+    let error = FieldError::at(RequestPart::Header, format!("/{name}"), "invalid_value", advice);
     Problem::new(ProblemCode::BadRequest, format!("The {name} header is invalid.")).with([error])
 }
 
@@ -117,7 +117,7 @@ mod tests {
     fn all_violations_are_reported_with_their_json_names() {
         let checked =
             Checked { short_text: "Zaphod".to_owned(), more_parts: vec![Part { how_many: 9 }] };
-        let faults = field_errors(Place::Body, &checked.validate().unwrap_err());
+        let faults = field_errors(RequestPart::Body, &checked.validate().unwrap_err());
         let pointers: Vec<_> = faults.iter().map(|fault| fault.pointer.as_str()).collect();
         assert_eq!(pointers, ["/moreParts/0/howMany", "/shortText"]);
         assert!(

@@ -14,7 +14,7 @@ use permanence_host::plugins::Council;
 use permanence_service::codes;
 
 use crate::Reply;
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, Problem, ProblemCode, RequestPart};
 
 /// The edition named in a query, or the edition in force on a day.
 pub fn edition<'a>(council: &'a Council, id: Option<&str>, day: NaiveDate) -> Reply<&'a Policy> {
@@ -174,7 +174,7 @@ impl<'a> Filters<'a> {
                 Ok(_) => (unknown, message),
                 Err(_) => ("bad_name", "This value does not have the format of a code or id."),
             };
-            let fault = FieldError::at(Place::Query, format!("/{name}"), fault.0, fault.1);
+            let fault = FieldError::at(RequestPart::Query, format!("/{name}"), fault.0, fault.1);
             if !self.faults.contains(&fault) {
                 self.faults.push(fault);
             }

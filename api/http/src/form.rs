@@ -60,19 +60,19 @@ pub struct Form {
     arrived: u64,
 }
 
-pub struct Part {
+pub struct FormPart {
     field: Field,
 }
 
 impl Form {
     /// The next part; unread content of the previous part is skipped.
-    pub async fn next(&mut self) -> Result<Option<Part>, Problem> {
+    pub async fn next(&mut self) -> Result<Option<FormPart>, Problem> {
         let field = in_time(self.parts.next()).await?.transpose().map_err(|_| broken())?;
-        Ok(field.map(|field| Part { field }))
+        Ok(field.map(|field| FormPart { field }))
     }
 
     /// The next bytes of a part; `None` at its end.
-    pub async fn bytes(&mut self, part: &mut Part) -> Result<Option<Bytes>, Problem> {
+    pub async fn bytes(&mut self, part: &mut FormPart) -> Result<Option<Bytes>, Problem> {
         let Some(bytes) = in_time(part.field.next()).await? else {
             return Ok(None);
         };
@@ -85,7 +85,7 @@ impl Form {
     }
 
     /// Reads a part as short text; `None` if it is too long or not UTF-8.
-    pub async fn text(&mut self, part: &mut Part) -> Result<Option<String>, Problem> {
+    pub async fn text(&mut self, part: &mut FormPart) -> Result<Option<String>, Problem> {
         let mut text = Vec::new();
         let mut is_short = true;
         while let Some(bytes) = self.bytes(part).await? {
@@ -104,7 +104,7 @@ impl Form {
     }
 }
 
-impl Part {
+impl FormPart {
     #[must_use]
     pub fn name(&self) -> &str {
         self.field.name().unwrap_or_default()

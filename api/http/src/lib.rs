@@ -58,7 +58,7 @@ pub use disclosure::{About, Discloses, Disclosure};
 pub use download::Download;
 pub use endpoint::{Configure, Endpoint, Routes, respond};
 pub use faults::{are_short_texts, field_errors};
-pub use form::{Form, FormLimit, FormParts, JsonOrForm, Part};
+pub use form::{Form, FormLimit, FormPart, FormParts, JsonOrForm};
 pub use idempotency::Idempotency;
 pub use merge_patch::{Changes, Clearable, MERGE_PATCH_JSON};
 pub use operations::{NotOffered, Operations, Permissions, Restrict, UnofferedOperation};

@@ -20,7 +20,7 @@ use tracing::Instrument;
 use crate::app::LatestState;
 use crate::auth::Allowance;
 use crate::metrics::Metrics;
-use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, PROBLEM_JSON, Problem, ProblemCode, RequestPart};
 use crate::{Matched, RequestId, published};
 
 const LOG_TARGET: &str = "permanence_api::http::edge";
@@ -121,7 +121,7 @@ fn oversized(headers: &HeaderMap) -> Option<Problem> {
     };
     MAX_HEADER_LENGTHS.iter().find(too_long).map(|(name, longest)| {
         let message = format!("The value is longer than {longest} characters.");
-        let error = FieldError::at(Place::Header, format!("/{name}"), "too_long", message);
+        let error = FieldError::at(RequestPart::Header, format!("/{name}"), "too_long", message);
         Problem::new(ProblemCode::BadRequest, "A header is too long.").with([error])
     })
 }

@@ -19,7 +19,7 @@ use crate::Matched;
 use crate::faults::{escape, field_errors};
 use crate::openapi::{Sketch, Takes};
 use crate::page::{ROWS, wants_table};
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, Problem, ProblemCode, RequestPart};
 
 const UNKNOWN_PARAMETER: &str = "unknown_parameter";
 
@@ -99,9 +99,9 @@ fn read_query<T: DeserializeOwned + Validate>(
     let pairs = pairs.filter(|(name, _)| is_wanted(name));
     let parameters = Parameters { is_table: wants_table(request), ..Parameters::of(pairs) };
     let (is_table, rows) = (parameters.is_table, parameters.limit().unwrap_or(ROWS));
-    let query: T = parameters.read(Place::Query)?;
+    let query: T = parameters.read(RequestPart::Query)?;
     let Err(errors) = query.validate() else { return Ok(query) };
-    let mut errors = field_errors(Place::Query, &errors);
+    let mut errors = field_errors(RequestPart::Query, &errors);
     // A table may have more rows than a page.
     errors.retain_mut(|error| {
         if !is_table || error.pointer != "/limit" {
@@ -140,7 +140,7 @@ impl<T: DeserializeOwned> FromRequest for Path<T> {
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         let pairs = request.extensions().get::<Matched>().map(|route| route.variables.clone());
         let pairs = pairs.unwrap_or_default().into_iter();
-        ready(Parameters::of(pairs).read(Place::Path).map(Self).map_err(|errors| {
+        ready(Parameters::of(pairs).read(RequestPart::Path).map(Self).map_err(|errors| {
             Problem::new(ProblemCode::BadRequest, "The path is invalid.").with(errors)
         }))
     }
@@ -168,7 +168,7 @@ impl Fault {
         Self { name: None, code, message: message.into() }
     }
 
-    fn at(self, place: Place) -> Vec<FieldError> {
+    fn at(self, place: RequestPart) -> Vec<FieldError> {
         let pointer = self.name.map(|name| format!("/{}", escape(&name))).unwrap_or_default();
         vec![FieldError::at(place, pointer, self.code, self.message)]
     }
@@ -228,7 +228,7 @@ impl Parameters {
         values.first()?.parse().ok()
     }
 
-    fn read<T: DeserializeOwned>(self, place: Place) -> Result<T, Vec<FieldError>> {
+    fn read<T: DeserializeOwned>(self, place: RequestPart) -> Result<T, Vec<FieldError>> {
         T::deserialize(self).map_err(|fault| fault.at(place))
     }
 }
@@ -392,7 +392,8 @@ mod tests {
     }
 
     fn query(text: &str) -> Result<List, Vec<FieldError>> {
-        Parameters::of(form_urlencoded::parse(text.as_bytes()).into_owned()).read(Place::Query)
+        Parameters::of(form_urlencoded::parse(text.as_bytes()).into_owned())
+            .read(RequestPart::Query)
     }
 
     #[test]

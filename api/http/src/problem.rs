@@ -94,7 +94,7 @@ problem_codes! {
 
 /// The part of the request that contains an error.
 #[dto(code)]
-pub enum Place {
+pub enum RequestPart {
     /// The body; `pointer` is a JSON Pointer into it.
     Body,
     /// The query string; `pointer` is `/` and the name of the parameter.
@@ -110,7 +110,7 @@ pub enum Place {
 #[serde(rename_all = "camelCase")]
 pub struct FieldError {
     /// The part of the request.
-    pub r#in: Place,
+    pub r#in: RequestPart,
     /// Location of the error as a JSON Pointer (RFC 6901); empty for the whole part.
     #[schema(max_length = 2000, example = "/facts/panelDate")]
     pub pointer: String,
@@ -132,12 +132,12 @@ impl FieldError {
         code: impl Into<String>,
         message: impl Into<String>,
     ) -> Self {
-        Self::at(Place::Body, pointer, code, message)
+        Self::at(RequestPart::Body, pointer, code, message)
     }
 
     /// An error in any part of the request.
     pub fn at(
-        place: Place,
+        place: RequestPart,
         pointer: impl Into<String>,
         code: impl Into<String>,
         message: impl Into<String>,
@@ -221,7 +221,7 @@ impl Problem {
 
     /// One parameter of the query is invalid.
     pub fn bad_query(pointer: &str, code: &'static str, message: &str) -> Self {
-        let fault = FieldError::at(Place::Query, pointer, code, message);
+        let fault = FieldError::at(RequestPart::Query, pointer, code, message);
         Self::new(ProblemCode::BadQuery, message).with([fault])
     }
 

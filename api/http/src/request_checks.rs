@@ -4,7 +4,7 @@ use actix_web::HttpRequest;
 use actix_web::http::header::ACCEPT;
 
 use crate::plain_text::{PLAIN, is_text};
-use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemCode};
+use crate::problem::{FieldError, PROBLEM_JSON, Problem, ProblemCode, RequestPart};
 
 /// Checks that the client accepts the media type of the response, and that an operation without query parameters receives none.
 pub fn check_entry(request: &HttpRequest, produces: &[&str], queries: bool) -> Result<(), Problem> {
@@ -12,7 +12,7 @@ pub fn check_entry(request: &HttpRequest, produces: &[&str], queries: bool) -> R
         let message = "This operation has no query parameters.";
         let unknown = form_urlencoded::parse(request.query_string().as_bytes()).map(|(name, _)| {
             let pointer = format!("/{}", super::faults::escape(&name));
-            FieldError::at(Place::Query, pointer, "unknown_parameter", message)
+            FieldError::at(RequestPart::Query, pointer, "unknown_parameter", message)
         });
         return Err(Problem::new(ProblemCode::BadQuery, message).with(unknown));
     }

@@ -1,7 +1,7 @@
 //! Imports uploaded as a form: files are stored while the form is being read.
 
 use permanence_http::problem::{FieldError, Problem};
-use permanence_http::{Form, FormParts, Part, Reply};
+use permanence_http::{Form, FormPart, FormParts, Reply};
 use permanence_service::Fault;
 use serde_json::json;
 use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, SchemaType, Type};
@@ -156,7 +156,7 @@ impl FormReader<'_> {
         }
     }
 
-    async fn mapping(&mut self, part: &mut Part) -> Reply<()> {
+    async fn mapping(&mut self, part: &mut FormPart) -> Reply<()> {
         let mut text = Vec::new();
         while let Some(bytes) = self.form.bytes(part).await? {
             if text.len() <= mapping::MAX_BYTES {
@@ -183,7 +183,7 @@ impl FormReader<'_> {
         Ok(())
     }
 
-    async fn file(&mut self, part: &mut Part) -> Reply<()> {
+    async fn file(&mut self, part: &mut FormPart) -> Reply<()> {
         let place = self.arriving.count();
         let name = part.file_name().unwrap_or_default();
         let year = self.year.take();

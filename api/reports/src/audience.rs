@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_cases::record::{Case, CaseFilter};
-use permanence_drift::exceptions::store::cases_after;
+use permanence_drift::findings::store::cases_after;
 use permanence_service::access::is_in_scope;
 use permanence_service::rights::Right;
 use permanence_service::{Caller, CouncilContext, ServiceError};

@@ -66,7 +66,7 @@ pub use identity::Identity;
 pub use merge::Child;
 pub use onto::{Years, onto};
 pub use plans::{PlanReading, PlanText};
-pub use reader::{Batch, Context, Reader, open, open_mapped};
+pub use reader::{Batch, Context, ImportReader, open, open_mapped};
 pub use refresh::{
     Declared, Holds, IN_CARE, LastRow, Merging, Openness, PlanDoubt, Refresh, SsdPlan, Trial,
     is_majority, is_many, is_unusual, remember,

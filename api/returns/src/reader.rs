@@ -45,7 +45,7 @@ pub struct Context<'a> {
 }
 
 /// An import whose files have been read, and whose children are read in batches.
-pub struct Reader {
+pub struct ImportReader {
     spool: Spool,
     drafts: Vec<Draft>,
     ledger: Ledger,
@@ -79,7 +79,7 @@ pub struct Batch {
 ///
 /// # Errors
 /// If the disk of this machine fails. Faults in the files are reported as issues.
-pub fn open(files: &[SourceFile<'_>], context: &Context<'_>) -> io::Result<Reader> {
+pub fn open(files: &[SourceFile<'_>], context: &Context<'_>) -> io::Result<ImportReader> {
     open_mapped(files, context, &[], Holds::default(), &|_, _, _| Claimed::default())
 }
 
@@ -92,7 +92,7 @@ pub fn open_mapped(
     cases: &[(String, Option<NaiveDate>)],
     holds: Holds,
     claim: HeadingCheck<'_>,
-) -> io::Result<Reader> {
+) -> io::Result<ImportReader> {
     let mut bytes = 0;
     for file in files {
         bytes += file.content.len()?;
@@ -111,7 +111,7 @@ pub fn open_mapped(
     let stated = drawn::stated(&intake.drafts, &orders, &years, context.today);
     let (drawn, copies) = drawn::days(&intake.drafts, &orders, &stated, context.today);
     let is_ahead = drawn::is_ahead(&intake.drafts, &orders, context.today);
-    let mut reader = Reader {
+    let mut reader = ImportReader {
         spool: intake.spool,
         drafts: intake.drafts,
         ledger: Ledger {
@@ -173,7 +173,7 @@ fn judge(drafts: &[Draft], context: &Context<'_>) -> Vec<Option<Verdict>> {
     drafts.iter().map(verdict).collect()
 }
 
-impl Reader {
+impl ImportReader {
     /// Records how a table is read, or why it is rejected.
     fn add_section(&mut self, place: usize, verdict: Option<Verdict>) {
         let Some(draft) = self.drafts.get_mut(place) else {

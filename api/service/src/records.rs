@@ -3,8 +3,7 @@
 use permanence_core::ids::Ids;
 use permanence_core::{case, panel};
 use permanence_store::ids::{
-    AttendanceId, BookingId, CaseId, DecisionId, FollowUpId, ItemId, PanelMemberId, PersonId,
-    SittingId,
+    AttendanceId, BookingId, CaseId, DecisionId, ItemId, PanelMemberId, PersonId, SittingId, TaskId,
 };
 
 use crate::external::record::ExternalRef;
@@ -22,7 +21,7 @@ impl Ids for RecordIds {
     type Member = PanelMemberId;
     type Person = PersonId;
     type Decision = DecisionId;
-    type FollowUp = FollowUpId;
+    type Task = TaskId;
     type External = ExternalRef;
 }
 

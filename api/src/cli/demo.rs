@@ -13,7 +13,7 @@ use clap::Args;
 use permanence_events::mail::{Mailer, send_due, send_forever};
 use permanence_http::app::{AppState, StartError};
 use permanence_http::auth::{DevelopmentKey, Minted};
-use permanence_returns::invented::{Wanted, well_run};
+use permanence_returns::invented::{InventOptions, well_run};
 use permanence_service::config::{Auth, Config};
 use permanence_service::rights::Role;
 use permanence_store::clock::Clock;
@@ -117,7 +117,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
         let (mut filled, mut messages) = (Vec::new(), 0);
         for (council, place) in councils.iter().zip(0..) {
             let seed = options.seed.wrapping_add(place);
-            let wanted = Wanted { seed, ..Wanted::new(council.children, as_of) };
+            let wanted = InventOptions { seed, ..InventOptions::new(council.children, as_of) };
             children::fill(&remote, council, well_run(&wanted).files).await?;
             let panel = Panel::open(&remote, &council.code, as_of).await?;
             panel.fill().await?;

@@ -11,7 +11,7 @@ use permanence_core::code::camel;
 use permanence_host::batch::Child;
 use permanence_host::plugins::Council;
 use permanence_returns::SourceFile;
-use permanence_returns::invented::{Wanted, invent, like_england, well_run};
+use permanence_returns::invented::{InventOptions, invent, like_england, well_run};
 use permanence_service::config::Config;
 use serde_json::{Map, Value};
 
@@ -54,7 +54,8 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         None => config.clock()?.today(),
     };
     if let Some(folder) = &options.files {
-        let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, as_of) };
+        let wanted =
+            InventOptions { seed: options.seed, ..InventOptions::new(options.children, as_of) };
         return write_council(&wanted, options.england, folder, out);
     }
     let councils = options.rulebooks.at_least_one(config)?;
@@ -64,7 +65,8 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     let mut left = options.children;
     let mut seed = options.seed;
     while left > 0 {
-        let wanted = Wanted { seed, ..Wanted::new(left.clamp(24, BATCH_SIZE), as_of) };
+        let wanted =
+            InventOptions { seed, ..InventOptions::new(left.clamp(24, BATCH_SIZE), as_of) };
         let children = facts(&wanted)?;
         if children.is_empty() {
             return Err("no children were generated".into());
@@ -91,7 +93,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
 }
 
 fn write_council(
-    wanted: &Wanted,
+    wanted: &InventOptions,
     is_like_england: bool,
     folder: &Path,
     out: &mut impl Write,
@@ -127,7 +129,7 @@ fn write_council(
 }
 
 /// The facts of invented children, from their returns and the additional facts.
-fn facts(wanted: &Wanted) -> std::io::Result<Vec<(String, Map<String, Value>)>> {
+fn facts(wanted: &InventOptions) -> std::io::Result<Vec<(String, Map<String, Value>)>> {
     let invented = invent(wanted);
     let files: Vec<SourceFile<'_>> = invented
         .files

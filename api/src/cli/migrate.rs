@@ -4,7 +4,7 @@ use std::io::Write;
 
 use permanence_host::plugins;
 use permanence_panel::due_work::chairs;
-use permanence_panel::follow_ups::upgraded;
+use permanence_panel::tasks::upgraded;
 use permanence_service::config::Config;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;

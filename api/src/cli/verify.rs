@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use permanence_case_file::verification::record::{RowFault, Verified};
-use permanence_case_file::verification::service::{self, Wanted};
+use permanence_case_file::verification::service::{self, VerifyOptions};
 use permanence_core::CouncilCode;
 use permanence_service::audit::checkpoint::{Checkpoint, Found};
 use permanence_service::config::Config;
@@ -163,7 +163,8 @@ async fn check_store(
         }
         let (count, records) = (checkpoints.len(), options.continued.is_none());
         let from = earlier.iter().rfind(|it| it.council == *council).cloned();
-        let found = service::verify(store, council, Wanted { checkpoints, from, records }).await?;
+        let found =
+            service::verify(store, council, VerifyOptions { checkpoints, from, records }).await?;
         for line in lines(&found, count) {
             writeln!(out, "{council}: {line}")?;
         }

@@ -7,7 +7,7 @@ use chrono::Timelike as _;
 use permanence_case_file::redactions::overwrite;
 use permanence_case_file::redactions::watch;
 use permanence_core::calendar::london;
-use permanence_drift::exceptions::service::count_exceptions;
+use permanence_drift::findings::service::count_findings;
 use permanence_events::mail::send_forever;
 use permanence_events::webhooks::worker::deliver_forever;
 use permanence_host::plugins::Council;
@@ -132,7 +132,7 @@ async fn write_checkpoints(services: Services) {
 /// Evaluates the caseload, so that the first person who asks for the overdue children does not wait for it.
 async fn prepare_drift(services: &Services, council: &Arc<Council>) {
     let (caller, today) = (Caller::of_jobs(council.code()), services.today());
-    if let Err(cause) = count_exceptions(services, council, &caller, today).await {
+    if let Err(cause) = count_findings(services, council, &caller, today).await {
         tracing::warn!(council = %council.code(), error = &cause as &dyn std::error::Error, "the overdue children could not be evaluated in advance");
     }
 }

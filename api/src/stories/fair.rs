@@ -3,7 +3,7 @@
 use permanence_core::code::{camel, snake};
 use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::source::{is_of_case, records_giving};
-use permanence_core::rulebook::{Policy, Step};
+use permanence_core::rulebook::{Policy, ProcessStep};
 use permanence_http::openapi::members;
 use reqwest::Method;
 use serde_json::{Map, Value};
@@ -41,7 +41,7 @@ pub(super) fn facts(
     if let Some(fact) = given.get("fact").filter(|_| operation.method == Method::PUT) {
         // No record that staff enter says that there is no match yet.
         let says_none = given.get("value").is_some_and(Value::is_null);
-        if !(says_none && Step::is_progress(&snake(&plain(fact)))) {
+        if !(says_none && ProcessStep::is_progress(&snake(&plain(fact)))) {
             check(&plain(fact), Stated::ForCase, policy)?;
         }
     }

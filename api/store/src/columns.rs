@@ -5,7 +5,7 @@ use diesel::dsl::SqlTypeOf;
 use diesel::sql_types::{BigInt, Binary, Bool, Date, Integer, Nullable, Text};
 use permanence_core::care::Teller;
 use permanence_core::case::{CaseKind, CaseStatus};
-use permanence_core::panel::{BookingStatus, Capacity, FollowUpKind, FollowUpState, SittingStatus};
+use permanence_core::panel::{BookingStatus, Capacity, FollowUpKind, SittingStatus, TaskState};
 use permanence_core::{Code, FactName};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -125,7 +125,7 @@ field!(NaiveTime as Text, |time: &Self| time.format(TIME).to_string(), time);
 field!(Code as Text, Code::to_string, |text| Code::new(text).ok());
 field!(FactName as Text, FactName::to_string, |text| FactName::new(text).ok());
 field!(Teller as Text, |it: &Self| it.as_str().to_owned(), |text: String| Some(Teller::of(&text)));
-code_fields!(BookingStatus, Capacity, CaseStatus, FollowUpKind, FollowUpState, SittingStatus);
+code_fields!(BookingStatus, Capacity, CaseStatus, FollowUpKind, TaskState, SittingStatus);
 code_fields!(CaseKind);
 
 const TIME: &str = "%H:%M";

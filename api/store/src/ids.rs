@@ -109,14 +109,14 @@ kinds! {
     /// A case booked for a sitting.
     BookingKind, BookingId;
     /// A paper submitted for a booking.
-    PaperworkKind, PaperworkId;
+    PaperKind, PaperId;
     /// The content of a file of a paper.
     FileKind, FileId;
     AttendanceKind, AttendanceId;
     LegalAdviceKind, LegalAdviceId;
     DecisionKind, DecisionId;
-    /// An action that follows from a decision or a sitting.
-    FollowUpKind, FollowUpId;
+    /// A task.
+    TaskKind, TaskId;
     FormSubmissionKind, FormSubmissionId;
     /// A member of staff with a role on a panel.
     PanelMemberKind, PanelMemberId;

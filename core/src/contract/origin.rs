@@ -10,7 +10,7 @@ use super::source::{is_of_case, records_giving};
 use crate::code::FactName;
 use crate::evaluation::Capability;
 use crate::lists::distinct;
-use crate::rulebook::{About, Policy, Step};
+use crate::rulebook::{About, Policy, ProcessStep};
 use crate::vocabulary::{Supplier, Vocabulary};
 
 /// The facts of requests, each group with its words.
@@ -32,7 +32,7 @@ impl Origin {
     /// Where a shared fact comes from, unless a rulebook gives it further records.
     pub fn of_shared(name: &str) -> Self {
         let of_child = Vocabulary::shared().supplier(name).map(Supplier::words);
-        let of_settings = (name == Step::TRACKED_FROM).then_some("the configuration");
+        let of_settings = (name == ProcessStep::TRACKED_FROM).then_some("the configuration");
         let places = of_child.into_iter().chain(of_requests(name)).chain(of_settings);
         Self(places.map(str::to_owned).collect())
     }
@@ -68,7 +68,7 @@ pub fn origin(policy: &Policy, name: &FactName) -> Origin {
         let from: Vec<&str> = from.iter().map(FactName::as_str).collect();
         return only(&format!("derived from {}", from.join(", ")));
     }
-    if text == Step::TRACKED_FROM {
+    if text == ProcessStep::TRACKED_FROM {
         return Origin::of_shared(text);
     }
     if is_of_case(name) {

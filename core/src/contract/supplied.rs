@@ -8,7 +8,7 @@ use super::source::records_giving;
 use crate::code::FactName;
 use crate::evaluation::Capability;
 use crate::mechanism::Context;
-use crate::rulebook::{About, Policy, Rule, SURROUNDINGS, Step};
+use crate::rulebook::{About, Policy, ProcessStep, Rule, SURROUNDINGS};
 
 /// The facts that a rule reads and that no question about stored records has: the day of a decision in a rule about a child,
 /// or the age of a child in a rule on the quorum.
@@ -48,7 +48,7 @@ pub(super) fn is_supplied(policy: &Policy, capability: Capability, name: &FactNa
         || of_requests(text).next().is_none() || !records_giving(policy, name).is_empty();
     let of_booking = || of_child() || is_in(&[fact::OF_SITTING, fact::OF_BOOKING]);
     let of_decision = || of_booking() || is_in(&[fact::OF_DECISION, fact::OF_POSTS]);
-    if is_in(&[&SURROUNDINGS, &[Step::TRACKED_FROM]]) {
+    if is_in(&[&SURROUNDINGS, &[ProcessStep::TRACKED_FROM]]) {
         return true;
     }
     match capability {

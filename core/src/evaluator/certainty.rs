@@ -10,7 +10,7 @@ use super::{last_day, one_rule, silence, unknown};
 use crate::code::camel;
 use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding, Question};
 use crate::mechanism::{Context, Mechanism};
-use crate::rulebook::{Limit, Policy, Rule, Step};
+use crate::rulebook::{Limit, Policy, ProcessStep, Rule};
 
 /// The words that turn a message into an open question.
 const WHETHER: &str = "not show whether this applies:";
@@ -85,19 +85,19 @@ fn first_day(flag: &Finding) -> Option<NaiveDate> {
 /// A one-off step that was due before the council began to record such steps raises no flag, unless the question asks
 /// for those too.
 fn leave_out_untracked(rule: &Rule, question: &Question, answer: &mut ClauseAnswer) {
-    let Some(from) = rule.tracked_from(Step::Once, &question.facts) else { return };
+    let Some(from) = rule.tracked_from(ProcessStep::Once, &question.facts) else { return };
     let is_untracked = |it: &Finding| {
         it.effect == Effect::Flag && it.due_on.or(first_day(it)).is_some_and(|due| due < from)
     };
     if answer.findings.iter().all(is_untracked) {
         withdraw_status(rule, answer);
     }
-    if question.facts.is_absent(Step::WITH_EARLIER) {
+    if question.facts.is_absent(ProcessStep::WITH_EARLIER) {
         return answer.findings.retain(|it| !is_untracked(it));
     }
     for finding in answer.findings.iter_mut().filter(|it| is_untracked(it)) {
         finding.certainty = Certainty::CannotBeKnown;
-        finding.missing = vec![camel(Step::TRACKED_FROM)];
+        finding.missing = vec![camel(ProcessStep::TRACKED_FROM)];
     }
 }
 

@@ -9,7 +9,7 @@ use crate::contract::fact;
 use crate::evaluation::{ClauseAnswer, Question};
 use crate::facts::FactValue;
 use crate::mechanism::Mechanism;
-use crate::rulebook::{Policy, Rule, Step};
+use crate::rulebook::{Policy, ProcessStep, Rule};
 
 /// The question with a start for the plan, and the council's first day; `None` for any other rule or plan.
 pub(super) fn with_start(
@@ -19,7 +19,7 @@ pub(super) fn with_start(
 ) -> Option<(Question, NaiveDate)> {
     let (Mechanism::DueDate(due), facts) = (&rule.rule, &question.facts) else { return None };
     let seen_on = due.then_every.and_then(|_| facts.date(fact::UNDATED_PLAN_SEEN_ON))?;
-    let first_day = facts.date(Step::TRACKED_FROM).filter(|day| seen_on <= *day)?;
+    let first_day = facts.date(ProcessStep::TRACKED_FROM).filter(|day| seen_on <= *day)?;
     let mut starts = due.from.iter().flat_map(|it| policy.dictionary().sources(&it.fact));
     if !starts.any(|it| *it == fact::OPTION_CHOSEN_ON) || !facts.is_absent(fact::OPTION_CHOSEN_ON) {
         return None;

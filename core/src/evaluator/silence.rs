@@ -9,7 +9,7 @@ use crate::contract::fact;
 use crate::evaluation::{Certainty, Effect, Finding};
 use crate::facts::FactType;
 use crate::mechanism::{Context, Mechanism};
-use crate::rulebook::{Rule, Step};
+use crate::rulebook::{ProcessStep, Rule};
 use crate::vocabulary::Supplier;
 
 /// Sets the certainty of a finding about steps that are not on record.
@@ -18,16 +18,17 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     if facts.is_absent(fact::STEPS_UNKNOWN_UNTIL) {
         return;
     }
-    let would_be_recorded = Step::would_be_recorded(facts, finding);
+    let would_be_recorded = ProcessStep::would_be_recorded(facts, finding);
     // Plans have a source of their own.
     let is_complete = |name: &FactName| match facts.boolean(fact::PLANS_COMPLETE) {
         Some(is_complete) if *name == fact::PERMANENCE_PLAN_ON => is_complete,
-        _ => would_be_recorded && Step::is_on_record(facts, name.as_str()),
+        _ => would_be_recorded && ProcessStep::is_on_record(facts, name.as_str()),
     };
     let needed: BTreeSet<FactName> =
         meeting(rule).iter().flat_map(|name| context.would_settle(name)).collect();
     if !rule.certain_when.as_ref().is_some_and(|it| it.holds(context)) {
-        let is_unasked = |it: &&FactName| Step::is_progress(it.as_str()) && context.is_absent(it);
+        let is_unasked =
+            |it: &&FactName| ProcessStep::is_progress(it.as_str()) && context.is_absent(it);
         finding.lacks(needed.iter().filter(is_unasked).cloned());
     }
     let steps = needed.iter().filter(|name| is_step(context, name) && context.is_absent(name));
@@ -46,7 +47,7 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     if is_earlier && (rule.step.is_some() || rests_on_silence) {
         finding.certainty = Certainty::CannotBeKnown;
         finding.missing.extend(unknown.iter().map(|it| it.camel()));
-        finding.missing.extend(unknown.is_empty().then(|| camel(Step::TRACKED_FROM)));
+        finding.missing.extend(unknown.is_empty().then(|| camel(ProcessStep::TRACKED_FROM)));
     } else if had_doubt {
         let mut anchors = finding.evidence.keys().filter_map(|it| FactName::new(snake(it)).ok());
         let is_bound = anchors.any(|anchor| context.is_lower_bound(&anchor));
@@ -56,12 +57,12 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
 
 /// Makes a finding unknown if its step is on record for no child. The lack of a record then proves nothing.
 pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, finding: &mut Finding) {
-    if rule.step.is_none() || context.facts().list(Step::ON_RECORD).is_empty() {
+    if rule.step.is_none() || context.facts().list(ProcessStep::ON_RECORD).is_empty() {
         return;
     }
     let sources = |name: &FactName| context.policy().dictionary().sources(name).to_vec();
     let mut steps: BTreeSet<FactName> = meeting(rule).iter().flat_map(sources).collect();
-    steps.retain(|name| is_step(context, name) && *name != Step::TRACKED_FROM);
+    steps.retain(|name| is_step(context, name) && *name != ProcessStep::TRACKED_FROM);
     if let Mechanism::DueDate(due) = &rule.rule {
         // A derived step may read the day from which its time limit runs.
         let starts: BTreeSet<FactName> = due.from.iter().flat_map(|it| sources(&it.fact)).collect();
@@ -69,7 +70,7 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
             steps.retain(|name| !starts.contains(name));
         }
     }
-    let is_recorded = |name: &FactName| Step::is_on_record(context.facts(), name.as_str());
+    let is_recorded = |name: &FactName| ProcessStep::is_on_record(context.facts(), name.as_str());
     if !steps.is_empty() && !steps.iter().any(is_recorded) {
         finding.certainty = Certainty::CannotBeKnown;
         finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
@@ -100,7 +101,7 @@ fn is_step(context: &Context<'_>, name: &FactName) -> bool {
     let dictionary = context.policy().dictionary();
     dictionary.get(name.as_str()).is_some_and(|fact| has_days(&fact.kind))
         && ![fact::REVIEW_ON, fact::OPTION_CHOSEN_ON].contains(&name.as_str())
-        && !Step::is_progress(name.as_str())
+        && !ProcessStep::is_progress(name.as_str())
         && !matches!(
             dictionary.vocabulary().supplier(name.as_str()),
             Some(Supplier::Case | Supplier::CareHistory)

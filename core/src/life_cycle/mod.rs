@@ -9,16 +9,16 @@ use std::fmt::Debug;
 mod booking;
 mod decision;
 mod exception_report;
-mod follow_up;
 mod minutes;
 mod paper;
+mod task;
 
 pub use booking::{BookingMove, BookingState};
 pub use decision::{DecisionMove, DecisionState};
 pub use exception_report::{ExceptionReportMove, ExceptionReportState};
-pub use follow_up::{FollowUpMove, FollowUpState};
 pub use minutes::{MinutesMove, MinutesState};
 pub use paper::{PaperMove, PaperState};
+pub use task::{TaskMove, TaskState};
 
 /// A row of a table: the move, the states in which it is possible, and the state after it.
 pub type Row<S> = (<S as LifeCycle>::Move, &'static [S], S);
@@ -108,7 +108,7 @@ mod tests {
     #[test]
     fn any_sequence_of_moves_leads_only_to_states_of_the_table() {
         each_move_is_in_the_table_once::<BookingState>();
-        each_move_is_in_the_table_once::<FollowUpState>();
+        each_move_is_in_the_table_once::<TaskState>();
         each_move_is_in_the_table_once::<DecisionState>();
         each_move_is_in_the_table_once::<PaperState>();
         each_move_is_in_the_table_once::<MinutesState>();
@@ -118,7 +118,7 @@ mod tests {
             texts(&["Listed", "RemovedFromList", "Deferred", "Withdrawn", "Decided"]);
         assert_eq!(reached::<BookingState>(), bookings);
         let follow_ups: BTreeSet<String> = texts(&["Open", "Completed", "Cancelled"]);
-        assert_eq!(reached::<FollowUpState>(), follow_ups);
+        assert_eq!(reached::<TaskState>(), follow_ups);
         let decisions: BTreeSet<String> = texts(&["InForce", "Withdrawn"]);
         assert_eq!(reached::<DecisionState>(), decisions);
         assert_eq!(reached::<PaperState>(), texts(&["Received", "Withdrawn"]));

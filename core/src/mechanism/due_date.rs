@@ -18,7 +18,7 @@ use crate::condition::{Condition, has_code};
 use crate::derived::known_from;
 use crate::evaluation::{ClauseAnswer, Effect, Finding};
 use crate::facts::FactValue;
-use crate::rulebook::{Rule, Step};
+use crate::rulebook::{ProcessStep, Rule};
 use crate::statute;
 
 /// Parameters.
@@ -210,7 +210,8 @@ impl DueDate {
 
     /// The day from which the period counts.
     fn start(&self, context: &Context<'_>, rule: &Rule, since: NaiveDate) -> NaiveDate {
-        let step = rule.step.filter(|_| self.then_every.is_some()).unwrap_or(Step::Repeating);
+        let step =
+            rule.step.filter(|_| self.then_every.is_some()).unwrap_or(ProcessStep::Repeating);
         rule.tracked_from(step, context.facts()).map_or(since, |from| from.max(since))
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use serde_json::{Map, Value, json};
 
-use super::{Booking, BookingStatus, FollowUpKind, FollowUpState, Task};
+use super::{Booking, BookingStatus, FollowUpKind, Task, TaskState};
 use crate::code::{ClauseId, Code};
 use crate::contract::Output;
 use crate::evaluation;
@@ -138,7 +138,7 @@ impl<I: Ids> Task<I> {
     /// Whether it was cancelled because its booking changed, so that it can become due again.
     fn is_void(&self) -> bool {
         let details = &self.details;
-        self.status == FollowUpState::Cancelled
+        self.status == TaskState::Cancelled
             && details.cancelled_by.is_none()
             && details.cancelled_because.as_deref() != Some(SITTING_OVER)
     }

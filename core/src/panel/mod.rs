@@ -33,5 +33,5 @@ pub use hours::{Hours, SessionSettings, sessions_of};
 pub use on_behalf::{OnBehalf, Recorder};
 pub use sitting::{Sitting, SittingDetails, SittingSession, SittingStatus};
 pub use standing::{DecisionBrief, RequestStanding, UrgentDecision};
-pub use task::{FollowUpKind, FollowUpState, FollowUpStatus, Task};
+pub use task::{FollowUpKind, FollowUpStatus, Task, TaskState};
 pub use task_details::{DraftedLetter, Escalation, Marks, TaskDetails};

@@ -18,7 +18,7 @@ pub const SITTING_FULL: &str = "sitting_full";
 
 /// A place on a sitting.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Place<I: Ids> {
+pub struct SittingPlace<I: Ids> {
     pub sitting_id: I::Sitting,
     /// Session. Default: the session that hears this type of request.
     pub session: Option<Code>,
@@ -37,7 +37,7 @@ pub struct Place<I: Ids> {
 /// `service` is that of the case. `new_item` becomes the id of the item if the booking joins a sibling who has none yet.
 pub fn place<I: Ids>(
     booking: &mut Booking<I>,
-    place: &Place<I>,
+    place: &SittingPlace<I>,
     service: Option<&str>,
     sitting: &Sitting<I>,
     others: &mut [Booking<I>],
@@ -50,7 +50,7 @@ pub fn place<I: Ids>(
     // If the case's service does not say which session hears it, the first with room does.
     if place.session.is_none() {
         for session in sitting.sessions_for(&booking.request_type, service) {
-            let within = Place { session: Some(session.session.clone()), ..place.clone() };
+            let within = SittingPlace { session: Some(session.session.clone()), ..place.clone() };
             if placed(booking, &within, service, sitting, others).is_ok() {
                 return Ok(());
             }
@@ -93,7 +93,7 @@ fn join<I: Ids>(
 
 fn placed<I: Ids>(
     booking: &mut Booking<I>,
-    place: &Place<I>,
+    place: &SittingPlace<I>,
     service: Option<&str>,
     sitting: &Sitting<I>,
     others: &[Booking<I>],

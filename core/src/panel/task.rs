@@ -8,7 +8,7 @@ use crate::code::{ClauseId, Code};
 use crate::codes::codes;
 use crate::evaluation;
 use crate::ids::Ids;
-use crate::life_cycle::{FollowUpMove, LifeCycle};
+use crate::life_cycle::{LifeCycle, TaskMove};
 
 codes! {
     FollowUpKind: "Kind of follow-up.";
@@ -32,15 +32,15 @@ impl From<evaluation::FollowUpKind> for FollowUpKind {
 }
 
 codes! {
-    FollowUpState: "Status of a follow-up.";
+    TaskState: "Status of a follow-up.";
     Open = "open": "Not completed.",
     Completed = "completed": "Completed.",
     Cancelled = "cancelled": "Cancelled.",
 }
 
-impl FollowUpState {
+impl TaskState {
     /// The status after a move; `None` if the move is not possible.
-    pub fn after(self, wanted: FollowUpMove) -> Option<Self> {
+    pub fn after(self, wanted: TaskMove) -> Option<Self> {
         LifeCycle::after(self, wanted)
     }
 }
@@ -58,7 +58,7 @@ codes! {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Task<I: Ids> {
-    pub id: I::FollowUp,
+    pub id: I::Task,
     /// Kind of task.
     pub kind: FollowUpKind,
     /// What is required, a code.
@@ -84,7 +84,7 @@ pub struct Task<I: Ids> {
     pub completed_on: Option<NaiveDate>,
     /// User who completed it.
     pub completed_by: Option<String>,
-    pub status: FollowUpState,
+    pub status: TaskState,
     /// Clauses that require it.
     pub clauses: Vec<ClauseId>,
     /// Further details.
@@ -101,24 +101,24 @@ impl<I: Ids> Task<I> {
     /// Its status as of a day. The same rule applies to all councils.
     pub fn status_on(&self, day: NaiveDate) -> FollowUpStatus {
         match (self.status, self.due_on, self.completed_on) {
-            (FollowUpState::Cancelled, ..) => FollowUpStatus::Cancelled,
-            (FollowUpState::Completed, Some(due), Some(done)) if done > due => {
+            (TaskState::Cancelled, ..) => FollowUpStatus::Cancelled,
+            (TaskState::Completed, Some(due), Some(done)) if done > due => {
                 FollowUpStatus::CompletedLate
             }
-            (FollowUpState::Completed, ..) => FollowUpStatus::CompletedOnTime,
-            (FollowUpState::Open, Some(due), _) if day > due => FollowUpStatus::Overdue,
-            (FollowUpState::Open, ..) => FollowUpStatus::Open,
+            (TaskState::Completed, ..) => FollowUpStatus::CompletedOnTime,
+            (TaskState::Open, Some(due), _) if day > due => FollowUpStatus::Overdue,
+            (TaskState::Open, ..) => FollowUpStatus::Open,
         }
     }
 
     /// Whether it is neither completed nor cancelled.
     pub fn is_open(&self) -> bool {
-        self.status == FollowUpState::Open
+        self.status == TaskState::Open
     }
 
     /// Whether a record completed it, and no user.
     pub fn is_completed_by_record(&self) -> bool {
-        self.status == FollowUpState::Completed && self.details.completed_by_record.is_some()
+        self.status == TaskState::Completed && self.details.completed_by_record.is_some()
     }
 
     /// Removes all that its completion recorded.

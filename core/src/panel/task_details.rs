@@ -23,7 +23,7 @@ pub struct TaskDetails<I: Ids> {
     /// The role or roles to which the policy reports it.
     pub reported_to: Option<Value>,
     /// The task that a notice is about.
-    pub follow_up_id: Option<I::FollowUp>,
+    pub follow_up_id: Option<I::Task>,
     /// Kind of that task.
     pub kind: Option<FollowUpKind>,
     /// Code of that task.
@@ -67,7 +67,7 @@ pub struct TaskDetails<I: Ids> {
     /// Type of request that is to be booked.
     pub request_type: Option<Code>,
     /// The sent letter that may have to be sent again.
-    pub letter_id: Option<I::FollowUp>,
+    pub letter_id: Option<I::Task>,
     /// The decision whose withdrawal it follows.
     pub withdrawn_decision_id: Option<I::Decision>,
     /// The form that is to be filled in.

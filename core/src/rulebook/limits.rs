@@ -28,7 +28,7 @@ const PROGRESS: [&str; 8] = [
 /// A step of the council's own process, such as a hearing, a meeting or a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub enum Step {
+pub enum ProcessStep {
     /// It raises no flag if it was due before `steps_tracked_from`. If its mechanism gives no day, as with a checklist, name the
     /// fact with that day as `repeats: { since: FACT }`.
     Once,
@@ -36,7 +36,7 @@ pub enum Step {
     Repeating,
 }
 
-impl Step {
+impl ProcessStep {
     /// The fact with the day from which a council tracks its steps.
     pub const TRACKED_FROM: &'static str = "steps_tracked_from";
     /// The fact with the names of the facts that any child has. If it is given, no other step is taken as tracked.
@@ -105,12 +105,12 @@ impl Limit {
 
 impl Rule {
     /// The day from which the council tracks this rule, if it is a step of this kind.
-    pub(crate) fn tracked_from(&self, step: Step, facts: &Facts) -> Option<NaiveDate> {
-        self.step.filter(|own| *own == step).and_then(|_| facts.date(Step::TRACKED_FROM))
+    pub(crate) fn tracked_from(&self, step: ProcessStep, facts: &Facts) -> Option<NaiveDate> {
+        self.step.filter(|own| *own == step).and_then(|_| facts.date(ProcessStep::TRACKED_FROM))
     }
 
     pub(super) fn step_problem(&self) -> Option<String> {
-        (self.step == Some(Step::Repeating) && !matches!(self.rule, Mechanism::DueDate(_)))
+        (self.step == Some(ProcessStep::Repeating) && !matches!(self.rule, Mechanism::DueDate(_)))
             .then(|| "a repeating step needs the mechanism due_date".to_owned())
     }
 }

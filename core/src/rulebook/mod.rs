@@ -40,14 +40,14 @@ pub use duty::Duty;
 pub use filing::{FiledDocument, FiledOn, Filing};
 pub use letter::Letter;
 pub(crate) use limits::Limit;
-pub use limits::Step;
+pub use limits::ProcessStep;
 pub use mistakes::{Mistake, mistakes, periods_in};
 pub use panel::{Panel, PapersDue, Session};
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
 pub use policy::{CouncilPolicy, Policy};
 pub use recorded::{Hearings, Recorded, Take, current_facts};
 pub use recorded_in::RecordedIn;
-pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
+pub use records::{About, Form, Held, Post, PostKind, Recommends, Report, Tracker, TrackerSection};
 pub use rule_id::RuleId;
 pub use tracker_conditions::FittingSection;
 pub use unmet::Unmet;
@@ -286,7 +286,7 @@ pub struct Rule {
     pub book_as: Vec<Code>,
     /// Marks a step of the council's own process, which the setting `steps_tracked_from` applies to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub step: Option<Step>,
+    pub step: Option<ProcessStep>,
     /// When its findings are no longer drift, such as after a late plan. Only `exceptions` then leaves them out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drift_ends_when: Option<Condition>,

@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::mistakes::Checker;
-use super::{Part, Policy, Post, Recommends, Rule};
+use super::{Policy, Post, PostKind, Recommends, Rule};
 use crate::calendar::{CutOff, Offset, OnBankHoliday, Pattern};
 use crate::code::{ClauseId, Code, FactName};
 use crate::condition::{Condition, Literal, Test};
@@ -113,7 +113,8 @@ impl Panel {
 
     /// The roles of the members who count towards a quorum.
     pub fn counted_roles(&self) -> impl Iterator<Item = &Code> {
-        let posts = self.members.iter().filter(|it| matches!(it.part, Part::Core | Part::Optional));
+        let posts =
+            self.members.iter().filter(|it| matches!(it.part, PostKind::Core | PostKind::Optional));
         posts.map(|post| &post.role)
     }
 

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 
 use super::{
-    Clause, Council, Limit, Panel, PolicyDocument, Problem, Rule, Rulebook, Step, check, reads,
-    unstated,
+    Clause, Council, Limit, Panel, PolicyDocument, Problem, ProcessStep, Rule, Rulebook, check,
+    reads, unstated,
 };
 use crate::code::{ClauseId, Code, FactName};
 use crate::contract::{Names, fact, name_papers};
@@ -363,7 +363,7 @@ impl Rule {
             condition.facts(into);
         }
         into.extend(self.settled_by.iter().cloned());
-        into.extend(self.step.and_then(|_| FactName::new(Step::TRACKED_FROM).ok()));
+        into.extend(self.step.and_then(|_| FactName::new(ProcessStep::TRACKED_FROM).ok()));
         into.extend(self.repeats.values().cloned());
         self.for_each.iter().for_each(|each| each.facts(into));
         self.rule.works().facts(into);

@@ -67,7 +67,7 @@ pub struct Post {
     pub role: Code,
     /// What it is on the panel.
     #[serde(default)]
-    pub part: Part,
+    pub part: PostKind,
     /// Clauses that define it.
     pub clauses: Vec<ClauseId>,
 }
@@ -76,7 +76,7 @@ pub struct Post {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum Part {
+pub enum PostKind {
     /// A member.
     #[default]
     Core,

@@ -20,7 +20,7 @@ pub enum Cause<I: Ids> {
     /// The policy requires it because a booking is on a sitting.
     Booking,
     /// It is a notice about this task.
-    Task(I::FollowUp),
+    Task(I::Task),
     /// It is a step of this revision of a sitting's minutes, or files a child's part of it.
     Minutes(i64),
     /// It is a duty of the council, for the period from this day.

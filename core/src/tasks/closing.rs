@@ -7,7 +7,7 @@ use super::Verdict;
 use crate::calendar::london;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
-use crate::panel::{FollowUpState, Task};
+use crate::panel::{Task, TaskState};
 
 /// The user id under which the server does its own work.
 pub const SERVER: &str = "system:jobs";
@@ -33,19 +33,19 @@ impl<I: Ids> Task<I> {
     /// Who closed it; `None` while it is open.
     pub fn closer(&self) -> Option<Closer> {
         Some(match (self.status, self.details.completed_by_record) {
-            (FollowUpState::Open, _) => return None,
-            (FollowUpState::Completed, Some(kind)) => Closer::Record(kind),
-            (FollowUpState::Completed, None) if self.completed_by.as_deref() == Some(SERVER) => {
+            (TaskState::Open, _) => return None,
+            (TaskState::Completed, Some(kind)) => Closer::Record(kind),
+            (TaskState::Completed, None) if self.completed_by.as_deref() == Some(SERVER) => {
                 Closer::Server
             }
-            (FollowUpState::Cancelled, _) if self.details.cancelled_by.is_none() => Closer::Server,
+            (TaskState::Cancelled, _) if self.details.cancelled_by.is_none() => Closer::Server,
             _ => Closer::User,
         })
     }
 
     /// Whether the server has cancelled it.
     pub fn is_dropped(&self) -> bool {
-        self.status == FollowUpState::Cancelled && self.closer() == Some(Closer::Server)
+        self.status == TaskState::Cancelled && self.closer() == Some(Closer::Server)
     }
 
     /// The day of its last change in England, which for a closed task is the day on which it was closed.
@@ -56,7 +56,7 @@ impl<I: Ids> Task<I> {
     /// Marks it as completed by a record of this kind and date.
     pub fn complete_by_record(&mut self, kind: RecordKind, on: NaiveDate) {
         let name = json!(kind).as_str().unwrap_or_default().replace('_', " ");
-        self.status = FollowUpState::Completed;
+        self.status = TaskState::Completed;
         self.completed_on = Some(on);
         self.completed_by = Some(SERVER.to_owned());
         self.note = Some(format!("Completed by the {name} of {}.", on.format("%-d %B %Y")));
@@ -70,7 +70,7 @@ impl<I: Ids> Task<I> {
 
     /// A verdict that does not fit the task's status changes nothing.
     pub(super) fn apply(&mut self, verdict: Verdict<I>) {
-        use FollowUpState::{Cancelled, Completed, Open};
+        use TaskState::{Cancelled, Completed, Open};
         match (verdict, self.status) {
             (Verdict::Cancel(because), Open) => {
                 (self.status, self.details.cancelled_because) = (Cancelled, Some(because));

@@ -3,12 +3,12 @@
 
 use chrono::NaiveDate;
 
-use super::{Cause, Closer, Plan, SERVER, Verdict, Wanted};
+use super::{Cause, Closer, Plan, SERVER, Verdict, WantedTask};
 use crate::calendar::Period;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
 use crate::panel::Task;
-use crate::panel::{FollowUpKind, FollowUpState};
+use crate::panel::{FollowUpKind, TaskState};
 use crate::rulebook::{Duty, Policy, Recorded};
 
 /// The most periods of one duty that get an action at once, such as after a long pause.
@@ -45,7 +45,7 @@ pub fn is_of_trackers(policy: &Policy, duty: &Duty) -> bool {
 
 /// Whether an action shows that its duty was done, even if other records disagree.
 pub fn shows_done<I: Ids>(policy: &Policy, duty: &Duty, action: &Task<I>) -> bool {
-    action.status == FollowUpState::Completed
+    action.status == TaskState::Completed
         && (action.closer() == Some(Closer::User) || is_of_trackers(policy, duty))
 }
 
@@ -74,7 +74,7 @@ impl<'a> Records<'a> {
         let Cause::Period(from) = action.cause() else { return None };
         match self.done_in(Period { from, to: action.due_key }) {
             Some(on) => Some(Verdict::Complete { on: on.min(today), by: SERVER.to_owned() }),
-            None => (action.status == FollowUpState::Completed
+            None => (action.status == TaskState::Completed
                 && !shows_done(self.policy, self.duty, action)
                 && action.due_key >= self.since)
                 .then_some(Verdict::Reopen),
@@ -87,7 +87,7 @@ impl<'a> Records<'a> {
         self.done_on.iter().copied().find(counts)
     }
 
-    fn wanted<I: Ids>(&self, actions: &[Task<I>]) -> Vec<Wanted<I>> {
+    fn wanted<I: Ids>(&self, actions: &[Task<I>]) -> Vec<WantedTask<I>> {
         let Some(start) = self.start.filter(|start| *start <= self.as_of) else {
             return Vec::new();
         };
@@ -133,7 +133,7 @@ impl<'a> Records<'a> {
         let mut to = duty.every.from(counted_from)?;
         // An action that was cancelled, or done on its first day, must not end the series.
         while closed.iter().any(|action| action.due_key == to) {
-            if closed.iter().any(|it| it.due_key == to && it.status == FollowUpState::Cancelled) {
+            if closed.iter().any(|it| it.due_key == to && it.status == TaskState::Cancelled) {
                 (from, to) = (to.succ_opt()?, duty.every.from(to)?);
             } else {
                 to = to.succ_opt()?;
@@ -142,13 +142,13 @@ impl<'a> Records<'a> {
         Period::new(from, to)
     }
 
-    fn action<I: Ids>(&self, period: Period) -> Wanted<I> {
+    fn action<I: Ids>(&self, period: Period) -> WantedTask<I> {
         let duty = self.duty;
-        let action = Wanted {
+        let action = WantedTask {
             responsible_role: Some(duty.responsible.clone()),
             due_on: Some(period.to),
             clauses: duty.clauses.clone(),
-            ..Wanted::new(FollowUpKind::Action, duty.code.clone())
+            ..WantedTask::new(FollowUpKind::Action, duty.code.clone())
         };
         action.with(|it| {
             it.description = Some(duty.next_step.clone());

@@ -1,6 +1,6 @@
 //! Decides which tasks there should be, without IO.
 //!
-//! Each kind of task is a function from records to the tasks that are [`Wanted`]. A [`Plan`] compares these with the stored
+//! Each kind of task is a function from records to the tasks that are [`WantedTask`]. A [`Plan`] compares these with the stored
 //! tasks, and returns the difference for the server to write.
 
 mod cause;
@@ -14,4 +14,4 @@ mod wanted;
 pub use cause::Cause;
 pub use closing::{Closer, NO_DAY, SERVER};
 pub use plan::{Changes, NO_LONGER_NEEDED, Plan, Verdict};
-pub use wanted::{A_WEEK, Returns, Wanted};
+pub use wanted::{A_WEEK, ComesBack, WantedTask};

@@ -1,6 +1,6 @@
 //! The tasks and notices that the policy requires because a booking is on a sitting.
 
-use super::{Cause, Plan, Verdict, Wanted};
+use super::{Cause, Plan, Verdict, WantedTask};
 use crate::ids::Ids;
 use crate::panel::Task;
 use crate::panel::{Booking, FollowUpKind, Notice};
@@ -9,13 +9,13 @@ use crate::panel::{Booking, FollowUpKind, Notice};
 pub fn notices<I: Ids>(
     booking: &Booking<I>,
     due: impl IntoIterator<Item = Notice>,
-) -> Vec<Wanted<I>> {
-    let wanted = |notice: Notice| Wanted {
+) -> Vec<WantedTask<I>> {
+    let wanted = |notice: Notice| WantedTask {
         responsible_role: notice.to,
         due_on: notice.due_on,
         clauses: notice.clauses,
         details: notice.details.into(),
-        ..Wanted::new(FollowUpKind::Notice, notice.code).of_booking(booking)
+        ..WantedTask::new(FollowUpKind::Notice, notice.code).of_booking(booking)
     };
     due.into_iter().map(wanted).collect()
 }
@@ -31,7 +31,7 @@ pub fn leave_sitting<I: Ids>(plan: &mut Plan<I>, booking: &Booking<I>, because: 
 }
 
 /// Replaces the tasks to which the policy has given a date with those that it asks for at the booking's present place.
-pub fn follow_place<I: Ids>(plan: &mut Plan<I>, mut asked: Vec<Wanted<I>>, because: &str) {
+pub fn follow_place<I: Ids>(plan: &mut Plan<I>, mut asked: Vec<WantedTask<I>>, because: &str) {
     asked.retain(|it| it.due_on.is_some());
     plan.want(&asked, |task| is_dated_by_policy(task).then(|| Verdict::cancel(because)));
 }

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 
-use super::{Cause, Verdict, Wanted};
+use super::{Cause, Verdict, WantedTask};
 use crate::code::Code;
 use crate::ids::Ids;
 use crate::panel::FollowUpKind;
@@ -15,13 +15,13 @@ pub const OVERDUE: &str = "overdue";
 pub const REMINDER: &str = "follow_up_reminder";
 
 /// A notice about a task, for its role and its assignee.
-pub fn notice<I: Ids>(task: &Task<I>, code: Code, due_on: NaiveDate) -> Wanted<I> {
-    let notice = Wanted {
+pub fn notice<I: Ids>(task: &Task<I>, code: Code, due_on: NaiveDate) -> WantedTask<I> {
+    let notice = WantedTask {
         responsible_role: task.responsible_role.clone(),
         assignee_id: task.assignee_id,
         due_on: Some(due_on),
         clauses: task.clauses.clone(),
-        ..Wanted::new(FollowUpKind::Notice, code).beside(task)
+        ..WantedTask::new(FollowUpKind::Notice, code).beside(task)
     };
     notice.with(|about| {
         about.follow_up_id = Some(task.id);
@@ -33,13 +33,13 @@ pub fn notice<I: Ids>(task: &Task<I>, code: Code, due_on: NaiveDate) -> Wanted<I
 }
 
 /// The notice that an open task is overdue on a day.
-pub fn overdue<I: Ids>(task: &Task<I>, as_of: NaiveDate) -> Option<Wanted<I>> {
+pub fn overdue<I: Ids>(task: &Task<I>, as_of: NaiveDate) -> Option<WantedTask<I>> {
     let late_from = task.due_on?.succ_opt().filter(|on| task.is_open() && *on <= as_of)?;
     Some(notice(task, Code::new(OVERDUE).ok()?, late_from))
 }
 
 /// The reminder of an open task, once its day has come.
-pub fn reminder<I: Ids>(task: &Task<I>, as_of: NaiveDate) -> Option<Wanted<I>> {
+pub fn reminder<I: Ids>(task: &Task<I>, as_of: NaiveDate) -> Option<WantedTask<I>> {
     let on = task.remind_on.filter(|on| task.is_open() && *on <= as_of)?;
     Some(notice(task, Code::new(REMINDER).ok()?, on))
 }

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 
-use super::{Cause, Wanted};
+use super::{Cause, WantedTask};
 use crate::calendar::london;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
@@ -51,7 +51,7 @@ pub struct Plan<I: Ids> {
     /// The stored ones in their order, then the new ones.
     tasks: Vec<Task<I>>,
     now: DateTime<Utc>,
-    new_id: fn() -> I::FollowUp,
+    new_id: fn() -> I::Task,
 }
 
 /// The rows to write.
@@ -77,7 +77,7 @@ impl<I: Ids> Plan<I> {
     pub fn new(
         stored: impl IntoIterator<Item = Task<I>>,
         now: DateTime<Utc>,
-        new_id: fn() -> I::FollowUp,
+        new_id: fn() -> I::Task,
     ) -> Self {
         let stored: Vec<Task<I>> = stored.into_iter().collect();
         Self { tasks: stored.clone(), stored, now, new_id }
@@ -91,7 +91,7 @@ impl<I: Ids> Plan<I> {
     /// Makes these the open tasks of their kind. `unwanted` says what becomes of any other open task; `None` if it is of another kind.
     pub fn want(
         &mut self,
-        wanted: &[Wanted<I>],
+        wanted: &[WantedTask<I>],
         unwanted: impl Fn(&Task<I>) -> Option<Verdict<I>>,
     ) {
         let (known, today) = (self.tasks.len(), london::local(self.now).date());
@@ -120,7 +120,7 @@ impl<I: Ids> Plan<I> {
     }
 
     /// Whether [`Self::want`] would create this task.
-    pub fn lacks(&self, wanted: &Wanted<I>) -> bool {
+    pub fn lacks(&self, wanted: &WantedTask<I>) -> bool {
         let new = wanted.clone().into_task((self.new_id)(), self.now);
         let mut same = self.tasks.iter().filter(|one| one.is_same_as(&new));
         let today = london::local(self.now).date();
@@ -128,7 +128,7 @@ impl<I: Ids> Plan<I> {
     }
 
     /// Adds tasks whose cause arises with them, such as those of a new decision.
-    pub fn add(&mut self, new: impl IntoIterator<Item = Wanted<I>>) {
+    pub fn add(&mut self, new: impl IntoIterator<Item = WantedTask<I>>) {
         self.tasks.extend(new.into_iter().map(|it| it.into_task((self.new_id)(), self.now)));
     }
 
@@ -162,7 +162,7 @@ impl<I: Ids> Plan<I> {
     }
 }
 
-fn update<I: Ids>(open: &mut Task<I>, wanted: &Wanted<I>) {
+fn update<I: Ids>(open: &mut Task<I>, wanted: &WantedTask<I>) {
     open.details.occasion_on = wanted.occasion_on.or(open.details.occasion_on);
     if wanted.updates_details {
         open.details.replace_with(&wanted.details);

@@ -6,14 +6,14 @@ use super::{Cause, Closer, NO_DAY};
 use crate::code::{ClauseId, Code};
 use crate::ids::Ids;
 use crate::panel::Task;
-use crate::panel::{Booking, FollowUpKind, FollowUpState, SITTING_OVER, TaskDetails};
+use crate::panel::{Booking, FollowUpKind, SITTING_OVER, TaskDetails, TaskState};
 
 /// The time for each of the server's own steps.
 pub const A_WEEK: Days = Days::new(7);
 
 /// Whether a task comes back if it is closed while its cause lasts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum Returns {
+pub enum ComesBack {
     /// Closing it is the last word.
     #[default]
     Never,
@@ -28,7 +28,7 @@ pub enum Returns {
 /// A task that the records call for. The fields without a comment are those of [`Task`].
 #[derive(Debug, Clone, PartialEq)]
 #[expect(missing_docs, reason = "`Task` explains them")]
-pub struct Wanted<I: Ids> {
+pub struct WantedTask<I: Ids> {
     pub kind: FollowUpKind,
     pub code: Code,
     pub case_id: Option<I::Case>,
@@ -43,7 +43,7 @@ pub struct Wanted<I: Ids> {
     /// The day of its [`Cause::Condition`].
     pub occasion_on: Option<NaiveDate>,
     /// Whether it comes back.
-    pub returns: Returns,
+    pub returns: ComesBack,
     /// Who closes it because its cause has ended. If it is wanted again, the cause is back, so that closing does not count.
     pub ended_by: Option<Closer>,
     /// A task that was closed before this day was for an earlier cause.
@@ -54,7 +54,7 @@ pub struct Wanted<I: Ids> {
     pub updates_due_date: bool,
 }
 
-impl<I: Ids> Wanted<I> {
+impl<I: Ids> WantedTask<I> {
     /// A task of the council without a role or a date, which never comes back.
     pub fn new(kind: FollowUpKind, code: Code) -> Self {
         Self {
@@ -70,7 +70,7 @@ impl<I: Ids> Wanted<I> {
             clauses: Vec::new(),
             details: TaskDetails::default(),
             occasion_on: None,
-            returns: Returns::Never,
+            returns: ComesBack::Never,
             ended_by: None,
             since: None,
             updates_details: false,
@@ -98,7 +98,7 @@ impl<I: Ids> Wanted<I> {
 
     /// The same with another answer to whether it comes back.
     #[must_use]
-    pub fn returning(self, returns: Returns) -> Self {
+    pub fn returning(self, returns: ComesBack) -> Self {
         Self { returns, ..self }
     }
 
@@ -110,7 +110,7 @@ impl<I: Ids> Wanted<I> {
     }
 
     /// A new, open task.
-    pub fn into_task(self, id: I::FollowUp, now: DateTime<Utc>) -> Task<I> {
+    pub fn into_task(self, id: I::Task, now: DateTime<Utc>) -> Task<I> {
         let occasion_on = self.occasion_on;
         let this = self.with(|details| details.occasion_on = occasion_on.or(details.occasion_on));
         Task {
@@ -128,7 +128,7 @@ impl<I: Ids> Wanted<I> {
             remind_on: None,
             completed_on: None,
             completed_by: None,
-            status: FollowUpState::Open,
+            status: TaskState::Open,
             clauses: this.clauses,
             details: this.details,
             note: None,
@@ -152,10 +152,10 @@ impl<I: Ids> Wanted<I> {
             return Some(self.due_on);
         };
         let is_final = match self.returns {
-            Returns::AtOnce => return Some(self.due_on),
-            Returns::Never => true,
-            Returns::AfterAWeek => false,
-            Returns::UnlessCancelled => counting.any(|it| it.status == FollowUpState::Cancelled),
+            ComesBack::AtOnce => return Some(self.due_on),
+            ComesBack::Never => true,
+            ComesBack::AfterAWeek => false,
+            ComesBack::UnlessCancelled => counting.any(|it| it.status == TaskState::Cancelled),
         };
         let back_on = closed_on.checked_add_days(A_WEEK).filter(|on| !is_final && *on <= today)?;
         // A deadline of the policy stays.

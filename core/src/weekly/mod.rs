@@ -24,7 +24,7 @@ pub use past::{PastWait, Retrospect, WaitLimits};
 pub use practice::Practice;
 pub use progress::{Progress, Stage};
 pub use rank::Rank;
-pub use reason::{Basis, Part, Reason, length, long_date};
+pub use reason::{AssessmentPart, Basis, Reason, length, long_date};
 pub use situation::Situation;
 pub use unseen::fact_of_unseen;
 pub use wait::{Wait, WaitState};
@@ -119,7 +119,7 @@ impl Assessment {
         let is_of_law = |finding: &Finding| reason::basis(finding, as_of) == Basis::Law;
         let mut assessment = Self::default();
         for findings in by_matter(outlook.findings.iter().filter(|it| is_known(it))) {
-            let Some(reason) = Reason::of(&findings, Part::Duty, as_of) else { continue };
+            let Some(reason) = Reason::of(&findings, AssessmentPart::Duty, as_of) else { continue };
             let mut accepted_until = review_date(findings.iter().copied(), &report);
             // Only an acceptance of a finding of the law covers one.
             if reason.basis == Basis::Law {
@@ -149,7 +149,7 @@ impl Assessment {
         // The earliest limit of a matter is the one to meet, whoever sets it.
         let soon = by_matter(soon)
             .into_iter()
-            .filter_map(|it| Reason::of(&earliest(it), Part::DueSoon, as_of));
+            .filter_map(|it| Reason::of(&earliest(it), AssessmentPart::DueSoon, as_of));
         let soon: Vec<Reason> = soon.collect();
         // A delay under the policy does not settle a question of the law on the same matter.
         let is_asked = |reason: &Reason| {
@@ -159,8 +159,9 @@ impl Assessment {
             })
         };
         let unknown = by_matter(outlook.findings.iter().filter(|it| !is_known(it)));
-        let unknown =
-            unknown.iter().filter_map(|findings| Reason::of(findings, Part::Unknown, as_of));
+        let unknown = unknown
+            .iter()
+            .filter_map(|findings| Reason::of(findings, AssessmentPart::Unknown, as_of));
         let unknown: Vec<Reason> = unknown.filter(is_asked).collect();
         assessment.due_soon = soon.into_iter().map(|reason| reason.due_soon(as_of)).collect();
         assessment.unknown = outlook.situation.gaps(as_of);

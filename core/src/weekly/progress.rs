@@ -4,7 +4,7 @@ use chrono::{Months, NaiveDate};
 use serde::{Deserialize, Serialize};
 
 use super::course::{Course, MATCH_APPROVED_ON, SETTLING};
-use super::{Basis, Part, Present, Reason, long_date};
+use super::{AssessmentPart, Basis, Present, Reason, long_date};
 use crate::care::{ADULT_AGE, Timeline};
 use crate::contract::fact;
 use crate::{Certainty, Code, Facts};
@@ -219,7 +219,7 @@ impl Progress {
         let bound = if self.may_be_later { " at the earliest" } else { "" };
         let since = self.since.map(|day| format!(" since {}{bound}", long_date(day)));
         Some(Reason {
-            part: Part::Stage,
+            part: AssessmentPart::Stage,
             matter: Code::new("stage").ok()?,
             code: self.stage.code()?,
             basis: Basis::Records,

@@ -22,7 +22,7 @@ pub enum Basis {
 
 /// The part of a child's assessment that a reason is in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Part {
+pub enum AssessmentPart {
     /// A duty that is overdue, or whose delay is accepted.
     Duty,
     /// A duty whose time limit is near.
@@ -39,7 +39,7 @@ pub enum Part {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reason {
     /// With the matter and the code, it tells a child's reasons apart.
-    pub part: Part,
+    pub part: AssessmentPart,
     /// What it is about.
     pub matter: Code,
     /// Code of its main finding.
@@ -77,7 +77,7 @@ impl Reason {
     }
 
     /// Combines the findings of one matter. The main one is that of the law, otherwise the one that was due first.
-    pub fn of(findings: &[&Finding], part: Part, as_of: NaiveDate) -> Option<Self> {
+    pub fn of(findings: &[&Finding], part: AssessmentPart, as_of: NaiveDate) -> Option<Self> {
         let mut findings = findings.to_vec();
         findings.sort_by_key(|it| (basis(it, as_of), due_on(it).unwrap_or(NaiveDate::MAX)));
         let main = *findings.first()?;

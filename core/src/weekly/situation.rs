@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 
-use super::{Basis, Part, Reason};
+use super::{AssessmentPart, Basis, Reason};
 use crate::care::{ADULT_AGE, Involvement};
 use crate::statute::pathway::birthday;
 use crate::{Certainty, Code, Facts};
@@ -84,7 +84,7 @@ impl Situation {
     pub fn gap(&self, matter: &str, fact: &str, message: &str, next_step: &str) -> Option<Reason> {
         let matter = Code::new(matter).ok()?;
         Some(Reason {
-            part: Part::Unknown,
+            part: AssessmentPart::Unknown,
             code: matter.clone(),
             matter,
             basis: Basis::Records,

@@ -6,7 +6,7 @@ use permanence_cases::care_events::origin::SOURCE;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::record::{CaseFact, ListedFacts};
 use permanence_core::care::Teller;
-use permanence_core::panel::{FollowUpState, SittingStatus};
+use permanence_core::panel::{SittingStatus, TaskState};
 use permanence_panel::bookings::record::Booking;
 use permanence_panel::sittings::store::sitting_get;
 use permanence_panel::trackers::record::TrackerEntry;
@@ -183,10 +183,10 @@ fn is_same_task(new: &Task, known: &Task) -> bool {
         let is_alone = task.booking_id.is_none() && task.decision_id.is_none();
         task.details.occasion_on.filter(|_| is_alone)
     });
-    new.status == FollowUpState::Open
+    new.status == TaskState::Open
         && (new.kind, &new.code) == (known.kind, &known.code)
         && occasion.and(known_occasion).is_some()
-        && (known.status == FollowUpState::Open || occasion == known_occasion)
+        && (known.status == TaskState::Open || occasion == known_occasion)
 }
 
 fn is_same_item(new: &Booking, known: &Booking) -> bool {

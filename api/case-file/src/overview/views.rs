@@ -7,7 +7,7 @@ use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::views::CaseView;
 use permanence_core::weekly::Stage;
 use permanence_drift::exception_reports::views::ExceptionReportView;
-use permanence_drift::exceptions::routes::ExceptionView;
+use permanence_drift::findings::routes::ExceptionView;
 use permanence_drift::steps::views::StepForm;
 use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_drift::weekly::views::OverdueReason;
@@ -15,8 +15,8 @@ use permanence_drift::weekly::views_child::ChildStep;
 use permanence_drift::weekly::views_unchecked::NotChecked;
 use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::views_summary::DecisionSummary;
-use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
+use permanence_panel::tasks::views::FollowUpView;
 use uuid::Uuid;
 
 use super::views_deadlines::LaterDeadline;

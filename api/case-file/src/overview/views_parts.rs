@@ -13,9 +13,9 @@ use permanence_core::weekly::Progress;
 use permanence_drift::exception_reports::record::ReportFilter;
 use permanence_drift::exception_reports::service as exception_reports;
 use permanence_drift::exception_reports::views::ExceptionReportView;
-use permanence_drift::exceptions::listing::exceptions_of_child;
-use permanence_drift::exceptions::routes::{ExceptionView, view as exception_view};
-use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use permanence_drift::findings::listing::findings_of_child;
+use permanence_drift::findings::routes::{ExceptionView, view as exception_view};
+use permanence_drift::findings::service::{FindingFilter, FindingQuestion};
 use permanence_drift::steps::is_done_by_review;
 use permanence_drift::steps::sight::Sight;
 use permanence_drift::steps::views::StepForm;
@@ -34,8 +34,6 @@ use permanence_panel::decisions::record::DecisionFilter;
 use permanence_panel::decisions::requests::Requests;
 use permanence_panel::decisions::service as decisions;
 use permanence_panel::decisions::views_summary::DecisionSummary;
-use permanence_panel::follow_ups::record::{FollowUpFilter, Task};
-use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::record::FormFilter;
 use permanence_panel::forms::service as forms;
 use permanence_panel::forms::views::FormSubmissionView;
@@ -43,8 +41,10 @@ use permanence_panel::offers::bookings::BookingOffers;
 use permanence_panel::offers::decisions::DecisionOffers;
 use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
-use permanence_panel::tasks::service as tasks;
-use permanence_panel::tasks::titles::Titles;
+use permanence_panel::task_lists::service as tasks;
+use permanence_panel::task_lists::titles::Titles;
+use permanence_panel::tasks::record::{Task, TaskFilter};
+use permanence_panel::tasks::views::FollowUpView;
 use permanence_panel::trackers::record::EntryFilter;
 use permanence_service::{CouncilContext, ServiceError};
 use tokio::try_join;
@@ -195,7 +195,7 @@ async fn panel_part(
         Ok(Some(all.iter().map(view).collect()))
     };
     let tasks = async {
-        let filter = FollowUpFilter { case_id: Some(case.id), today, ..FollowUpFilter::default() };
+        let filter = TaskFilter { case_id: Some(case.id), today, ..TaskFilter::default() };
         let (all, _) = tasks::list_as_stored(context, filter, None, MAX_ENTRIES).await?;
         let all: Vec<Task> = all.into_iter().map(|task| task.follow_up).collect();
         let people = all.iter().filter_map(|task| task.assignee_id);
@@ -219,15 +219,15 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
     let Some(context) = &readers.drift else { return Ok(DriftPart::default()) };
     let sight = Sight::of(&context.caller, readers.panel.as_ref().map(|it| &it.caller));
     let (case, today) = (&sheet.child.case, sheet.as_of);
-    let filter = ExceptionFilter { case_id: Some(case.id), ..ExceptionFilter::default() };
-    let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
+    let filter = FindingFilter { case_id: Some(case.id), ..FindingFilter::default() };
+    let question = FindingQuestion::first(usize::from(MAX_ENTRIES), filter, today);
     let reports = ReportFilter { case_id: Some(case.id), ..ReportFilter::default() };
     let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
     let capabilities =
         [Capability::Routing, Capability::PlanCheck, Capability::Tracking, Capability::Checkpoints];
     let facts = sheet.facts();
     let (found, (reports, _), (entries, _), [answers @ .., due_dates]) = try_join!(
-        Box::pin(exceptions_of_child(context, sheet.child.clone(), &question, &sight)),
+        Box::pin(findings_of_child(context, sheet.child.clone(), &question, &sight)),
         exception_reports::list(context, reports, None, MAX_ENTRIES),
         trackers::list(context, entries, None, MAX_ENTRIES),
         context.ask_several(capabilities, today, facts.clone()),

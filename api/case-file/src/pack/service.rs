@@ -4,8 +4,8 @@ use itertools::Itertools as _;
 use permanence_cases::facts::child::{Child, child_to_show};
 use permanence_core::Finding;
 use permanence_core::rulebook::Policy;
-use permanence_drift::exceptions::listing::exceptions;
-use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use permanence_drift::findings::listing::exceptions;
+use permanence_drift::findings::service::{FindingFilter, FindingQuestion};
 use permanence_pages::Document;
 use permanence_panel::bookings::agenda_page::agenda;
 use permanence_panel::bookings::lists::{self, AgendaItem};
@@ -110,8 +110,8 @@ async fn drift(reader: &Reader, id: CaseId) -> Result<Vec<Finding>, ServiceError
     let Some(CouncilContext { services, caller, council }) = &reader.drift else {
         return Ok(Vec::new());
     };
-    let filter = ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() };
-    let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, services.today());
+    let filter = FindingFilter { case_id: Some(id), ..FindingFilter::default() };
+    let question = FindingQuestion::first(usize::from(MAX_ENTRIES), filter, services.today());
     let (found, _) = exceptions(services, council, caller, question).await?;
     Ok(found.into_iter().map(|one| one.finding).collect())
 }

@@ -9,11 +9,11 @@ use diesel::prelude::*;
 use permanence_cases::store::case_get;
 use permanence_core::CouncilCode;
 use permanence_panel::attendance::store::attendance_list_of_sitting;
-use permanence_panel::follow_ups::store::FollowUpRow;
 use permanence_panel::letters::record::IssuedLetter;
 use permanence_panel::minutes::store::minutes_list_of_sitting;
 use permanence_panel::sittings::store::sitting_get;
-use permanence_store::ids::{AnyId, CaseId, FollowUpId, SittingId};
+use permanence_panel::tasks::store::TaskRow;
+use permanence_store::ids::{AnyId, CaseId, SittingId, TaskId};
 use permanence_store::schema::{follow_ups, issued_letters};
 use permanence_store::{CaseScope, Conn, Row as _, StoreError, load};
 use serde_json::{Value, json};
@@ -51,7 +51,7 @@ pub(super) async fn pieces_of_case(
     // A refusal names a record before those that belong to it.
     pieces.sort_by_key(|piece| Reverse(piece.place));
 
-    let follow_ups: Vec<FollowUpId> = file.follow_ups.iter().map(|it| it.id).collect();
+    let follow_ups: Vec<TaskId> = file.follow_ups.iter().map(|it| it.id).collect();
     let issued = issued_letters::table
         .filter(issued_letters::council.eq(council.as_str()))
         .filter(issued_letters::follow_up_id.eq_any(&follow_ups));
@@ -82,8 +82,8 @@ pub(super) async fn pieces_of_sitting(
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::sitting_id.eq(id))
         .filter(follow_ups::case_id.is_null());
-    let duties: Vec<FollowUpRow> = load!(conn, duties.select(FollowUpRow::as_select()))?;
-    for duty in FollowUpRow::records(duties) {
+    let duties: Vec<TaskRow> = load!(conn, duties.select(TaskRow::as_select()))?;
+    for duty in TaskRow::records(duties) {
         pieces.push(shared(Table::FollowUps, stored(&duty)?));
     }
     for entry in attendance_list_of_sitting(conn, council, id).await? {
@@ -105,7 +105,7 @@ pub(super) async fn pieces_of_actions(
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::id.eq_any(&ids))
         .filter(follow_ups::case_id.is_null().and(follow_ups::sitting_id.is_null()));
-    let actions: Vec<FollowUpRow> = load!(conn, actions.select(FollowUpRow::as_select()))?;
+    let actions: Vec<TaskRow> = load!(conn, actions.select(TaskRow::as_select()))?;
     let shared = |it: Stored| (it.0.kind, piece(Table::FollowUps, About::Sitting, it));
-    FollowUpRow::records(actions).iter().map(|it| Ok(shared(stored(it)?))).collect()
+    TaskRow::records(actions).iter().map(|it| Ok(shared(stored(it)?))).collect()
 }

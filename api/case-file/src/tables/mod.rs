@@ -14,7 +14,6 @@ use permanence_drift::exception_reports::record::ExceptionReport;
 use permanence_panel::bookings::store::BookingRow;
 use permanence_panel::calendars::record::CalendarFeed;
 use permanence_panel::decisions::store::DecisionRow;
-use permanence_panel::follow_ups::store::FollowUpRow;
 use permanence_panel::forms::record::FormSubmission;
 use permanence_panel::legal_advice::record::LegalAdvice;
 use permanence_panel::letters::record::LetterTemplate;
@@ -23,6 +22,7 @@ use permanence_panel::minutes::record::Minutes;
 use permanence_panel::papers::record::Paper;
 use permanence_panel::people::record::Person;
 use permanence_panel::sittings::store::SittingRow;
+use permanence_panel::tasks::store::TaskRow;
 use permanence_panel::trackers::record::TrackerEntry;
 use permanence_service::audit::kinds;
 use permanence_service::{ServiceError, Unit};
@@ -111,7 +111,7 @@ macro_rules! tables {
 // A table comes before those that it refers to.
 tables! {
     of_case {
-        follow_ups, FollowUps: FollowUpRow in follow_ups(id) for [ACTION, LETTER, RECORD, DISTRIBUTION, NOTICE];
+        follow_ups, FollowUps: TaskRow in follow_ups(id) for [ACTION, LETTER, RECORD, DISTRIBUTION, NOTICE];
         decisions, Decisions: DecisionRow in decisions(id) for [DECISION];
         advice, LegalAdvice: LegalAdvice in legal_advice(id) for [LEGAL_ADVICE];
         papers, Papers: Paper in paperwork(id) for [PAPERWORK];

@@ -23,7 +23,7 @@ use uuid::Uuid;
 use super::attendance::Lists;
 use super::links::Links;
 use super::record::{Compared, Difference, RowFault};
-use super::store::{file_piece, is_bad_value, issued_follow_ups, issued_letter_text};
+use super::store::{file_piece, is_bad_value, issued_letter_text, issued_tasks};
 use crate::tables::store::{Reader, Stored};
 use crate::tables::{reader_of, readers};
 
@@ -62,7 +62,7 @@ pub(super) async fn compare(store: &Store, council: &CouncilCode) -> Result<Comp
     loop {
         let end = async |conn: &mut Conn| audit_row_before(conn, council, i64::MAX).await;
         let began = store.read(end).await?.map_or(0, |end| end.seq);
-        let issued = async |conn: &mut Conn| issued_follow_ups(conn, council).await;
+        let issued = async |conn: &mut Conn| issued_tasks(conn, council).await;
         let issued: HashSet<_> = store.read(issued).await?.into_iter().collect();
         let mut logged = changes(store, council, 0, Logged::note).await?;
         let without_digest = issued.difference(&logged.letters).map(|_| 1).sum();

@@ -9,7 +9,7 @@ use permanence_service::audit::checkpoint::{Checkpoint, Found};
 use uuid::Uuid;
 
 use super::record::{Difference, RowFault};
-use super::service::{self, Wanted};
+use super::service::{self, VerifyOptions};
 
 /// Number of differences in a response.
 const LISTED: usize = 100;
@@ -141,7 +141,7 @@ async fn verify_audit_chain(
             "The position must be at least 1.",
         ));
     }
-    let wanted = Wanted {
+    let wanted = VerifyOptions {
         checkpoints: sent.iter().cloned().collect(),
         from: sent.clone().filter(|_| query.from_checkpoint),
         records: query.compare_records,

@@ -10,7 +10,7 @@ use super::records::compare;
 
 /// What is verified beside the chain.
 #[derive(Debug, Clone, Default)]
-pub struct Wanted {
+pub struct VerifyOptions {
     pub checkpoints: Vec<Checkpoint>,
     /// Leaves out the events before this checkpoint. If it is not in the chain, all are verified.
     pub from: Option<Checkpoint>,
@@ -21,7 +21,7 @@ pub struct Wanted {
 pub async fn verify(
     store: &Store,
     council: &CouncilCode,
-    wanted: Wanted,
+    wanted: VerifyOptions,
 ) -> Result<Verified, StoreError> {
     let (mut unmet, mut continued_from) = (Vec::new(), None);
     let others = wanted.checkpoints.iter().filter(|it| wanted.from.as_ref() != Some(it));

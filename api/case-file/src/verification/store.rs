@@ -33,7 +33,7 @@ pub(super) async fn link_rows(
 }
 
 /// The follow-ups that have an issued letter.
-pub(super) async fn issued_follow_ups(
+pub(super) async fn issued_tasks(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<AnyId>, StoreError> {

@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_http::field_errors;
-use permanence_http::problem::{Place, Problem};
+use permanence_http::problem::{Problem, RequestPart};
 use permanence_service::{Fault, ServiceError};
 use serde_json::{Map, Value};
 use validator::Validate as _;
@@ -240,7 +240,7 @@ pub fn merge(
         }
         return Ok(());
     };
-    let faults = field_errors(Place::Body, &errors)
+    let faults = field_errors(RequestPart::Body, &errors)
         .into_iter()
         .map(|error| Fault::new(format!("/details{}", error.pointer), error.code, error.message));
     Err(ServiceError::Invalid(faults.collect()))

@@ -12,7 +12,7 @@ use permanence_core::contract::record::{
 use permanence_core::contract::record::{DROPPED, UPGRADED};
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, TaskDetails};
 use permanence_core::panel::{DecisionBrief, UrgentDecision};
-use permanence_core::panel::{FollowUpState, RatificationState};
+use permanence_core::panel::{RatificationState, TaskState};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
@@ -180,7 +180,7 @@ impl Found {
         for follow_up in follow_ups {
             let FollowUp { case_id, booking_id, completed_on, updated_at: at, .. } = follow_up;
             let details: TaskDetails<RecordIds> = follow_up.details.read().unwrap_or_default();
-            if follow_up.status == FollowUpState::Cancelled.as_str() {
+            if follow_up.status == TaskState::Cancelled.as_str() {
                 // What the server has cancelled was no longer needed, which is not a person's decision.
                 if details.cancelled_by.is_some() {
                     let record = Record::new(RecordKind::FollowUp, local_day(at.utc()))

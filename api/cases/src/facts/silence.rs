@@ -5,7 +5,7 @@ use permanence_core::care::{GROUPS, Settled, Teller, TimeInCare};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use serde_json::{Map, Value, json};
 
 use super::complete::{REVIEWS_KNOWN_TO, Source, is_listed_without_plan};
@@ -41,7 +41,8 @@ impl Sheet<'_> {
         let steps_from = match complete.episodes.source {
             Source::Staff => complete.delivered_to,
             Source::Files if self.child.synced_on().is_none() => {
-                return members.extend(first_day.map(|on| (camel(Step::TRACKED_FROM), json!(on))));
+                return members
+                    .extend(first_day.map(|on| (camel(ProcessStep::TRACKED_FROM), json!(on))));
             }
             Source::Sync | Source::Files => self.child.first_stored_on(),
         };

@@ -8,7 +8,7 @@ use permanence_cases::record::Case;
 use permanence_core::evaluation::Severity;
 use permanence_core::evaluator::Applying;
 use permanence_core::mechanism::Context;
-use permanence_core::rulebook::{Policy, Rule, Step};
+use permanence_core::rulebook::{Policy, ProcessStep, Rule};
 use permanence_core::weekly::Assessment;
 use permanence_core::{Certainty, ClauseId, Effect, FactName, FactValue, Finding, Question};
 use permanence_store::ids::CaseId;
@@ -139,7 +139,7 @@ impl Changes {
         for rule in draft.rules_about_children() {
             let mut facts = BTreeSet::new();
             rule.facts(&mut facts);
-            facts.retain(|fact| fact != Step::TRACKED_FROM);
+            facts.retain(|fact| fact != ProcessStep::TRACKED_FROM);
             for id in &rule.clauses {
                 changes.clauses.entry(id.clone()).or_default().applies_to = Some(0);
                 if draft.clause(id).is_some_and(|clause| clause.only_answers.is_none()) {

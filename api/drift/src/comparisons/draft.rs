@@ -22,7 +22,7 @@ use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 
 use super::changes::{Changes, ChildResult};
-use crate::exceptions::service::caseload;
+use crate::findings::service::caseload;
 use crate::weekly::outlook::{ChildQuestions, questions};
 use crate::weekly::service::assess;
 use crate::weekly::store::{ReportOn, reports_on};

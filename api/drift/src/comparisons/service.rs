@@ -21,7 +21,7 @@ use serde_json::{Map, Value};
 
 use super::changes::Changes;
 use super::draft::POINTER;
-use crate::exceptions::service::caseload;
+use crate::findings::service::caseload;
 
 /// One of the two policies.
 #[derive(Clone)]

@@ -6,7 +6,7 @@ use permanence_core::life_cycle::{ExceptionReportMove, ExceptionReportState, Lif
 use permanence_core::{ClauseId, Code, Finding};
 use permanence_panel::posts::record::OnBehalf;
 use permanence_service::judged_by::JudgedBy;
-use permanence_store::ids::{CaseId, ExceptionReportId, FollowUpId};
+use permanence_store::ids::{CaseId, ExceptionReportId, TaskId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -90,7 +90,7 @@ pub struct Withdrawal {
     pub reason: Option<String>,
     /// The writer's task, if it was sent back.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub follow_up_id: Option<FollowUpId>,
+    pub follow_up_id: Option<TaskId>,
     /// The report that took its place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replacement_id: Option<ExceptionReportId>,

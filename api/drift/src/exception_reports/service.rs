@@ -5,8 +5,8 @@ use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_cases::facts::child::{Child, child_of, with_child};
 use permanence_core::weekly::Window;
 use permanence_core::{ClauseId, Code, CouncilCode, Finding};
-use permanence_panel::follow_ups::plausibility::refuse_blank;
 use permanence_panel::people::names::Names;
+use permanence_panel::tasks::plausibility::refuse_blank;
 use permanence_service::audit::kinds::EXCEPTION_REPORT;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
 use permanence_store::Conn;
@@ -18,8 +18,8 @@ use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOf
 use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
 use super::withdrawal::{refuse_heard, replace_in_txn};
-use crate::exceptions::listing::exceptions;
-use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use crate::findings::listing::exceptions;
+use crate::findings::service::{FindingFilter, FindingQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
@@ -133,13 +133,13 @@ async fn current_finding(
     child: &Child,
 ) -> Result<Finding, ServiceError> {
     let today = context.services.today();
-    let filter = ExceptionFilter {
+    let filter = FindingFilter {
         case_id: Some(new.case_id),
         codes: vec![new.code.clone()],
         clauses: new.clause.clone().into_iter().collect(),
-        ..ExceptionFilter::default()
+        ..FindingFilter::default()
     };
-    let question = ExceptionQuestion::first(100, filter, today);
+    let question = FindingQuestion::first(100, filter, today);
     let (found, _) =
         exceptions(&context.services, &context.council, &context.caller, question).await?;
     let (panels, window) =

@@ -7,7 +7,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::REQUEST_OVERDUE;
 use permanence_core::contract::record::Record;
 use permanence_core::tasks::A_WEEK;
-use permanence_core::weekly::{Basis, Part, Progress, Reason, Stage};
+use permanence_core::weekly::{AssessmentPart, Basis, Progress, Reason, Stage};
 
 use super::place::Place;
 use super::remedy::PLAN_DAY_UNKNOWN;
@@ -27,29 +27,31 @@ pub(super) fn choose(reason: &Reason, work: Work<'_>) -> Action {
     let by_rule = || of_rule::action(reason, given);
     let action = match part {
         _ if reason.accepted_until.is_some() => reason.accepted_until.map(Action::LookAgain),
-        Part::Duty => under_way(reason, work).or_else(by_rule),
-        Part::DueSoon => match under_way(reason, work).or_else(by_rule) {
+        AssessmentPart::Duty => under_way(reason, work).or_else(by_rule),
+        AssessmentPart::DueSoon => match under_way(reason, work).or_else(by_rule) {
             // A report needs a finding.
             Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, given),
             action => before_review(reason, given).or(action),
         },
-        Part::Unknown if reason.code == PLAN_DAY_UNKNOWN => {
+        AssessmentPart::Unknown if reason.code == PLAN_DAY_UNKNOWN => {
             given.remedies.of_reason(reason).map(Action::Supply)
         }
-        Part::Unknown if reason.basis == Basis::Records => Some(of_server::of_gap(reason, given)),
-        Part::Unknown if reason.code == UNLISTED_PLACEMENT => by_rule(),
-        Part::Unknown => given.remedies.of_reason(reason).map(Action::Supply),
-        Part::Warning => {
+        AssessmentPart::Unknown if reason.basis == Basis::Records => {
+            Some(of_server::of_gap(reason, given))
+        }
+        AssessmentPart::Unknown if reason.code == UNLISTED_PLACEMENT => by_rule(),
+        AssessmentPart::Unknown => given.remedies.of_reason(reason).map(Action::Supply),
+        AssessmentPart::Warning => {
             let search = SEARCHES.contains(&reason.code.as_str()).then(|| of_search(work));
             let at_panel = search.flatten().or_else(|| for_panel(reason, work));
             at_panel.or_else(|| of_server::of_warning(reason, given))
         }
-        Part::Stage => of_search(work).or_else(|| of_server::of_stage(given)),
+        AssessmentPart::Stage => of_search(work).or_else(|| of_server::of_stage(given)),
     };
     if let Some(Action::Record(Place::Tasks(codes))) = &action
         && let Some(task) = work.dropped(codes)
     {
-        return Action::ReopenTask { task, is_late: part == Part::Duty };
+        return Action::ReopenTask { task, is_late: part == AssessmentPart::Duty };
     }
     action.unwrap_or(Action::AsTheRuleSays)
 }

@@ -19,7 +19,7 @@ use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::facts::child::Child;
 use permanence_core::care::Timeline;
 use permanence_core::rulebook::{Policy, Rule};
-use permanence_core::weekly::{Part, Progress, Reason, Wait};
+use permanence_core::weekly::{AssessmentPart, Progress, Reason, Wait};
 use permanence_core::{Code, FactName};
 
 use place::Place;
@@ -205,7 +205,7 @@ impl Step {
             }
             _ => of_server::second_way(reason, given),
         };
-        let is_late = matches!(reason.part, Part::Duty | Part::Warning);
+        let is_late = matches!(reason.part, AssessmentPart::Duty | AssessmentPart::Warning);
         Self {
             to_book: to_book.to_vec(),
             action,

@@ -8,7 +8,7 @@ use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING, NOT_REACHE
 use permanence_core::contract::fact;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::mechanism::Mechanism;
-use permanence_core::rulebook::{Policy, RecordedIn, Rule, Step};
+use permanence_core::rulebook::{Policy, ProcessStep, RecordedIn, Rule};
 use permanence_core::weekly::Reason;
 use permanence_core::{Code, FactName};
 
@@ -97,7 +97,7 @@ fn ways_to_meet<'a>(rule: &'a Rule, policy: &'a Policy) -> Vec<Vec<&'a FactName>
         _ => Vec::new(),
     };
     // A step that comes again and again is met by starting its time anew.
-    if ways.is_empty() && rule.step != Some(Step::Once) {
+    if ways.is_empty() && rule.step != Some(ProcessStep::Once) {
         ways.extend(starts.drain(..).map(|it| vec![it]));
     }
     let dictionary = policy.dictionary();

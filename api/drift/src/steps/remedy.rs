@@ -7,7 +7,7 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::{CareState, Doubt, Teller};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use permanence_core::weekly::Reason;
 use permanence_core::{FactName, Finding};
 use permanence_returns::format::Table;
@@ -100,7 +100,7 @@ impl Remedies {
         let mut sentences = Vec::new();
         let mut facts = Vec::new();
         // That is a setting of the server, and no fact of the case.
-        for name in reason.missing.iter().filter(|it| snake(it) != Step::TRACKED_FROM) {
+        for name in reason.missing.iter().filter(|it| snake(it) != ProcessStep::TRACKED_FROM) {
             match self.remedy(name, reason.known_to) {
                 Some((sentence, place)) => {
                     first.get_or_insert(place);

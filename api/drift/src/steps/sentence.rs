@@ -2,7 +2,7 @@
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Basis, Part, Reason, long_date};
+use permanence_core::weekly::{AssessmentPart, Basis, Reason, long_date};
 use permanence_core::{Code, FactName};
 use permanence_service::codes::{in_sentence, label};
 use permanence_service::rights::Role;
@@ -32,7 +32,7 @@ fn of_action(action: &Action, reason: &Reason, policy: &Policy) -> String {
     let stated = reason.next_step.as_deref();
     let own = match (reason.part, action) {
         // The sentence of a rule takes for granted that its duty is not done.
-        (Part::Unknown, Action::AsTheRuleSays) if reason.basis != Basis::Records => {
+        (AssessmentPart::Unknown, Action::AsTheRuleSays) if reason.basis != Basis::Records => {
             "Check whether it applies, and supply the missing data."
         }
         _ => stated.unwrap_or("Do what the clause requires, and record it."),

@@ -4,12 +4,12 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, QueryDsl as _};
-use permanence_core::panel::{FollowUpState, TaskDetails};
+use permanence_core::panel::{TaskDetails, TaskState};
 use permanence_core::{ClauseId, Code, CouncilCode};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
-use permanence_store::ids::{CaseId, DecisionId, FollowUpId};
+use permanence_store::ids::{CaseId, DecisionId, TaskId};
 use permanence_store::of_cases::distinct;
 use permanence_store::schema::{decisions, follow_ups};
 use permanence_store::{Conn, Document, Moment, StoreError, of_cases};
@@ -18,7 +18,7 @@ use serde::Deserialize as _;
 /// A task that a person has cancelled, of a decision that is in force or of none.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Dropped {
-    pub id: FollowUpId,
+    pub id: TaskId,
     pub code: Code,
     pub on: NaiveDate,
     pub clauses: Vec<ClauseId>,
@@ -48,7 +48,7 @@ pub(crate) async fn dropped_tasks(
     as_of: NaiveDate,
 ) -> Result<HashMap<CaseId, Vec<Dropped>>, StoreError> {
     use follow_ups::dsl;
-    type Row = (Option<CaseId>, FollowUpId, String, Option<DecisionId>, Document, Document, Moment);
+    type Row = (Option<CaseId>, TaskId, String, Option<DecisionId>, Document, Document, Moment);
     let columns = (
         dsl::case_id,
         dsl::id,
@@ -58,7 +58,7 @@ pub(crate) async fn dropped_tasks(
         dsl::details,
         dsl::updated_at,
     );
-    let cancelled = follow_ups::table.filter(dsl::status.eq(FollowUpState::Cancelled.as_str()));
+    let cancelled = follow_ups::table.filter(dsl::status.eq(TaskState::Cancelled.as_str()));
     let mut rows: Vec<Row> = of_cases!(conn, council, cases, follow_ups, cancelled.select(columns));
     rows.retain(|(.., details, at)| {
         let details = TaskDetails::<RecordIds>::deserialize(&details.0);
@@ -68,9 +68,9 @@ pub(crate) async fn dropped_tasks(
     let withdrawn = decisions::table.filter(decisions::withdrawn_on.is_not_null());
     let withdrawn: Vec<DecisionId> =
         of_cases!(conn, council, cases, decisions, withdrawn.select(decisions::id));
-    let others = follow_ups::table.filter(dsl::status.ne(FollowUpState::Cancelled.as_str()));
+    let others = follow_ups::table.filter(dsl::status.ne(TaskState::Cancelled.as_str()));
     let others = others.select((dsl::case_id, dsl::id, dsl::code, dsl::status));
-    let others: Vec<(Option<CaseId>, FollowUpId, String, String)> =
+    let others: Vec<(Option<CaseId>, TaskId, String, String)> =
         of_cases!(conn, council, cases, follow_ups, others);
     let mut all: HashMap<CaseId, Vec<Dropped>> = HashMap::new();
     for (case, id, name, decision, clauses, _, at) in rows {
@@ -78,7 +78,7 @@ pub(crate) async fn dropped_tasks(
             continue;
         };
         let own = others.iter().filter(|(of, ..)| *of == Some(case));
-        let open = own.clone().filter(|(.., status)| status == FollowUpState::Open.as_str());
+        let open = own.clone().filter(|(.., status)| status == TaskState::Open.as_str());
         all.entry(case).or_default().push(Dropped {
             id,
             on: local_day(at.utc()),

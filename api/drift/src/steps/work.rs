@@ -13,7 +13,7 @@ use permanence_core::{Code, Question};
 use permanence_panel::bookings::carers_left::BookedRequest;
 use permanence_panel::wording::Wording;
 use permanence_service::fact_sheet::FactSheet;
-use permanence_store::ids::{BookingId, ExceptionReportId, FollowUpId};
+use permanence_store::ids::{BookingId, ExceptionReportId, TaskId};
 
 use super::Given;
 use super::store_dropped::Dropped;
@@ -67,7 +67,7 @@ pub(super) struct Written {
 /// A task that a person has dropped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct SetAside {
-    pub id: FollowUpId,
+    pub id: TaskId,
     pub on: NaiveDate,
 }
 

@@ -6,7 +6,7 @@ use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, TrackerSection};
 use permanence_core::{Answer, Capability, Code, Effect, Finding};
 use permanence_panel::due_work::trackers::{fits_nowhere, joined_in_error};
-use permanence_panel::follow_ups::plausibility::refuse_before_child;
+use permanence_panel::tasks::plausibility::refuse_before_child;
 use permanence_panel::trackers::record::{Move, TrackerEntry};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;

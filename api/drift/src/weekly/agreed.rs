@@ -6,9 +6,9 @@ use chrono::Days;
 use itertools::Itertools as _;
 use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::rulebook::Policy;
-use permanence_panel::follow_ups::record::{ABOUT_BOOKING, FollowUpState, Task};
-use permanence_panel::follow_ups::store::recent_actions_of_cases;
 use permanence_panel::people::names::Names;
+use permanence_panel::tasks::record::{ABOUT_BOOKING, Task, TaskState};
+use permanence_panel::tasks::store::recent_actions_of_cases;
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -52,7 +52,7 @@ impl Agreed {
     /// The next action of each child, for the weekly page.
     pub(super) fn notes(&self, lists: &Weekly, names: &Names, policy: &Policy) -> Notes {
         let notes = lists.children().filter_map(|child| {
-            let next = self.of(child.case.id).iter().find(|it| it.status == FollowUpState::Open)?;
+            let next = self.of(child.case.id).iter().find(|it| it.status == TaskState::Open)?;
             Some((child.case.reference.clone(), note(next, names, policy)))
         });
         notes.collect()
@@ -67,7 +67,7 @@ fn is_typed(action: &Task) -> bool {
 /// Whether the server or the person who asked for it has cancelled it. Neither is news for a meeting.
 fn is_taken_back(action: &Task) -> bool {
     let by = &action.details.cancelled_by;
-    action.status == FollowUpState::Cancelled && (by.is_none() || *by == action.details.asked_by)
+    action.status == TaskState::Cancelled && (by.is_none() || *by == action.details.asked_by)
 }
 
 pub(super) fn note(action: &Task, names: &Names, policy: &Policy) -> Note {

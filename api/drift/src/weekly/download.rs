@@ -5,8 +5,8 @@ use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::long_date;
 use permanence_pages::{Cell, Sheet, WorkbookError, titled_workbook};
-use permanence_panel::follow_ups::record::{FollowUpState, Task};
 use permanence_panel::people::names::Names;
+use permanence_panel::tasks::record::{Task, TaskState};
 
 use super::agreed::{Agreed, note};
 use super::changes::Changes;
@@ -66,7 +66,7 @@ impl Download<'_> {
         sheet.head.insert(at, "Agreed");
         for (cells, row) in sheet.rows.iter_mut().zip(self.rows) {
             let actions = self.agreed.of(row.child.case.id).iter();
-            let open_first = actions.sorted_by_key(|it| it.status != FollowUpState::Open);
+            let open_first = actions.sorted_by_key(|it| it.status != TaskState::Open);
             cells.insert(at, text(&open_first.map(|it| self.action(it)).join("\n")));
         }
         sheet
@@ -76,11 +76,11 @@ impl Download<'_> {
         let agreed: Note = note(action, self.assignees, self.policy());
         let on = |words: &str, day: NaiveDate| format!("{words} {}. ", long_date(day));
         let state = match action.status {
-            FollowUpState::Open if agreed.is_late(self.lists.window.as_of) => {
+            TaskState::Open if agreed.is_late(self.lists.window.as_of) => {
                 agreed.by.map(|day| on("Late: due", day))
             }
-            FollowUpState::Open => agreed.by.map(|day| on("By", day)),
-            FollowUpState::Cancelled => Some(on("Dropped on", action.changed_on())),
+            TaskState::Open => agreed.by.map(|day| on("By", day)),
+            TaskState::Cancelled => Some(on("Dropped on", action.changed_on())),
             _ => action.completed_on.map(|day| on("Done on", day)),
         };
         let words = match self.names {

@@ -7,7 +7,7 @@ use permanence_cases::facts::written::{expected, is_kept_as_records};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use permanence_core::{ClauseId, Finding};
 
 use super::sources::{CONSISTENT_RECORDS, VALID_DATA};
@@ -128,7 +128,7 @@ impl MissingFact {
                 means,
                 "Import Annex A list 10 or an SSD extract, or record the day on the case. In a sync, send the decision for adoption with the day of the match.",
             ),
-            Step::TRACKED_FROM => (
+            ProcessStep::TRACKED_FROM => (
                 Some("The council's own steps that were due before it began to record them here."),
                 "Record them on the case.",
             ),

@@ -10,7 +10,7 @@ use permanence_core::care::{CareState, Involvement, Timeline};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
-use permanence_core::rulebook::{Policy, Step};
+use permanence_core::rulebook::{Policy, ProcessStep};
 use permanence_core::weekly::{
     Assessment, Outlook, Practice, Progress, Reason, Situation, Wait, Window,
 };
@@ -117,7 +117,7 @@ pub(crate) fn evaluate(
     let asked =
         children.iter().map(|child| questions(council, policy, calendar, child, (window, today)));
     let mut asked: Vec<ChildQuestions> = asked.collect::<Result<_, _>>()?;
-    if let Ok(name) = FactName::new(Step::WITH_EARLIER) {
+    if let Ok(name) = FactName::new(ProcessStep::WITH_EARLIER) {
         for child in &mut asked {
             child.now.question.facts.insert(name.clone(), FactValue::Boolean(true));
         }

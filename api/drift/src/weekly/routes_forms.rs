@@ -4,8 +4,8 @@ use permanence_cases::offers::asks_as_officer;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Listing, Reply};
-use permanence_panel::follow_ups::requests::{News, count_news};
 use permanence_panel::people::names::Names;
+use permanence_panel::tasks::requests::{News, count_news};
 use permanence_service::rights::{Right, Role};
 use permanence_store::ids::CaseId;
 

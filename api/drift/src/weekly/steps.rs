@@ -1,7 +1,7 @@
 //! The step of each reason of a child.
 
 use permanence_core::evaluation::Severity;
-use permanence_core::weekly::{Assessment, Basis, Part, Practice, Reason};
+use permanence_core::weekly::{Assessment, AssessmentPart, Basis, Practice, Reason};
 use permanence_core::{Certainty, Code, Effect, Finding};
 
 use super::lists::ListKind;
@@ -20,7 +20,7 @@ pub(super) struct Reasons<'a> {
 pub(super) struct Steps(Vec<StepOfReason>);
 
 struct StepOfReason {
-    part: Part,
+    part: AssessmentPart,
     matter: Code,
     code: Code,
     step: Step,
@@ -79,7 +79,7 @@ impl<'a> Reasons<'a> {
     /// The other questions repeat a duty or a gap.
     fn without_stage(self) -> impl Iterator<Item = &'a Reason> {
         let Self { now, tracked } = self;
-        let asked = tracked.questions.iter().filter(|it| it.part == Part::Warning);
+        let asked = tracked.questions.iter().filter(|it| it.part == AssessmentPart::Warning);
         let duties = [&now.overdue, &now.accepted, &now.due_soon, &now.unknown];
         let warnings = [&tracked.waiting, &tracked.accepted];
         duties.into_iter().chain(warnings).flatten().chain(asked)

@@ -4,8 +4,8 @@ use chrono::NaiveDate;
 use permanence_core::Finding;
 use permanence_core::care::EndReason;
 use permanence_core::weekly::{
-    Assessment, Basis, Outlook, Part, Practice, Present, Progress, Reason, Stage, Wait, WaitState,
-    Window,
+    Assessment, AssessmentPart, Basis, Outlook, Practice, Present, Progress, Reason, Stage, Wait,
+    WaitState, Window,
 };
 use permanence_pages::timeline::Timeline;
 
@@ -59,7 +59,7 @@ impl Tracked {
             reasons
                 .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
             for reason in reasons {
-                reason.part = Part::Warning;
+                reason.part = AssessmentPart::Warning;
             }
         }
         let (asked, waiting): (Vec<_>, Vec<_>) =

@@ -12,7 +12,7 @@ use permanence_core::code::{camel, snake};
 use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
 use permanence_core::mechanism::Mechanism;
-use permanence_core::rulebook::{IfUnknown, Policy, Step};
+use permanence_core::rulebook::{IfUnknown, Policy, ProcessStep};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::weekly::Reason;
 use permanence_core::{Certainty, ClauseId, Code, FactName, Facts, Finding, statute};
@@ -97,7 +97,7 @@ impl Reach {
             rules.any(|rule| rule.step.is_some())
         };
         // Sources often lack the day of an old plan or review. A step that counts from it was due before the council's first day.
-        let tracked_from = question.facts.date(Step::TRACKED_FROM);
+        let tracked_from = question.facts.date(ProcessStep::TRACKED_FROM);
         let is_earlier = |finding: &Finding, name: &str| {
             let is_old = match name {
                 fact::OPTION_CHOSEN_ON => self.plan_seen_on <= tracked_from,
@@ -107,7 +107,7 @@ impl Reach {
             is_old
                 && is_step(finding)
                 && tracked_from.is_some()
-                && !Step::would_be_recorded(&question.facts, finding)
+                && !ProcessStep::would_be_recorded(&question.facts, finding)
         };
         let is_hidden = |finding: &Finding, name: &str| {
             let name = snake(name);
@@ -121,14 +121,18 @@ impl Reach {
                 {
                     true
                 }
-                _ if self.has_complete_extract && Step::is_progress(&name) => true,
+                _ if self.has_complete_extract && ProcessStep::is_progress(&name) => true,
                 Some(Supplier::Case | Supplier::CareHistory) => true,
                 Some(Supplier::Plans) if self.plans => true,
                 Some(Supplier::AdoptionList) if self.matches => true,
-                _ if !self.is_from_files && (!is_step(finding) || Step::is_progress(&name)) => true,
+                _ if !self.is_from_files
+                    && (!is_step(finding) || ProcessStep::is_progress(&name)) =>
+                {
+                    true
+                }
                 _ => {
-                    Step::would_be_recorded(&question.facts, finding)
-                        && Step::is_on_record(&question.facts, &name)
+                    ProcessStep::would_be_recorded(&question.facts, finding)
+                        && ProcessStep::is_on_record(&question.facts, &name)
                 }
             };
             let is_law =
@@ -167,8 +171,10 @@ impl Reach {
 
 /// Takes out the findings on the one-off steps that were due before the council's day for steps. They are only counted.
 pub(super) fn take_earlier_steps(question: &Question, findings: &mut Vec<Finding>) -> Vec<Finding> {
-    let (has_day, day) =
-        (question.facts.date(Step::TRACKED_FROM).is_some(), camel(Step::TRACKED_FROM));
+    let (has_day, day) = (
+        question.facts.date(ProcessStep::TRACKED_FROM).is_some(),
+        camel(ProcessStep::TRACKED_FROM),
+    );
     findings.extract_if(.., |it| has_day && it.missing.contains(&day)).collect()
 }
 

@@ -6,7 +6,7 @@ use permanence_core::care::{Teller, Timeline};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::RecordKind;
-use permanence_core::rulebook::{Policy, Step};
+use permanence_core::rulebook::{Policy, ProcessStep};
 use permanence_core::weekly::{Reason, Situation};
 use permanence_core::{Capability, FactName, Facts};
 
@@ -36,7 +36,7 @@ pub(super) fn earliest_day(timeline: &Timeline) -> Option<NaiveDate> {
 /// has no first day.
 pub(super) fn is_after_first_day(earliest: Option<NaiveDate>, facts: &Facts) -> Option<bool> {
     let earliest = earliest.filter(|_| facts.date(fact::OPTION_CHOSEN_ON).is_none())?;
-    Some(earliest > facts.date(Step::TRACKED_FROM)?)
+    Some(earliest > facts.date(ProcessStep::TRACKED_FROM)?)
 }
 
 /// Whether a rule on drift needs the day of a plan.

@@ -11,8 +11,8 @@ use permanence_core::weekly::{Progress, Reason, Stage};
 use permanence_core::{Certainty, Code};
 use permanence_http::Operations;
 use permanence_http::values::texts;
-use permanence_panel::follow_ups::record::{FollowUpState, Task};
 use permanence_panel::people::names::Names;
+use permanence_panel::tasks::record::{Task, TaskState};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
@@ -306,11 +306,11 @@ impl OverdueChild {
             };
             OverdueReason::new(reason, step, shown_as(reason), (row.child, own), as_of, policy)
         };
-        let actions = |status: FollowUpState| {
+        let actions = |status: TaskState| {
             let own = agreed.of(case.id).iter().filter(move |it| it.status == status);
             own.map(|it| AgreedAction::new(it, as_of, names, policy)).take(MAX_AGREED)
         };
-        let mut open = actions(FollowUpState::Open);
+        let mut open = actions(TaskState::Open);
         let sibling =
             |it: &Entry| Sibling { case_id: it.case.id.into(), child: ChildName::from(&it.case) };
         Self {
@@ -338,8 +338,8 @@ impl OverdueChild {
             is_my_step: lists.is_readers(row.child, row.main, choice),
             agreed: open.next(),
             further_agreed: open.collect(),
-            agreed_and_done: actions(FollowUpState::Completed).collect(),
-            agreed_and_dropped: actions(FollowUpState::Cancelled).collect(),
+            agreed_and_done: actions(TaskState::Completed).collect(),
+            agreed_and_dropped: actions(TaskState::Cancelled).collect(),
             plan_label: progress.map(|it| plan(it, policy.dictionary().vocabulary())),
             siblings: choice
                 .is_by_gravity
@@ -351,13 +351,13 @@ impl OverdueChild {
 impl AgreedAction {
     fn new(action: &Task, as_of: NaiveDate, names: &Names, policy: &Policy) -> Self {
         let Note { text, who, by } = note(action, names, policy);
-        let (details, is_dropped) = (&action.details, action.status == FollowUpState::Cancelled);
+        let (details, is_dropped) = (&action.details, action.status == TaskState::Cancelled);
         Self {
             follow_up_id: action.id.into(),
             text,
             who,
             due_on: by,
-            is_late: action.status == FollowUpState::Open && by.is_some_and(|day| day < as_of),
+            is_late: action.status == TaskState::Open && by.is_some_and(|day| day < as_of),
             completed_on: action.completed_on,
             note: action.note.clone(),
             put_off_from: details.put_off_from,

@@ -9,7 +9,7 @@ use permanence_http::values::number;
 use permanence_http::{
     About, Discloses, Disclosure, Heading, Overview, Page, Permissions, Restrict, Spreadsheet,
 };
-use permanence_panel::follow_ups::requests::News;
+use permanence_panel::tasks::requests::News;
 use permanence_store::ids::CaseId;
 use serde_json::json;
 use utoipa::openapi::RefOr;

@@ -8,7 +8,7 @@ use permanence_core::contract::fact;
 use permanence_core::evaluation::{Question, Severity};
 use permanence_core::evaluator::not_started;
 use permanence_core::rulebook::{self, Policy};
-use permanence_core::weekly::{Part, Reason, fact_of_unseen, long_date};
+use permanence_core::weekly::{AssessmentPart, Reason, fact_of_unseen, long_date};
 use permanence_core::{Certainty, Code, Effect, FactName, Finding};
 
 use super::lists::Entry;
@@ -84,12 +84,12 @@ impl NotChecked {
         let (earlier, unknown): (Vec<_>, Vec<_>) =
             found.iter().filter(|it| is_hidden(it) && !is_note(it)).partition(|it| {
                 it.rule.and_then(|id| id.rule(policy)).is_some_and(|rule| rule.step.is_some())
-                    && question.facts.date(rulebook::Step::TRACKED_FROM).is_some()
-                    && !rulebook::Step::would_be_recorded(&question.facts, it)
+                    && question.facts.date(rulebook::ProcessStep::TRACKED_FROM).is_some()
+                    && !rulebook::ProcessStep::would_be_recorded(&question.facts, it)
             });
         // The rules on plans and routes also give advice as information.
         let is_about_form = |it: &&Finding| {
-            let reason = Reason::of(&[it], Part::Unknown, sheet.as_of);
+            let reason = Reason::of(&[it], AssessmentPart::Unknown, sheet.as_of);
             reason.and_then(|it| Step::to_meet(&it, given)).is_some_and(|it| it.is_form())
         };
         let forms = found.iter().chain(notes.filter(is_note).filter(is_about_form));
@@ -112,11 +112,12 @@ impl NotChecked {
     }
 
     fn of_clause(cause: NotCheckedCause, finding: &Finding, given: &Given<'_>) -> Option<Self> {
-        let (policy, reason) = (given.policy, Reason::of(&[finding], Part::Unknown, given.as_of)?);
+        let (policy, reason) =
+            (given.policy, Reason::of(&[finding], AssessmentPart::Unknown, given.as_of)?);
         let (supply, meet) = (|| Step::to_supply(&reason, given), || Step::to_meet(&reason, given));
         let labels = || {
             let names = finding.missing.iter().filter_map(|it| FactName::new(snake(it)).ok());
-            let names = names.filter(|it| *it != rulebook::Step::TRACKED_FROM).take(2);
+            let names = names.filter(|it| *it != rulebook::ProcessStep::TRACKED_FROM).take(2);
             names.map(|it| format!("\"{}\"", policy.dictionary().label(&it))).join(" or ")
         };
         let (why, step) = match cause {
@@ -155,7 +156,8 @@ impl NotChecked {
         let of_plan = (words == undated::NOT_CHECKED).then_some(fact::OPTION_CHOSEN_ON);
         let mut finding = Finding::new(Code::new("not_in_records").ok()?, Effect::Flag, words);
         finding.missing.extend(fact_of_unseen(words).or(of_plan).map(camel));
-        let step = Step::to_supply(&Reason::of(&[&finding], Part::Unknown, given.as_of)?, given);
+        let step =
+            Step::to_supply(&Reason::of(&[&finding], AssessmentPart::Unknown, given.as_of)?, given);
         let (first, rest) = words.split_at_checked(1)?;
         Some(Self {
             cause: NotCheckedCause::NotInRecords,

@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
 use permanence_core::evaluator::{Evaluation, Extent};
-use permanence_core::rulebook::{CouncilPolicy, Policy, Step};
+use permanence_core::rulebook::{CouncilPolicy, Policy, ProcessStep};
 use permanence_core::statute;
 use permanence_core::{
     Answer, Capability, ClauseId, CouncilCode, FactError, FactName, FactValue, Facts, Request,
@@ -200,19 +200,19 @@ impl Council {
     /// stored one.
     pub fn ask(&self, as_of: NaiveDate, mut facts: Facts) -> Asked {
         if let Some(day) = self.steps_tracked_from.get()
-            && let Ok(name) = FactName::new(Step::TRACKED_FROM)
+            && let Ok(name) = FactName::new(ProcessStep::TRACKED_FROM)
         {
             facts.insert(name, FactValue::Date(*day));
         }
         // That day applies to every stored child, whatever the source of their records.
-        if let Some(day) = facts.date(Step::TRACKED_FROM)
+        if let Some(day) = facts.date(ProcessStep::TRACKED_FROM)
             && !facts.is_absent(fact::FACTS_KNOWN_TO)
             && let Ok(name) = FactName::new(fact::STEPS_UNKNOWN_UNTIL)
         {
             facts.insert(name, FactValue::Date(day));
         }
         if let Some(names) = self.steps_on_record.get()
-            && let Ok(name) = FactName::new(Step::ON_RECORD)
+            && let Ok(name) = FactName::new(ProcessStep::ON_RECORD)
         {
             facts.insert(name, names.clone());
         }

@@ -5,10 +5,10 @@ use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::record::CaseStatus;
 use permanence_core::Code;
-use permanence_panel::follow_ups::own::{OwnAction, assign, is_own};
-use permanence_panel::follow_ups::record::{FollowUpState, Task};
-use permanence_panel::follow_ups::store::NO_DAY;
 use permanence_panel::people::record::Person;
+use permanence_panel::tasks::own::{OwnAction, assign, is_own};
+use permanence_panel::tasks::record::{Task, TaskState};
+use permanence_panel::tasks::store::NO_DAY;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Severity};
 use permanence_service::ServiceError;
@@ -47,7 +47,7 @@ struct Content {
     assignee_id: Option<PersonId>,
     responsible_role: Option<Code>,
     due_on: Option<NaiveDate>,
-    status: FollowUpState,
+    status: TaskState,
     completed_on: Option<NaiveDate>,
 }
 
@@ -101,16 +101,16 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
         stored.iter().rposition(|(_, last)| last.is_same_row(new)).map(|at| stored.remove(at))
     };
     let same: Vec<_> = given.iter().map(|(new, ..)| take(new)).collect();
-    stored.sort_by_key(|(action, _)| action.status != FollowUpState::Open);
+    stored.sort_by_key(|(action, _)| action.status != TaskState::Open);
     for ((mut new, owner, row), same) in given.into_iter().zip(same) {
         // With another due date, the text of a finished action is a new action.
         let is_moved = |(_, it): &(Task, Content)| {
-            it.has_same_text(&new) && (it.status == FollowUpState::Open || new.due_on.is_none())
+            it.has_same_text(&new) && (it.status == TaskState::Open || new.due_on.is_none())
         };
         let found = same.or_else(|| stored.iter().position(is_moved).map(|at| stored.remove(at)));
         let found = found.filter(|(old, last)| {
             let has_new_day = ![None, last.due_on, old.due_on].contains(&new.due_on);
-            !(is_ended_by_user(child, old) && new.status == FollowUpState::Open && has_new_day)
+            !(is_ended_by_user(child, old) && new.status == TaskState::Open && has_new_day)
         });
         let mut action = match found {
             Some((old, last)) => {
@@ -133,8 +133,7 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
 }
 
 fn is_ended_by_user(child: &Plan<'_>, action: &Task) -> bool {
-    action.status != FollowUpState::Open
-        && child.history.is_set_by_user(action.id.untyped(), "/status")
+    action.status != TaskState::Open && child.history.is_set_by_user(action.id.untyped(), "/status")
 }
 
 /// `None` if the row is refused.
@@ -144,17 +143,17 @@ fn read(
     owner: Option<&Person>,
 ) -> Result<Option<Content>, ServiceError> {
     let policy = child.run.context.policy(child.run.today)?;
-    let states = [FollowUpState::Open, FollowUpState::Completed, FollowUpState::Cancelled];
+    let states = [TaskState::Open, TaskState::Completed, TaskState::Cancelled];
     let states = states.iter().filter_map(|it| Code::new(it.as_str()).ok());
     let status = row.code(STATUS, &states.collect::<Vec<_>>(), policy);
-    let status = status.and_then(|code| FollowUpState::from_code(code.as_str()));
+    let status = status.and_then(|code| TaskState::from_code(code.as_str()));
     let completed_on = row.day(DONE);
     if completed_on.is_some_and(|on| on > child.run.today) {
         row.refuse(DONE, "in_the_future", "The date of completion must not be in the future.");
-    } else if completed_on.is_some() && status == Some(FollowUpState::Open) {
+    } else if completed_on.is_some() && status == Some(TaskState::Open) {
         row.refuse(DONE, "contradiction", "An open action cannot have a date of completion.");
     }
-    let usual = completed_on.map_or(FollowUpState::Open, |_| FollowUpState::Completed);
+    let usual = completed_on.map_or(TaskState::Open, |_| TaskState::Completed);
     let content = Content {
         id: row.id("id", 200),
         description: row.text(TEXT, 2_000).unwrap_or_default(),
@@ -175,12 +174,12 @@ fn created(
     row: &mut Row,
 ) -> Result<Option<Task>, ServiceError> {
     match (new.status, new.completed_on) {
-        (FollowUpState::Open, _) if child.case.status == CaseStatus::Closed => {
+        (TaskState::Open, _) if child.case.status == CaseStatus::Closed => {
             row.refuse(REFERENCE, "case_closed", "The case is closed, so it gets no new action.");
             return Ok(None);
         }
         // Any day would be a guess, and would count in the reports.
-        (FollowUpState::Completed, None) => {
+        (TaskState::Completed, None) => {
             let message = "The action was completed on an unknown day, so it is not stored.";
             row.warn(DONE, "action_finished", message);
             return Ok(None);
@@ -194,7 +193,7 @@ fn created(
         assignee: at_work(child, new, owner, row).cloned(),
         due_on: new.due_on,
     };
-    let mut action = action.into_follow_up(Some(&child.case), child.run.now)?;
+    let mut action = action.into_task(Some(&child.case), child.run.now)?;
     set_status(child, &mut action, new);
     Ok(Some(action))
 }
@@ -246,12 +245,12 @@ fn at_work<'p>(
     owner: Option<&'p Person>,
     row: &mut Row,
 ) -> Option<&'p Person> {
-    if new.status == FollowUpState::Open && owner.is_some_and(|it| child.run.staff.has_left(it)) {
+    if new.status == TaskState::Open && owner.is_some_and(|it| child.run.staff.has_left(it)) {
         row.warn(OWNER, "person_left", "This person has left, so the action goes to its role.");
         return None;
     }
     let is_other = |it: &Person| it.roles.is_empty() && it.reference != child.case.social_worker;
-    if new.status == FollowUpState::Open && owner.is_some_and(is_other) {
+    if new.status == TaskState::Open && owner.is_some_and(is_other) {
         let message = "This person is not the child's social worker, and sees the action only if their role shows them the case. It is also on the list of its responsible role.";
         row.note(OWNER, ("owner_not_worker", message), Severity::Warning, Action::KeptAsItStands);
     }
@@ -264,12 +263,12 @@ fn set_status(child: &Plan<'_>, action: &mut Task, new: &Content) {
     action.details.cancelled_because = None;
     action.status = new.status;
     match new.status {
-        FollowUpState::Open => {}
-        FollowUpState::Completed => {
+        TaskState::Open => {}
+        TaskState::Completed => {
             action.completed_on = new.completed_on.or(Some(child.run.today));
             action.completed_by = Some(child.run.context.caller.actor.id.clone());
         }
-        FollowUpState::Cancelled => {
+        TaskState::Cancelled => {
             action.details.cancelled_because = Some("cancelled_in_table".to_owned());
         }
     }

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
-use permanence_panel::follow_ups::own::IMPORTED_ROW;
+use permanence_panel::tasks::own::IMPORTED_ROW;
 use permanence_returns::format::Table;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::{Conn, Document, StoreError};

@@ -11,10 +11,10 @@ use permanence_core::CouncilCode;
 use permanence_panel::decisions::record::Decision;
 use permanence_panel::decisions::store::{decision_create_in_txn, decision_update_in_txn};
 use permanence_panel::decisions::withdrawal::Withdrawal;
-use permanence_panel::follow_ups::record::{FollowUpState, Task};
-use permanence_panel::follow_ups::store::{follow_up_update_in_txn, task_create_in_txn};
 use permanence_panel::people::record::Person;
 use permanence_panel::people::store::{person_create_in_txn, person_update_in_txn};
+use permanence_panel::tasks::record::{Task, TaskState};
+use permanence_panel::tasks::store::{task_create_in_txn, task_update_in_txn};
 use permanence_service::external::record::ReferredKind;
 use permanence_service::external::service::claim_together_in_txn;
 use permanence_service::{Audited, Caller, ServiceError};
@@ -92,7 +92,7 @@ impl Record {
             }
             Self::Action(action) => {
                 let action = Task { version: action.version - 1, ..action };
-                follow_up_update_in_txn(tx, council, action).await?.is_some()
+                task_update_in_txn(tx, council, action).await?.is_some()
             }
         };
         is_stored.then_some(()).ok_or(ServiceError::Stale)
@@ -129,7 +129,7 @@ impl Record {
                 let mut action: Task = document(state)?;
                 if before.is_none() && action.details.cancelled_by.is_none() {
                     action.forget_completion();
-                    action.status = FollowUpState::Cancelled;
+                    action.status = TaskState::Cancelled;
                     action.details.cancelled_because = Some(IMPORT_UNDONE.to_owned());
                 }
                 Self::Action(Task { version, updated_at: at, ..action })

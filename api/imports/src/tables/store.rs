@@ -3,7 +3,7 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::OTHER_ACTION;
-use permanence_panel::follow_ups::record::FollowUpState;
+use permanence_panel::tasks::record::TaskState;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::{decisions, follow_ups};
 use permanence_store::{Conn, Document, StoreError, load};
@@ -24,7 +24,7 @@ pub(super) async fn unbooked_details(
     let actions = follow_ups::table
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::code.eq(OTHER_ACTION))
-        .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
+        .filter(follow_ups::status.ne(TaskState::Cancelled.as_str()))
         .select((follow_ups::case_id, follow_ups::id, follow_ups::details));
     Ok((load!(conn, decided)?, load!(conn, actions)?))
 }

@@ -16,7 +16,7 @@ use permanence_cases::imported::{BLANKED, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
 use permanence_cases::protections::causes::{RestrictionCause, hidden_only_by};
 use permanence_core::contract::code::task::SEAL_CASE;
-use permanence_panel::follow_ups::record::ABOUT_ACCESS;
+use permanence_panel::tasks::record::ABOUT_ACCESS;
 use permanence_panel::trackers::record::TrackerEntry;
 use permanence_service::access::record::Grant;
 use permanence_service::audit::kinds::TRACKER_ENTRY;

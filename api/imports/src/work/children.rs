@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use permanence_cases::record::Case;
 use permanence_returns::report::{Issue, Rule};
-use permanence_returns::{Batch, Child, Reader};
+use permanence_returns::{Batch, Child, ImportReader};
 use permanence_service::ServiceError;
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
@@ -47,7 +47,7 @@ pub(crate) struct Compared {
 pub(crate) struct Children<'a> {
     matcher: Matcher<'a>,
     context: Arc<Context>,
-    reader: Option<Reader>,
+    reader: Option<ImportReader>,
     waiting: Vec<Child>,
     /// Issues about the waiting children.
     lines: BTreeMap<String, Vec<Line>>,
@@ -64,7 +64,7 @@ impl<'a> Children<'a> {
     pub(super) fn new(
         matcher: Matcher<'a>,
         context: Context,
-        reader: Reader,
+        reader: ImportReader,
         done: Checkpoint,
     ) -> Self {
         Self {
@@ -82,7 +82,7 @@ impl<'a> Children<'a> {
     }
 
     /// The reader of the files; complete after the last child.
-    pub(crate) fn reader(&self) -> Result<&Reader, Ended> {
+    pub(crate) fn reader(&self) -> Result<&ImportReader, Ended> {
         Ok(self.reader.as_ref().ok_or(READING)?)
     }
 
@@ -203,7 +203,9 @@ pub(super) const READING: StoreError =
     StoreError::Corrupt("reading the files of an import stopped unexpectedly");
 
 /// Reads the next children on a separate thread.
-pub(super) async fn next_batch(mut reader: Reader) -> Result<(Reader, Option<Batch>), Ended> {
+pub(super) async fn next_batch(
+    mut reader: ImportReader,
+) -> Result<(ImportReader, Option<Batch>), Ended> {
     let read =
         tokio::task::spawn_blocking(move || reader.next_batch().map(|batch| (reader, batch)));
     Ok(read.await.map_err(|_| READING)??)

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use itertools::Itertools as _;
 use permanence_returns::format::{Format, Table};
 use permanence_returns::report::{Action, Issue, Rule, Severity};
-use permanence_returns::{LastExtract, Reader};
+use permanence_returns::{ImportReader, LastExtract};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 use serde::Deserialize as _;
@@ -38,7 +38,7 @@ pub(super) async fn last(writer: &Writer<'_>) -> Result<Option<LastExtract>, Sto
 }
 
 /// Call it after the last child.
-pub(super) fn lines(reader: &Reader, unmatched: &HashSet<Unmatched>) -> Vec<Line> {
+pub(super) fn lines(reader: &ImportReader, unmatched: &HashSet<Unmatched>) -> Vec<Line> {
     let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
     lines.extend(reader.extract().filter(|(_, is_stale)| *is_stale).map(|(it, _)| unchanged(it)));
     lines.extend(reader.lacks_people().then(no_people));

@@ -14,7 +14,7 @@ use permanence_cases::record::Case;
 use permanence_cases::store::{case_list_by_index_keys, index_key};
 use permanence_core::{CouncilCode, identifier};
 use permanence_returns::report::Rule;
-use permanence_returns::{Child, Reader, reference_key};
+use permanence_returns::{Child, ImportReader, reference_key};
 use permanence_service::Services;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
@@ -90,7 +90,7 @@ impl<'a> Matcher<'a> {
     pub(super) async fn matches(
         &mut self,
         children: Vec<Child>,
-        reader: &mut Reader,
+        reader: &mut ImportReader,
         lines: &mut Vec<Line>,
     ) -> Result<Vec<Matched>, StoreError> {
         let (found, mut records) = self.load(&children, |it| reader.names(it)).await?;

@@ -40,7 +40,7 @@ use permanence_cases::disposed::Disposed;
 use permanence_cases::disposed::redacted::Redacted;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
-use permanence_returns::{Child, Holds, PlanText, Reader};
+use permanence_returns::{Child, Holds, ImportReader, PlanText};
 use permanence_service::{ServiceError, Services};
 use permanence_store::coverage::import_coverage;
 use permanence_store::{Conn, StoreError};
@@ -311,7 +311,7 @@ async fn open(
     earlier: &Coverage,
     matcher: &Matcher<'_>,
     mut holds: Holds,
-) -> Result<Reader, Ended> {
+) -> Result<ImportReader, Ended> {
     holds.has_legacy_references = matcher.other_ids.has_legacy_references();
     holds.last_extract =
         writer.progress.last_extract.clone().filter(|_| !writer.progress.confirmed);

@@ -15,7 +15,7 @@ use permanence_panel::people::store::person_list_known;
 use permanence_returns::format::Table;
 use permanence_returns::plain::Sheet;
 use permanence_returns::report::{Action, Rule, Section};
-use permanence_returns::{Reader, reference_key};
+use permanence_returns::{ImportReader, reference_key};
 use permanence_service::access::Limits;
 use permanence_service::rights::{Principal, Right};
 use permanence_service::{Caller, ServiceError};
@@ -69,7 +69,7 @@ struct Work<'w, 's> {
 pub(super) async fn import(
     writer: &mut Writer<'_>,
     context: &Context,
-    reader: &Reader,
+    reader: &ImportReader,
     sheets: Vec<Sheet>,
 ) -> Result<Vec<Section>, Ended> {
     if sheets.is_empty() {
@@ -123,7 +123,7 @@ impl Work<'_, '_> {
     async fn groups(
         &mut self,
         rows: Vec<Row>,
-        reader: &Reader,
+        reader: &ImportReader,
     ) -> Result<BTreeMap<Subject, Vec<Row>>, Ended> {
         let mut groups: BTreeMap<Subject, Vec<Row>> = BTreeMap::new();
         let mut named = Vec::new();

@@ -4,7 +4,7 @@ use permanence_cases::imported::details_of;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::Coverage;
 use permanence_returns::format::Table;
-use permanence_returns::{Holds, Openness, Reader, Trial};
+use permanence_returns::{Holds, ImportReader, Openness, Trial};
 
 use super::children::{READING, next_batch};
 use super::ended::Ended;
@@ -21,7 +21,7 @@ const CHILDREN_AT_ONCE: usize = 500;
 pub(super) async fn holds(
     writer: &mut Writer<'_>,
     mut matcher: Matcher<'_>,
-    mut reader: Reader,
+    mut reader: ImportReader,
     earlier: &Coverage,
     review: &mut Option<Review<'_>>,
 ) -> Result<Holds, Ended> {

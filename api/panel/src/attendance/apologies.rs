@@ -9,20 +9,12 @@ use permanence_core::panel::{SentApologies, Substitute};
 use permanence_core::tasks::NO_LONGER_NEEDED;
 use permanence_service::access::chairs::ChairPosts;
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
-use permanence_store::ids::{FollowUpId, SittingId};
+use permanence_store::ids::{SittingId, TaskId};
 use permanence_store::{Conn, StoreError};
 
 use super::draft::DraftAttendance;
 use super::saving::admit;
 use super::service::Attended;
-use crate::follow_ups::completion::{Completion, load_in_txn, store_change_in_txn};
-use crate::follow_ups::engine::{add_in_txn, apply_in_txn};
-use crate::follow_ups::for_post::{check_change, may_change};
-use crate::follow_ups::judgement::load_any;
-use crate::follow_ups::record::{FollowUpState, Task, Verdict, apologies_of, is_apology_of};
-use crate::follow_ups::reopening::open_again;
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::follow_up_list_of_sittings;
 use crate::members::record::PanelMember;
 use crate::members::store::panel_member_list_of_person;
 use crate::members::warnings::{Seated, warning};
@@ -30,6 +22,14 @@ use crate::people::record::PersonKind;
 use crate::people::store::person_find_by_reference;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::completion::{Completion, load_in_txn, store_change_in_txn};
+use crate::tasks::engine::{add_in_txn, apply_in_txn};
+use crate::tasks::for_post::{check_change, may_change};
+use crate::tasks::judgement::load_any;
+use crate::tasks::record::{Task, TaskState, Verdict, apologies_of, is_apology_of};
+use crate::tasks::reopening::open_again;
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::task_list_of_sittings;
 
 /// The time for an answer, unless the sitting is sooner. A substitute needs time to read the papers.
 const TO_ANSWER: Days = Days::new(3);
@@ -166,13 +166,13 @@ pub(crate) async fn agree(
 /// Reopens agreed apologies, and removes them and the substitute from the attendance. Returns `None` for any other task.
 pub(crate) async fn undo_agreement(
     context: &CouncilContext,
-    id: FollowUpId,
+    id: TaskId,
     admits: &Admits,
     reason: &str,
 ) -> Result<Option<Task>, ServiceError> {
     let task = load_any(context, id).await?;
     let is_standing = apologies_of(&task).is_some_and(|it| it.withdrawn_on.is_none());
-    if !is_standing || task.status != FollowUpState::Completed {
+    if !is_standing || task.status != TaskState::Completed {
         return Ok(None);
     }
     check_change(context, &task).await?;
@@ -278,13 +278,13 @@ impl Part {
         let mut tasks = Vec::new();
         if !terms.is_empty() {
             let sitting = [attendance.sitting.id];
-            tasks = follow_up_list_of_sittings(conn, council, &sitting, &[AGREE_APOLOGIES]).await?;
+            tasks = task_list_of_sittings(conn, council, &sitting, &[AGREE_APOLOGIES]).await?;
         }
         terms.retain(|it| sits(it, &attendance.sitting));
         terms.sort_by_key(|it| (ChairPosts::is_general(it.role.as_str()), it.id));
         tasks.retain(|task| {
             is_apology_of(task, person)
-                && task.status != FollowUpState::Cancelled
+                && task.status != TaskState::Cancelled
                 && apologies_of(task).is_some_and(|it| it.withdrawn_on.is_none())
         });
         Ok(Self { person: person.to_owned(), attendance, terms, tasks })
@@ -352,7 +352,7 @@ impl Part {
 }
 
 fn agreed_substitute(task: &Task) -> Option<&Substitute> {
-    apologies_of(task)?.substitute.as_ref().filter(|_| task.status == FollowUpState::Completed)
+    apologies_of(task)?.substitute.as_ref().filter(|_| task.status == TaskState::Completed)
 }
 
 fn sits(term: &PanelMember, sitting: &Sitting) -> bool {

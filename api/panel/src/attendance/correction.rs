@@ -15,10 +15,10 @@ use super::record::Attendance;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use crate::decisions::store_list::decision_list;
-use crate::follow_ups::engine::of_decision_in_txn;
-use crate::follow_ups::record::{FollowUpKind, Plan, Verdict};
-use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::record::Sitting;
+use crate::tasks::engine::of_decision_in_txn;
+use crate::tasks::record::{FollowUpKind, Plan, Verdict};
+use crate::tasks::service::{Draft, Origin};
 
 /// Code of the action to confirm or withdraw a decision that was made without a quorum.
 const CONFIRM: &str = "confirm_decision";

@@ -11,10 +11,10 @@ use permanence_http::{
 };
 
 use super::apologies;
-use crate::follow_ups::record::Task;
-use crate::follow_ups::views::FollowUpView;
 use crate::offers::tasks::TaskOffers;
 use crate::sittings::routes::SittingPath;
+use crate::tasks::record::Task;
+use crate::tasks::views::FollowUpView;
 
 pub(super) fn configure(routes: &mut Routes) {
     routes.add(send_apologies).add(withdraw_apologies);

@@ -21,10 +21,10 @@ use super::additions::unchanged_in_txn;
 use super::item::Item;
 use super::record::{Booking, BookingStatus, is_about_carers, is_match};
 use super::service::{Judged, judged, load};
-use crate::follow_ups::household::is_name;
 use crate::people::names::Names;
 use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::{person_list, person_list_known};
+use crate::tasks::household::is_name;
 
 /// The most carers that a request can name.
 const MOST_CARERS: u32 = 6;

@@ -6,7 +6,7 @@ use permanence_service::codes::postpones;
 use permanence_service::external::record::set_refs;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
-use permanence_store::ids::{BookingId, LegalAdviceId, PaperworkId};
+use permanence_store::ids::{BookingId, LegalAdviceId, PaperId};
 
 use super::item::Item;
 use super::record::ABOUT;
@@ -67,7 +67,7 @@ pub(super) async fn carried_over(
             details.other.shift_remove(AFTER_DECISION);
         })?;
         Ok(Paper {
-            id: PaperworkId::generate(),
+            id: PaperId::generate(),
             booking_id: booking.id,
             version: 1,
             created_at: booking.created_at,

@@ -11,11 +11,11 @@ use super::item::Item;
 use super::judgement::Judgement;
 use super::record::{Booking, BookingStatus};
 use super::store::booking_list_of_sitting;
-use crate::follow_ups::engine::{self, of_booking_in_txn};
-use crate::follow_ups::record::{FollowUpKind, Task, Verdict};
-use crate::follow_ups::store::follow_up_list_of_booking;
-use crate::follow_ups::upgraded::is_upgraded;
 use crate::sittings::waiting::fill_places_in_txn;
+use crate::tasks::engine::{self, of_booking_in_txn};
+use crate::tasks::record::{FollowUpKind, Task, Verdict};
+use crate::tasks::store::task_list_of_booking;
+use crate::tasks::upgraded::is_upgraded;
 
 /// The reason for the status of an item that was removed from the list.
 const PAPERS_MISSING: &str = "papers_missing";
@@ -78,7 +78,7 @@ pub(crate) async fn complete_in_txn(
         return Ok(());
     }
     let (booking, _) = carry_out_in_txn(unit, item.booking.clone(), due).await?;
-    let mut notices = follow_up_list_of_booking(unit.tx, unit.council, booking.id).await?;
+    let mut notices = task_list_of_booking(unit.tx, unit.council, booking.id).await?;
     notices.retain(|one| one.kind == FollowUpKind::Notice);
     (item.booking, item.notices) = (booking, notices);
     Ok(())

@@ -11,7 +11,7 @@ use super::carers;
 use super::moves::move_to;
 use super::record::Booking;
 use super::service::{Judged, NewBooking, SentWith, create, get, load_as_stored};
-use crate::sittings::places::Place;
+use crate::sittings::places::SittingPlace;
 
 /// Reads a booking by its id in another system.
 ///
@@ -97,7 +97,7 @@ async fn visible(
 }
 
 /// Whether a booking is at a place; what the place leaves open does not matter.
-fn is_there(booking: &Booking, place: &Place) -> bool {
+fn is_there(booking: &Booking, place: &SittingPlace) -> bool {
     booking.sitting_id == place.sitting_id
         && (place.session.is_none() || place.session == booking.session)
         && (place.slot_starts_at.is_none() || place.slot_starts_at == booking.slot_starts_at)

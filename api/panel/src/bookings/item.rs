@@ -16,10 +16,10 @@ use permanence_store::ids::{BookingId, DecisionId};
 use super::record::{Booking, BookingStatus};
 use super::retrospective::URGENT_DECISION_ON;
 use crate::attendance::record::{Attendance, Capacity};
-use crate::follow_ups::record::Task;
 use crate::legal_advice::record::LegalAdvice;
 use crate::papers::record::Paper;
 use crate::sittings::record::{Sitting, SittingSession, chair_role};
+use crate::tasks::record::Task;
 
 pub use super::loading::item_load;
 

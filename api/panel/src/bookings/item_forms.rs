@@ -13,11 +13,11 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 
 use super::record::Booking;
-use crate::follow_ups::corrections::due_after;
-use crate::follow_ups::record::FollowUpKind;
-use crate::follow_ups::service::Draft;
 use crate::forms::record::{FormFilter, FormSubmission, FormsAbout};
 use crate::forms::store::form_submission_list;
+use crate::tasks::corrections::due_after;
+use crate::tasks::record::FollowUpKind;
+use crate::tasks::service::Draft;
 
 pub(crate) fn needed<'a>(policy: &'a Policy, request: &'a Code) -> impl Iterator<Item = &'a Form> {
     policy.rulebook.forms.iter().filter(move |it| it.requests.contains(request))

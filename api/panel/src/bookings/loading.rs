@@ -19,9 +19,9 @@ use super::store::{booking_get, booking_list_of_sitting};
 use super::store_items::records_of_bookings;
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
-use crate::follow_ups::record::{FollowUpKind, Task};
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::store::sitting_get;
+use crate::tasks::record::{FollowUpKind, Task};
 
 /// What the items of a sitting share.
 pub(super) struct OfSitting {

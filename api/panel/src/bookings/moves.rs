@@ -24,18 +24,18 @@ use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
 use super::service::{Judged, admit, judged, load};
 use super::{terms, warnings};
-use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::engine::of_booking_in_txn;
-use crate::follow_ups::record::Plan;
-use crate::follow_ups::service::{Draft, Origin};
-use crate::sittings::free::{Wanted, rooms_after};
+use crate::sittings::free::{WantedTask, rooms_after};
 use crate::sittings::places::{
-    Place, as_slot_taken, check_return_in_txn, join_in_txn, load_for_place, place,
+    SittingPlace, as_slot_taken, check_return_in_txn, join_in_txn, load_for_place, place,
     retry_lost_place, take_place_in_txn,
 };
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::waiting::fill_places_in_txn;
+use crate::tasks::creation::asked_for;
+use crate::tasks::engine::of_booking_in_txn;
+use crate::tasks::record::Plan;
+use crate::tasks::service::{Draft, Origin};
 use crate::unusual::{IfUnusual, Unusual};
 
 /// Why the tasks of a booking at its earlier place are cancelled.
@@ -121,7 +121,7 @@ pub(crate) async fn later_sittings(
     item: &Item,
 ) -> Result<Vec<(Sitting, bool)>, ServiceError> {
     let today = context.services.today();
-    let wanted = Wanted {
+    let wanted = WantedTask {
         request_type: item.booking.request_type.clone(),
         service: item.child.case.service.clone(),
         panel: Some(item.sitting.panel.clone()),
@@ -157,7 +157,7 @@ pub async fn move_to(
     context: &CouncilContext,
     id: BookingId,
     admits: Admits,
-    (to, if_unusual): (Place, IfUnusual),
+    (to, if_unusual): (SittingPlace, IfUnusual),
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let attempt =
@@ -169,7 +169,7 @@ async fn move_once(
     context: &CouncilContext,
     id: BookingId,
     admits: &Admits,
-    (mut to, if_unusual): (Place, IfUnusual),
+    (mut to, if_unusual): (SittingPlace, IfUnusual),
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;

@@ -10,10 +10,10 @@ use serde_json::Map;
 
 use super::item::Item;
 use super::service::{NewBooking, SentWith, plan};
-use crate::follow_ups::record::Task;
-use crate::sittings::free::{Wanted, rooms_after};
-use crate::sittings::places::Place;
+use crate::sittings::free::{WantedTask, rooms_after};
+use crate::sittings::places::SittingPlace;
 use crate::sittings::record::Sitting;
+use crate::tasks::record::Task;
 
 impl Item {
     /// The decision outside panel that the panel has to ratify with this item, or has.
@@ -71,7 +71,7 @@ pub(super) async fn sitting_for(
     let (Some(panel), Ok(requested_by)) = (panel, Code::new(PANEL_ADMINISTRATOR)) else {
         return Ok(None);
     };
-    let wanted = Wanted {
+    let wanted = WantedTask {
         request_type: request_type.clone(),
         service: child.case.service.clone(),
         panel: Some(panel.code.clone()),
@@ -85,7 +85,7 @@ pub(super) async fn sitting_for(
         }
         let new = NewBooking {
             case_id: child.case.id,
-            place: Place {
+            place: SittingPlace {
                 sitting_id: sitting.id,
                 session: None,
                 slot_starts_at: None,

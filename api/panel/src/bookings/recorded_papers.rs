@@ -12,7 +12,7 @@ use permanence_core::contract::{Papers, fact};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Capability, Code};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::PaperworkId;
+use permanence_store::ids::PaperId;
 use serde_json::{Value, json};
 
 use super::item::Item;
@@ -103,7 +103,7 @@ impl Item {
         // A correction does not make a form late.
         let days_since = named.record.date - first_day(named);
         Paper {
-            id: PaperworkId::generate(),
+            id: PaperId::generate(),
             booking_id: self.booking.id,
             case_id: self.booking.case_id,
             document,

@@ -30,7 +30,7 @@ use super::{lists, moves, service};
 use crate::offers::bookings::{BookingOffers, checks_of_new};
 use crate::papers::kept::Kept;
 use crate::people::names::Names;
-use crate::sittings::places::Place;
+use crate::sittings::places::SittingPlace;
 use crate::unusual::IfUnusual;
 
 pub fn configure(routes: &mut Routes) {
@@ -270,7 +270,7 @@ pub(super) fn new_booking(caller: &Caller, mut body: BookingCreate) -> Reply<New
     }
     Ok(NewBooking {
         case_id: body.case_id.into(),
-        place: Place {
+        place: SittingPlace {
             sitting_id: body.sitting_id.into(),
             session: optional_code("/session", body.session.as_ref())?,
             slot_starts_at: time("/slotStartTime", body.slot_start_time.as_ref())?,
@@ -365,7 +365,7 @@ async fn move_booking(
     version: IfMatch,
     body: Json<Relocation>,
 ) -> Reply<Tagged<BookingView>> {
-    let to = Place {
+    let to = SittingPlace {
         sitting_id: body.sitting_id.into(),
         session: optional_code("/session", body.session.as_ref())?,
         slot_starts_at: time("/slotStartTime", body.slot_start_time.as_ref())?,

@@ -23,7 +23,7 @@ use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::Tx;
-use permanence_store::ids::{BookingId, CaseId, PaperworkId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, PaperId, SittingId};
 use serde_json::{Map, Value, json};
 
 use super::carers::Request;
@@ -36,22 +36,22 @@ use super::record::{Booking, BookingStatus};
 use super::store::booking_create_in_txn;
 use super::warnings;
 use crate::due_work::{settled_item, settled_item_with_notices};
-use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::engine::add_in_txn;
-use crate::follow_ups::household::note_household;
-use crate::follow_ups::service::{Draft, Origin};
 use crate::papers::record::{Paper, PaperDetails};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
-    Place, join_in_txn, load_for_place, place, retry_lost_place, take_place_in_txn,
+    SittingPlace, join_in_txn, load_for_place, place, retry_lost_place, take_place_in_txn,
 };
 use crate::sittings::record::Sitting;
+use crate::tasks::creation::asked_for;
+use crate::tasks::engine::add_in_txn;
+use crate::tasks::household::note_household;
+use crate::tasks::service::{Draft, Origin};
 use crate::unusual::{IfUnusual, Unusual};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewBooking {
     pub case_id: CaseId,
-    pub place: Place,
+    pub place: SittingPlace,
     pub request_type: Code,
     pub requested_by: Code,
     /// Facts about the booking, by their API names.
@@ -267,7 +267,7 @@ pub(super) fn unplaced(
 
 fn handed_in(booking: &Booking, document: Code) -> Paper {
     Paper {
-        id: PaperworkId::generate(),
+        id: PaperId::generate(),
         booking_id: booking.id,
         case_id: booking.case_id,
         document,

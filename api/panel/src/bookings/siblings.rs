@@ -22,7 +22,7 @@ use super::item::Item;
 use super::record::{Booking, BookingStatus};
 use super::store::{booking_get, booking_list_moved_from};
 use crate::attendance::record::{Attendance, Capacity};
-use crate::follow_ups::household::{Household, household};
+use crate::tasks::household::{Household, household};
 
 /// The finding that asks whether siblings have the same carers.
 const CARERS_UNKNOWN: &str = "same_carers_unknown";

@@ -7,10 +7,10 @@ use permanence_store::ids::BookingId;
 use permanence_store::schema::{follow_ups, legal_advice, paperwork};
 use permanence_store::{Conn, Row as _, StoreError, among, load_together};
 
-use crate::follow_ups::record::Task;
-use crate::follow_ups::store::FollowUpRow;
 use crate::legal_advice::record::LegalAdvice;
 use crate::papers::record::Paper;
+use crate::tasks::record::Task;
+use crate::tasks::store::TaskRow;
 
 /// Those of each booking are oldest first. Withdrawn papers are left out.
 pub(super) async fn records_of_bookings(
@@ -30,7 +30,7 @@ pub(super) async fn records_of_bookings(
     load_together! { conn, among ids;
         papers: Paper = rows!(Paper in paperwork).filter(paperwork::withdrawn_on.is_null());
         advice: LegalAdvice = rows!(LegalAdvice in legal_advice);
-        tasks: FollowUpRow = rows!(FollowUpRow in follow_ups);
+        tasks: TaskRow = rows!(TaskRow in follow_ups);
     }
-    Ok((papers, advice, FollowUpRow::records(tasks)))
+    Ok((papers, advice, TaskRow::records(tasks)))
 }

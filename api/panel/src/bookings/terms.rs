@@ -10,10 +10,10 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, json};
 
 use super::record::Booking;
-use crate::follow_ups::record::FollowUpKind;
-use crate::follow_ups::service::Draft;
 use crate::sittings::deadlines::{edition_for, papers_due_on};
 use crate::sittings::record::Sitting;
+use crate::tasks::record::FollowUpKind;
+use crate::tasks::service::Draft;
 
 /// The names under which rules give that deadline.
 pub(crate) const PAPERS_DUE: [&str; 2] = ["paperworkDueAt", "paperworkDueOn"];

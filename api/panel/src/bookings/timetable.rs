@@ -14,13 +14,13 @@ use super::record::Booking;
 use super::service::{admit, load, unknown_booking_at};
 use super::store::booking_list_of_sitting;
 use super::warnings::of_slot;
-use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::engine::of_booking_in_txn;
-use crate::follow_ups::record::Plan;
-use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::creation::asked_for;
+use crate::tasks::engine::of_booking_in_txn;
+use crate::tasks::record::Plan;
+use crate::tasks::service::{Draft, Origin};
 use crate::unusual::{IfUnusual, Unusual};
 
 pub(crate) struct Slot {

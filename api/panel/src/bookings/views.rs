@@ -24,7 +24,6 @@ use super::views_checklist::{ChecklistEntryView, paper_forms};
 use super::views_forms::{keeping_form, of_booking};
 use super::views_summary::{BookingSummary, operations};
 use crate::decisions::views_urgent::UrgentDecisionBrief;
-use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::bookings::checks;
 use crate::offers::forms::outcomes_for_caller;
@@ -32,6 +31,7 @@ use crate::offers::tasks::TaskOffers;
 use crate::offers::views::OperationForm;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
+use crate::tasks::views::FollowUpView;
 use crate::unusual::Unusual;
 use crate::views::NamedDayView;
 

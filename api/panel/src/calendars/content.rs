@@ -18,14 +18,14 @@ use super::record::CalendarOf;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::booking_list;
 use crate::due_work::{About, Extent, catch_up};
-use crate::follow_ups::record::{FollowUpFilter, FollowUpStanding, TASKS, Task};
-use crate::follow_ups::store::follow_up_list;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::people::record::Person;
 use crate::people::store::person_get;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage};
 use crate::sittings::store::sitting_list;
+use crate::tasks::record::{FollowUpStanding, TASKS, Task, TaskFilter};
+use crate::tasks::store::task_list;
 
 /// Writes a calendar.
 pub(super) async fn write(
@@ -158,15 +158,15 @@ async fn gather(
         let all = BookingFilter::default();
         bookings = booking_list(conn, council, &own, &all, None, ALL_ROWS).await?;
     }
-    let filter = FollowUpFilter {
+    let filter = TaskFilter {
         assignee: Some(person.id),
         status: vec![FollowUpStanding::Open],
         today,
-        ..FollowUpFilter::default()
+        ..TaskFilter::default()
     };
     let mut tasks = Vec::new();
     for kind in TASKS {
-        tasks.extend(follow_up_list(conn, council, scope, kind, &filter, (None, ALL_ROWS)).await?);
+        tasks.extend(task_list(conn, council, scope, kind, &filter, (None, ALL_ROWS)).await?);
     }
     Ok((terms, bookings, tasks))
 }

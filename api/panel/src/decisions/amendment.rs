@@ -4,7 +4,7 @@ use permanence_core::contract::code::task::CHECK_SENT_LETTER;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, RATIFY};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError, Unit};
-use permanence_store::ids::{DecisionId, FollowUpId, PersonId};
+use permanence_store::ids::{DecisionId, PersonId, TaskId};
 
 use super::continued::continued_among;
 use super::correction::Replacement;
@@ -13,15 +13,15 @@ use super::service::{Decided, create_in_txn};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
-use crate::follow_ups::carried_over::CarriedOver;
-use crate::follow_ups::corrections::{correct_minutes_in_txn, due_after};
-use crate::follow_ups::engine::{self, add_in_txn, apply_in_txn};
-use crate::follow_ups::filing::{files_decision, of_changed_decision};
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, Verdict};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::{follow_up_list_of_decision, follow_up_list_of_decisions};
 use crate::letters::text::{changes_words, siblings};
 use crate::people::names::Names;
+use crate::tasks::carried_over::CarriedOver;
+use crate::tasks::corrections::{correct_minutes_in_txn, due_after};
+use crate::tasks::engine::{self, add_in_txn, apply_in_txn};
+use crate::tasks::filing::{files_decision, of_changed_decision};
+use crate::tasks::record::{FollowUpKind, Task, TaskState, Verdict};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::{task_list_of_decision, task_list_of_decisions};
 
 /// Why a task was cancelled that the corrected decision no longer has.
 const DECISION_CORRECTED: &str = "decision_corrected";
@@ -41,10 +41,9 @@ impl Amendment {
         keep_ratification(old, replacement);
         let (id, new) = (old.id, &replacement.decision);
         let tasks =
-            context.read(async |conn, council| follow_up_list_of_decision(conn, council, id).await);
+            context.read(async |conn, council| task_list_of_decision(conn, council, id).await);
         let mut letters = tasks.await?;
-        letters
-            .retain(|it| it.kind == FollowUpKind::Letter && it.status == FollowUpState::Completed);
+        letters.retain(|it| it.kind == FollowUpKind::Letter && it.status == TaskState::Completed);
         let mut changed = Vec::new();
         for letter in letters {
             if changes_words(context, &letter, old, new).await?
@@ -65,13 +64,13 @@ impl Amendment {
         mut old: Decision,
         why: Withdrawal,
         Replacement { decision, case, heard, drafts, before }: Replacement,
-        continued: &[Option<FollowUpId>],
+        continued: &[Option<TaskId>],
     ) -> Result<Decided, ServiceError> {
         let mut booking = None;
         if let Some((item, _)) = &heard {
             booking = Some(unchanged_in_txn(unit, &item.booking).await?);
         }
-        let stored = follow_up_list_of_decision(unit.tx, unit.council, old.id).await?;
+        let stored = task_list_of_decision(unit.tx, unit.council, old.id).await?;
         continued_among(&stored, continued)?;
         let reason = Some(why.reason.clone());
         old.details.withdrawal = Some(why);
@@ -99,7 +98,7 @@ impl Amendment {
             .await?;
         for mut task in tasks.kept {
             task.decision_id = Some(decision.id);
-            let is_filed = files_decision(&task.details) && task.status == FollowUpState::Completed;
+            let is_filed = files_decision(&task.details) && task.status == TaskState::Completed;
             let marks = &mut task.details.marks;
             if is_filed || (marks.issued_sha256.is_some() && marks.issued_for.is_none()) {
                 marks.corrected_from.get_or_insert(old.id);
@@ -111,7 +110,7 @@ impl Amendment {
         if changes_minutes {
             correct_minutes_in_txn(unit, &old, &stored, None).await?;
         }
-        let follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+        let follow_ups = task_list_of_decision(unit.tx, unit.council, decision.id).await?;
         Ok(Decided { decision, follow_ups, case, booking_status: None })
     }
 
@@ -153,7 +152,7 @@ async fn is_asked_for_sibling(
         return Ok(false);
     }
     let read =
-        context.read(async |conn, council| follow_up_list_of_decisions(conn, council, &ids).await);
+        context.read(async |conn, council| task_list_of_decisions(conn, council, &ids).await);
     let is_about_twin =
         |task: &Task| twins.iter().any(|it| task.details.letter_id == Some(it.follow_up.id));
     Ok(read.await?.iter().any(|it| it.is_open() && is_about_twin(it)))

@@ -15,8 +15,8 @@ use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, recommendation_of};
-use crate::follow_ups::engine::apply_in_txn;
-use crate::follow_ups::record::Verdict;
+use crate::tasks::engine::apply_in_txn;
+use crate::tasks::record::Verdict;
 
 /// The item as the awaited decision finds it: on the list, with a recommendation. Any other item stays as it is.
 pub(super) fn as_recommended(mut item: Item) -> Result<Item, ServiceError> {

@@ -1,10 +1,10 @@
 //! The actions that a correction carries over from the decision that it replaces.
 
 use permanence_service::ServiceError;
-use permanence_store::ids::FollowUpId;
+use permanence_store::ids::TaskId;
 
-use crate::follow_ups::creation::NewAction;
-use crate::follow_ups::record::Task;
+use crate::tasks::creation::NewAction;
+use crate::tasks::record::Task;
 
 /// An action that the panel set, with what the correction says about it.
 pub(super) struct Continued {
@@ -16,7 +16,7 @@ impl Continued {
     /// `ids` has the earlier action of each of the new `actions`.
     pub(super) fn among(
         earlier: &[Task],
-        ids: &[Option<FollowUpId>],
+        ids: &[Option<TaskId>],
         actions: &[NewAction],
     ) -> Result<Vec<Self>, ServiceError> {
         let named = continued_among(earlier, ids)?.into_iter().zip(actions);
@@ -39,9 +39,9 @@ impl Continued {
 /// The earlier action that each of these ids names.
 pub(super) fn continued_among<'a>(
     earlier: &'a [Task],
-    ids: &[Option<FollowUpId>],
+    ids: &[Option<TaskId>],
 ) -> Result<Vec<Option<&'a Task>>, ServiceError> {
-    let named = |(index, id): (usize, &Option<FollowUpId>)| {
+    let named = |(index, id): (usize, &Option<TaskId>)| {
         let Some(id) = *id else { return Ok(None) };
         let old = earlier.iter().find(|it| it.id == id && it.details.set_by_panel == Some(true));
         let is_first = !ids.iter().take(index).any(|it| *it == Some(id));

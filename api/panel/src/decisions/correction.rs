@@ -10,7 +10,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit};
 use permanence_store::CaseScope;
-use permanence_store::ids::{DecisionId, FollowUpId};
+use permanence_store::ids::{DecisionId, TaskId};
 
 use super::amendment::Amendment;
 use super::authority::check_authority;
@@ -22,19 +22,19 @@ use super::preparation::tasks_of;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind, on_behalf_of};
 use super::recorder::recorder;
-use super::service::{self, Decided, NewDecision, add_follow_ups_in_txn, create_in_txn};
+use super::service::{self, Decided, NewDecision, add_tasks_in_txn, create_in_txn};
 use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdrawn};
 use super::{recommendation, urgent};
 use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
-use crate::follow_ups::corrections::{due_after, hand_over_in_txn, unfile_for_carers_in_txn};
-use crate::follow_ups::creation::NewAction;
-use crate::follow_ups::filing::files_decision;
-use crate::follow_ups::judgement::is_approved;
-use crate::follow_ups::record::Task;
-use crate::follow_ups::service::Draft;
-use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::tasks::corrections::{due_after, hand_over_in_txn, unfile_for_carers_in_txn};
+use crate::tasks::creation::NewAction;
+use crate::tasks::filing::files_decision;
+use crate::tasks::judgement::is_approved;
+use crate::tasks::record::Task;
+use crate::tasks::service::Draft;
+use crate::tasks::store::task_list_of_decision;
 use crate::trackers::joining::Following;
 
 /// The decision that replaces another, as the policy has accepted it.
@@ -60,7 +60,7 @@ pub(super) async fn correct(
     readable: &CaseScope,
     id: DecisionId,
     admits: Admits,
-    (reason, new, continued): (String, NewDecision, Vec<Option<FollowUpId>>),
+    (reason, new, continued): (String, NewDecision, Vec<Option<TaskId>>),
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
     let actions = new.actions.clone();
@@ -170,10 +170,10 @@ async fn replace_in_txn(
     old: Decision,
     why: Withdrawal,
     Replacement { decision, case, heard, mut drafts, .. }: Replacement,
-    continued: &[Option<FollowUpId>],
+    continued: &[Option<TaskId>],
     actions: &[NewAction],
 ) -> Result<Decided, ServiceError> {
-    let tasks = follow_up_list_of_decision(unit.tx, unit.council, old.id).await?;
+    let tasks = task_list_of_decision(unit.tx, unit.council, old.id).await?;
     let mut continued = Continued::among(&tasks, continued, actions)?;
     let mut done: Vec<Task> =
         continued.iter().map(|it| it.old.clone()).filter(|it| !it.is_open()).collect();
@@ -201,7 +201,7 @@ async fn replace_in_txn(
         }
         None => {
             let decision = create_in_txn(unit, decision, None).await?;
-            add_follow_ups_in_txn(unit, decision, case, drafts).await?
+            add_tasks_in_txn(unit, decision, case, drafts).await?
         }
     };
     for new in &mut decided.follow_ups {

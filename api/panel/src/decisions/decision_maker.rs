@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::record::RecordKind;
-use permanence_core::rulebook::{Panel, Part};
+use permanence_core::rulebook::{Panel, PostKind};
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::DecisionId;
@@ -17,14 +17,14 @@ use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::terms::all_terms;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, recommendation_of};
-use crate::follow_ups::engine::of_booking_in_txn;
-use crate::follow_ups::judgement::is_approved;
-use crate::follow_ups::record::{Task, Verdict};
-use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::minutes::record::Minutes;
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::people::names::{Names, attendee_names, is_same_name};
 use crate::sittings::service::get as sitting;
+use crate::tasks::engine::of_booking_in_txn;
+use crate::tasks::judgement::is_approved;
+use crate::tasks::record::{Task, Verdict};
+use crate::tasks::store::task_list_of_booking;
 
 /// The decisions and recommendations in minutes, if these are sent to the panel's decision maker.
 pub(crate) async fn sent_with(
@@ -118,7 +118,7 @@ pub(super) async fn is_minuted_in_txn(
     if items.any(|it| it.booking_id == booking.id && it.decision.is_some()) {
         return Ok(true);
     }
-    let tasks = follow_up_list_of_booking(unit.tx, unit.council, booking.id).await?;
+    let tasks = task_list_of_booking(unit.tx, unit.council, booking.id).await?;
     Ok(tasks.iter().any(|it| it.decision_id == recommendation_of(booking) && is_approved(it)))
 }
 
@@ -158,5 +158,7 @@ pub(super) async fn is_member(
 /// Whether a post supports the panel or is invited to it.
 fn only_attends(panel: &Panel, role: &Code) -> bool {
     let mut posts = panel.members.iter();
-    posts.any(|post| post.role == *role && matches!(post.part, Part::Invited | Part::Support))
+    posts.any(|post| {
+        post.role == *role && matches!(post.part, PostKind::Invited | PostKind::Support)
+    })
 }

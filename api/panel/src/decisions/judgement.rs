@@ -29,8 +29,8 @@ use super::service::NewDecision;
 use crate::bookings::item::Item;
 use crate::bookings::moves::{full_days, later_sittings};
 use crate::duties::findings::clauses_reading;
-use crate::follow_ups::service::Draft;
 use crate::refusal::{AFTER_DISSENT, Member, refuse};
+use crate::tasks::service::Draft;
 
 /// The facts that members of a decision set.
 pub(crate) const MEMBERS: [Member; 6] = [

@@ -25,9 +25,9 @@ use crate::bookings::carers::{self, Request};
 use crate::bookings::item::Item;
 use crate::bookings::item_forms::to_fill_in;
 use crate::bookings::record::{about_in, recommendation_of};
-use crate::follow_ups::creation::{NewAction, arising};
-use crate::follow_ups::service::Draft;
 use crate::letters::people::without_known_names;
+use crate::tasks::creation::{NewAction, arising};
+use crate::tasks::service::Draft;
 
 pub(super) async fn prepare(
     context: &CouncilContext,

@@ -15,7 +15,7 @@ use permanence_service::codes::postpones;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
-use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, TaskId};
 
 use super::judgement::{Planned, judge_item};
 use super::record::{Decision, DecisionFilter, DecisionKind};
@@ -25,11 +25,11 @@ use super::withdrawal::refuse_for_siblings;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
-use crate::follow_ups::engine::of_decision_in_txn;
-use crate::follow_ups::record::TaskDetails;
-use crate::follow_ups::record::{FollowUpState, Plan, Task, Verdict};
-use crate::follow_ups::service::Draft;
 use crate::panel_file::record::{PanelFile, Part};
+use crate::tasks::engine::of_decision_in_txn;
+use crate::tasks::record::TaskDetails;
+use crate::tasks::record::{Plan, Task, TaskState, Verdict};
+use crate::tasks::service::Draft;
 use crate::trackers::joining::Following;
 pub use permanence_core::contract::code::RATIFY;
 pub use permanence_core::panel::RatificationState;
@@ -40,8 +40,8 @@ pub use super::record::Ratification;
 pub(crate) async fn steps_to_ratify(
     context: &CouncilContext,
     tasks: &[Task],
-) -> Result<(Vec<FollowUpId>, Vec<FollowUpId>), ServiceError> {
-    let open = tasks.iter().filter(|it| it.code == *RATIFY && it.status == FollowUpState::Open);
+) -> Result<(Vec<TaskId>, Vec<TaskId>), ServiceError> {
+    let open = tasks.iter().filter(|it| it.code == *RATIFY && it.status == TaskState::Open);
     let cases: Vec<CaseId> = open.clone().filter_map(|it| it.case_id).collect();
     if cases.is_empty() {
         return Ok(Default::default());
@@ -272,7 +272,7 @@ async fn move_action(
     urgent: DecisionId,
     verdict: Verdict,
 ) -> Result<(), ServiceError> {
-    let is_it = |it: &Task| it.code == *RATIFY && it.status != FollowUpState::Cancelled;
+    let is_it = |it: &Task| it.code == *RATIFY && it.status != TaskState::Cancelled;
     let follow = |plan: &mut Plan| plan.judge(|it, _| is_it(it).then(|| verdict.clone()));
     of_decision_in_txn(unit, urgent, follow).await
 }

@@ -21,7 +21,7 @@ use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{
-    Decided, NewDecision, about_sibling, add_follow_ups_in_txn, create_in_txn, decided_by_whom,
+    Decided, NewDecision, about_sibling, add_tasks_in_txn, create_in_txn, decided_by_whom,
     held_in_txn, siblings_of,
 };
 use crate::bookings::additions::unchanged_in_txn;
@@ -85,7 +85,7 @@ pub(super) async fn write_in_txn(
     booking.details.carers.clone_from(&recommendation.details.carers);
     unit.update(booking, None).await?;
     held_in_txn(unit, item.sitting.id).await?;
-    add_follow_ups_in_txn(unit, recommendation, item.child.case, actions).await
+    add_tasks_in_txn(unit, recommendation, item.child.case, actions).await
 }
 
 /// The recommendation that replaces another one. The decision maker's time does not start again.

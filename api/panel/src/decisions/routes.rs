@@ -29,9 +29,9 @@ use super::views_note::CaseNoteView;
 use super::views_summary::DecisionSummary;
 use crate::bookings::routes::BookingPath;
 use crate::bookings::service::load_as_stored;
-use crate::follow_ups::creation::NewAction;
 use crate::offers::decisions::{DecisionOffers, Origin};
 use crate::people::names::Names;
+use crate::tasks::creation::NewAction;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_decision).add(list_decisions).add(get_decision);

@@ -33,15 +33,15 @@ use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::due_work::{About, Extent, catch_up};
-use crate::follow_ups::engine::add_in_txn;
-use crate::follow_ups::record::Task;
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::store::sitting_get;
+use crate::tasks::engine::add_in_txn;
+use crate::tasks::record::Task;
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::task_list_of_decision;
 use crate::trackers::joining::Following;
 
-pub use crate::follow_ups::creation::NewAction;
+pub use crate::tasks::creation::NewAction;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewDecision {
@@ -187,7 +187,7 @@ pub(crate) async fn write_in_txn(
         drafts.retain(|it| it.code != *MINUTES);
     }
     held_in_txn(unit, item.sitting.id).await?;
-    add_follow_ups_in_txn(unit, decision, item.child.case, drafts).await
+    add_tasks_in_txn(unit, decision, item.child.case, drafts).await
 }
 
 /// Inserts a decision with the time of its audit event.
@@ -311,7 +311,7 @@ pub(super) fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError 
     }
 }
 
-pub(super) async fn add_follow_ups_in_txn(
+pub(super) async fn add_tasks_in_txn(
     unit: &mut Unit<'_>,
     decision: Decision,
     case: Case,
@@ -328,7 +328,7 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
         let decision = decision_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
         let case = case_get(conn, council, scope, decision.case_id).await?;
         let case = case.ok_or(ServiceError::NotFound)?;
-        let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
+        let follow_ups = task_list_of_decision(conn, council, id).await?;
         let mut booking_status = None;
         if let (DecisionKind::Recommendation, Some(id)) = (decision.kind, decision.booking_id) {
             booking_status = booking_get(conn, council, id).await?.map(|it| it.status);

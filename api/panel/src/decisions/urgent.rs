@@ -28,15 +28,15 @@ use super::preparation::decision;
 use super::ratification::{asked_for, at_next_sitting};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
-use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom};
+use super::service::{Decided, NewDecision, add_tasks_in_txn, create_in_txn, decided_by_whom};
 use crate::before_birth::{self, refuse_before_pregnancy};
 use crate::bookings::carers::Request;
 use crate::bookings::record::about_in;
-use crate::follow_ups::creation::arising;
-use crate::follow_ups::service::Draft;
 use crate::posts::record::NOT_HELD;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, NOT_PANEL_BUSINESS, naming_other_panels, refuse};
+use crate::tasks::creation::arising;
+use crate::tasks::service::Draft;
 use crate::trackers::joining::Following;
 use crate::unusual::{IfUnusual, Unusual};
 
@@ -70,7 +70,7 @@ pub async fn record(
     work.create(once, async move |unit| {
         let (decided, case, drafts) = planned?;
         let decided = create_in_txn(unit, decided, why).await?;
-        let decided = add_follow_ups_in_txn(unit, decided, case, drafts).await?;
+        let decided = add_tasks_in_txn(unit, decided, case, drafts).await?;
         decided.tracked_in_txn(unit, &following).await
     })
     .await

@@ -21,11 +21,11 @@ use super::views_note::CaseNoteView;
 use super::views_status::{RatificationView, WithdrawalView};
 use super::withdrawal::{is_own_slip, withdrawable};
 use crate::bookings::carers;
-use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW};
 use crate::offers::tasks::TaskOffers;
 use crate::posts::views::{OnBehalfView, RecorderView};
+use crate::tasks::views::FollowUpView;
 use crate::views::QuorumState;
 use crate::wording::Wording;
 

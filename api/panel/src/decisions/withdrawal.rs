@@ -16,13 +16,13 @@ use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind};
 use super::service::{Decided, NewDecision, get};
 use super::store::decision_get;
 use crate::bookings::store::booking_get;
-use crate::follow_ups::corrections::{is_in_approved_minutes, put_right_in_txn};
-use crate::follow_ups::engine;
-use crate::follow_ups::judgement::is_approved;
-use crate::follow_ups::record::{FollowUpKind, Task, Verdict};
-use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::corrections::{is_in_approved_minutes, put_right_in_txn};
+use crate::tasks::engine;
+use crate::tasks::judgement::is_approved;
+use crate::tasks::record::{FollowUpKind, Task, Verdict};
+use crate::tasks::store::task_list_of_decision;
 
 pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
 
@@ -109,7 +109,7 @@ pub(super) async fn withdraw_in_txn(
     let why = Some(withdrawal.reason.clone());
     decision.details.withdrawal = Some(withdrawal);
     let decision = unit.update(decision, why.clone()).await?;
-    let mut follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+    let mut follow_ups = task_list_of_decision(unit.tx, unit.council, decision.id).await?;
     follow_ups.retain(|it| !kept.contains(it));
     put_right_in_txn(unit, &decision, &follow_ups).await?;
     let mut plan = engine::plan(follow_ups, unit.now);

@@ -17,8 +17,8 @@ use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::{Placed, booking_list_placed};
-use crate::follow_ups::record::Task;
 use crate::sittings::deadlines::edition_for;
+use crate::tasks::record::Task;
 
 const LOG_TARGET: &str = "permanence_api::panel::bookings::settle";
 

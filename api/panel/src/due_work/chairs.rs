@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use permanence_core::contract::code::task::APPOINT_CHAIR;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER};
+use permanence_core::tasks::{A_WEEK, Closer, ComesBack, SERVER};
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::chairs::ChairPosts;
 use permanence_service::codes::{in_sentence, label};
@@ -13,13 +13,13 @@ use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
 use super::store::panels_sitting_from;
-use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::record::{Verdict, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::actions_with_code;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::panel_file::record::{PanelFile, Part};
+use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::record::{Verdict, WantedTask};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::actions_with_code;
 
 /// A panel has no appointed chair, now or to come.
 struct Vacancy {
@@ -86,7 +86,7 @@ fn task(
     post: &str,
     last: Option<NaiveDate>,
     today: NaiveDate,
-) -> Option<Wanted> {
+) -> Option<WantedTask> {
     let text = format!(
         "{}: appoint its chair, in a post such as {}, and give the user id with which they sign in. Until then, no chair can read its papers before a sitting.",
         label(policy, panel),
@@ -100,7 +100,7 @@ fn task(
         .saying(text)
         .done_by("appointMember")
         .wanted(Origin::default())
-        .returning(Returns::UnlessCancelled);
+        .returning(ComesBack::UnlessCancelled);
     (task.ended_by, task.since) = (Some(Closer::Server), last);
     task.updates_details = true;
     Some(task)

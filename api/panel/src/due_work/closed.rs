@@ -17,9 +17,9 @@ use super::store::bookings_that_may_end;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::record::{BookingFilter, CARE_ENDED, CASE_CLOSED};
-use crate::follow_ups::engine::leave_sitting_in_txn;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::waiting::fill_places_in_txn;
+use crate::tasks::engine::leave_sitting_in_txn;
 
 /// Defers the bookings that leave their sitting, for the case and the sitting of a filter. Returns whether there were any.
 pub(super) async fn defer_all(

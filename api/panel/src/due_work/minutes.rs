@@ -8,7 +8,7 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::tasks::{has_time_limit, is_met_with_chair};
 use permanence_core::contract::{Output, fact};
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::{NO_LONGER_NEEDED, Returns};
+use permanence_core::tasks::{ComesBack, NO_LONGER_NEEDED};
 use permanence_core::{Capability, Code};
 use permanence_service::fact_sheet::{FactSheet, local_day};
 use permanence_service::{CouncilContext, ServiceError};
@@ -18,16 +18,16 @@ use serde_json::json;
 
 use super::store::sittings_with_open_minutes;
 use crate::bookings::record::{Booking, BookingStatus};
-use crate::follow_ups::distribution::recipients;
-use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::minutes_steps::{Progress, Step, revision_of};
-use crate::follow_ups::record::TaskDetails;
-use crate::follow_ups::record::{FollowUpKind, Plan, Task, Verdict, joined};
-use crate::follow_ups::service::{Draft, Origin};
 use crate::minutes::record::MinutesStatus;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
+use crate::tasks::distribution::recipients;
+use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::minutes_steps::{Progress, Step, revision_of};
+use crate::tasks::record::TaskDetails;
+use crate::tasks::record::{FollowUpKind, Plan, Task, Verdict, joined};
+use crate::tasks::service::{Draft, Origin};
 
 /// Number of the latest sittings that are looked at, beside those with an open task. The work must not grow with the years.
 const SITTINGS: i64 = 50;
@@ -96,7 +96,7 @@ fn decide(
     let wanted = progress.next().and_then(|step| {
         let origin = Origin { sitting_id: Some(id), ..Origin::default() };
         // A user can cancel only the chair's task, and can complete only the others.
-        let returns = if step == Step::Approve { Returns::Never } else { Returns::AtOnce };
+        let returns = if step == Step::Approve { ComesBack::Never } else { ComesBack::AtOnce };
         let mut task = draft(policy, progress, step, required)?.wanted(origin).returning(returns);
         task.updates_details = true;
         Some(task)

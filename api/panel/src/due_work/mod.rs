@@ -30,12 +30,12 @@ use permanence_store::of_cases::distinct;
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::BookingFilter;
-use crate::follow_ups::engine::own_work;
-use crate::follow_ups::record::FollowUpFilter;
+use crate::tasks::engine::own_work;
+use crate::tasks::record::TaskFilter;
 
 pub(crate) use bookings::settled_item;
 
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// The records whose due work is done, also those outside the caller's scope.
 #[derive(Debug, Clone, Copy)]
@@ -46,7 +46,7 @@ pub enum About<'a> {
     /// The case and the sitting of a filter.
     Bookings(&'a BookingFilter),
     /// The bookings of the case and the sitting of a filter, and the follow-ups of all records that it names.
-    FollowUps(&'a FollowUpFilter),
+    FollowUps(&'a TaskFilter),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -102,7 +102,7 @@ pub fn catch_up<'a>(
             }
             let filter = match about {
                 About::FollowUps(filter) => filter.clone(),
-                _ => FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() },
+                _ => TaskFilter { case_id, sitting_id, ..TaskFilter::default() },
             };
             let of_council = case_id.is_none()
                 && sitting_id.is_none()
@@ -124,7 +124,7 @@ pub fn catch_up<'a>(
 /// Does the due work that a list of tasks within these scopes can show, so that a social worker does not wait for the whole council.
 pub(crate) async fn catch_up_within(
     context: &CouncilContext,
-    filter: &FollowUpFilter,
+    filter: &TaskFilter,
     scopes: Vec<CaseScope>,
 ) -> Result<(), ServiceError> {
     if filter.case_id.is_some()

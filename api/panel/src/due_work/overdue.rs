@@ -5,20 +5,16 @@ use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::code::task::{PROVIDE_PAPERS, SUBMIT_PAPERS};
 use permanence_core::tasks::of_task::{overdue, reminder};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{BookingId, FollowUpId};
+use permanence_store::ids::{BookingId, TaskId};
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::store::notices_about;
 use super::{Only, is_among};
-use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::record::{
-    ABOUT_ACCESS, Cause, FollowUpFilter, FollowUpState, TASKS, Task, Wanted,
-};
-use crate::follow_ups::siblings::once;
-use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
-use crate::follow_ups::store::{
-    follow_up_list_of_booking, follow_up_list_of_kinds, follow_up_list_to_remind,
-};
+use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::record::{ABOUT_ACCESS, Cause, TASKS, Task, TaskFilter, TaskState, WantedTask};
+use crate::tasks::siblings::once;
+use crate::tasks::stand_ins::{MinutesOf, minutes_once, reviews_once};
+use crate::tasks::store::{task_list_of_booking, task_list_of_kinds, task_list_to_remind};
 
 /// Number of tasks read at a time.
 const PAGE: i64 = 200;
@@ -26,26 +22,26 @@ const PAGE: i64 = 200;
 /// Creates the notices that are due for tasks of these cases, bookings, sittings and decisions. Returns their number.
 pub(super) async fn notify(
     context: &CouncilContext,
-    (about, only): (&FollowUpFilter, Only<'_>),
+    (about, only): (&TaskFilter, Only<'_>),
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
-    let FollowUpFilter { case_id, booking_id, sitting_id, decision_id, .. } = *about;
-    let late = FollowUpFilter {
+    let TaskFilter { case_id, booking_id, sitting_id, decision_id, .. } = *about;
+    let late = TaskFilter {
         case_id,
         booking_id,
         sitting_id,
         decision_id,
         overdue_on: Some(as_of),
-        ..FollowUpFilter::default()
+        ..TaskFilter::default()
     };
     let mut made = 0;
     for kinds in about.read_together(&TASKS) {
-        let mut after: Option<(NaiveDate, FollowUpId)> = None;
+        let mut after: Option<(NaiveDate, TaskId)> = None;
         loop {
             let (filter, kinds) = (late.clone(), kinds.to_vec());
             let read = context.work().list(async move |conn, caller| {
                 let (all, rows) = (CaseScope::all(), (after.as_ref(), PAGE));
-                follow_up_list_of_kinds(conn, &caller.council, &all, &kinds, &filter, rows).await
+                task_list_of_kinds(conn, &caller.council, &all, &kinds, &filter, rows).await
             });
             let mut page = read.await?;
             after = last_if_full(&page).map(|last| (last.due_key, last.id));
@@ -68,7 +64,7 @@ pub(super) async fn notify(
 
 /// Papers have their own reminders, and the action for the next period reminds of a duty. Mail reminds of a task about access
 /// directly. The work for one child does not know whether the sitting has a task for the minutes.
-fn is_chased(task: &Task, about: &FollowUpFilter) -> bool {
+fn is_chased(task: &Task, about: &TaskFilter) -> bool {
     let is_left_out = [SUBMIT_PAPERS, PROVIDE_PAPERS].contains(&task.code.as_str())
         || matches!(task.cause(), Cause::Period(_))
         || ABOUT_ACCESS.contains(&task.code.as_str())
@@ -79,14 +75,14 @@ fn is_chased(task: &Task, about: &FollowUpFilter) -> bool {
 /// Creates the notices for the reminders that are due.
 async fn remind(
     context: &CouncilContext,
-    (about, only): (&FollowUpFilter, Only<'_>),
+    (about, only): (&TaskFilter, Only<'_>),
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     let (mut made, mut after) = (0, None);
     loop {
         let about = about.clone();
         let read = context.work().list(async move |conn, caller| {
-            follow_up_list_to_remind(conn, &caller.council, &about, as_of, after, PAGE).await
+            task_list_to_remind(conn, &caller.council, &about, as_of, after, PAGE).await
         });
         let page = read.await?;
         after = last_if_full(&page).map(|last| last.id);
@@ -105,22 +101,22 @@ pub(super) async fn notify_of_booking(
     id: BookingId,
 ) -> Result<(), ServiceError> {
     let (today, council) = (context.services.today(), &context.caller.council);
-    let read = async |conn: &mut Conn| follow_up_list_of_booking(conn, council, id).await;
+    let read = async |conn: &mut Conn| task_list_of_booking(conn, council, id).await;
     let all = context.services.store.read(read).await?;
     let is_late = |one: &Task| {
         let is_due = one.due_key < today || one.remind_on.is_some_and(|day| day <= today);
-        TASKS.contains(&one.kind) && one.status == FollowUpState::Open && is_due
+        TASKS.contains(&one.kind) && one.status == TaskState::Open && is_due
     };
     if !all.iter().any(is_late) {
         return Ok(());
     }
-    let filter = FollowUpFilter { booking_id: Some(id), ..FollowUpFilter::default() };
+    let filter = TaskFilter { booking_id: Some(id), ..TaskFilter::default() };
     notify(context, (&filter, None), today).await.map(drop)
 }
 
 async fn create(
     context: &CouncilContext,
-    wanted: Vec<Wanted>,
+    wanted: Vec<WantedTask>,
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     if wanted.is_empty() {

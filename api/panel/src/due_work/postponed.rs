@@ -22,10 +22,10 @@ use permanence_store::ids::{CaseId, SittingId};
 
 use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, CASE_CLOSED, recommendation_of};
 use crate::decisions::record::REVIEW;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
 use crate::panel_file::record::{PanelFile, Part};
+use crate::tasks::record::{FollowUpKind, Task, TaskState};
 
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// How long a request can wait if its panel has no further sitting.
 const WITHOUT_SITTING: Days = Days::new(84);
@@ -173,7 +173,7 @@ impl Request<'_> {
         let latest =
             self.own_tasks().filter(|it| brings_back(self.policy, it)).max_by_key(|it| it.id);
         let declined =
-            latest.filter(|it| it.status == FollowUpState::Cancelled && !self.booking.is_active());
+            latest.filter(|it| it.status == TaskState::Cancelled && !self.booking.is_active());
         let since = self.diary.held_on(self.booking);
         let decided = self.child.into_iter().flat_map(|it| &it.stated).filter_map(|it| match it {
             Stated::Decision(it)
@@ -192,7 +192,7 @@ impl Request<'_> {
     pub(super) fn review_on(&self) -> Option<NaiveDate> {
         let is_awaited = |it: &&Task| {
             it.code == *REVIEW
-                || (it.status != FollowUpState::Cancelled
+                || (it.status != TaskState::Cancelled
                     && !brings_back(self.policy, it)
                     && it.details.due_set_by.is_none())
         };

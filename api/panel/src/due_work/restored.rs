@@ -8,7 +8,7 @@ use itertools::Itertools as _;
 use permanence_cases::protections::access::service::RESTRICT;
 use permanence_cases::protections::returned::{APPLY_LOG, LOG_ACTOR};
 use permanence_core::calendar::london;
-use permanence_core::tasks::Returns;
+use permanence_core::tasks::ComesBack;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::Conn;
@@ -17,10 +17,10 @@ use permanence_store::audit::recovery::RECOVER;
 use permanence_store::audit::{AuditFilter, audit_list};
 use serde_json::json;
 
-use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::record::{CHECK_RESTORED, FollowUpState};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::actions_with_code;
+use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::record::{CHECK_RESTORED, TaskState};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::actions_with_code;
 
 /// The field of the task's details with the time of the backup: that of the last event which it had.
 const RESTORED_TO: &str = "restoredTo";
@@ -37,9 +37,8 @@ pub async fn settle(context: &CouncilContext, has_recovered: bool) -> Result<(),
     let (council, now) = (&context.caller.council, context.services.now());
     let tasks = async |conn: &mut Conn| actions_with_code(conn, council, CHECK_RESTORED).await;
     let tasks = context.services.store.read(tasks).await?;
-    let with_status = |is_open: bool| {
-        tasks.iter().filter(move |it| (it.status == FollowUpState::Open) == is_open)
-    };
+    let with_status =
+        |is_open: bool| tasks.iter().filter(move |it| (it.status == TaskState::Open) == is_open);
     let position = |is_open| with_status(is_open).filter_map(|it| it.details.position).max();
     let (checked, asked) = (position(false), position(true));
     let is_recent = |it: &AuditEvent| it.occurred_at + NEWS_FOR > now;
@@ -70,7 +69,7 @@ pub async fn settle(context: &CouncilContext, has_recovered: bool) -> Result<(),
     draft.details.other.insert("caseIds".to_owned(), json!(cases));
     draft.details.other.extend(time.map(|time| (RESTORED_TO.to_owned(), json!(time))));
     let draft = draft.saying(text(time, !changes.is_empty()));
-    let mut wanted = draft.wanted(Origin::default()).returning(Returns::AtOnce);
+    let mut wanted = draft.wanted(Origin::default()).returning(ComesBack::AtOnce);
     wanted.updates_details = true;
     let mut plan = engine::plan(tasks, now);
     plan.want(&[wanted], |_| None);

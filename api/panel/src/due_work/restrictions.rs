@@ -6,16 +6,16 @@ use chrono::{Days, NaiveDate};
 use permanence_cases::protections::causes::{RestrictionCause, is_waiting};
 use permanence_cases::protections::store_causes::restricted_by_imports;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_core::tasks::{Closer, Returns, SERVER};
+use permanence_core::tasks::{Closer, ComesBack, SERVER};
 use permanence_core::weekly::long_date;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{Conn, StoreError};
 
-use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::record::{CHECK_IMPORTED, CHECK_WAITING, Verdict, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::actions_with_code;
+use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::record::{CHECK_IMPORTED, CHECK_WAITING, Verdict, WantedTask};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::actions_with_code;
 
 /// A weekend's faulty lists raise no task.
 const WAIT: Days = Days::new(3);
@@ -37,7 +37,7 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
     engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await.map(drop)
 }
 
-fn waiting(cases: &[Case], today: NaiveDate) -> Option<Wanted> {
+fn waiting(cases: &[Case], today: NaiveDate) -> Option<WantedTask> {
     let cases: Vec<&Case> = cases.iter().filter(|it| is_waiting(it)).collect();
     let is_open = |case: &&Case| case.status == CaseStatus::Open;
     let lacks_worker = |case: &&Case| is_open(case) && case.social_worker.is_none();
@@ -52,12 +52,12 @@ fn waiting(cases: &[Case], today: NaiveDate) -> Option<Wanted> {
         cases.iter().copied().filter(lacks_worker).count()
     );
     // No one waits to work on a closed case.
-    let returns = if cases.iter().any(is_open) { Returns::AfterAWeek } else { Returns::Never };
+    let returns = if cases.iter().any(is_open) { ComesBack::AfterAWeek } else { ComesBack::Never };
     let task = task(CHECK_WAITING, "awaiting_list", text, today)?;
-    Some(Wanted { since: Some(since), returns, ..task })
+    Some(WantedTask { since: Some(since), returns, ..task })
 }
 
-fn by_import(cases: &[Case], today: NaiveDate) -> Vec<Wanted> {
+fn by_import(cases: &[Case], today: NaiveDate) -> Vec<WantedTask> {
     let mut imports: BTreeMap<&String, (NaiveDate, usize)> = BTreeMap::new();
     for it in cases.iter().filter_map(|case| case.restriction(RestrictionCause::CaseSystem)) {
         if let Some(import) = &it.hidden_by_import {
@@ -74,9 +74,9 @@ fn by_import(cases: &[Case], today: NaiveDate) -> Vec<Wanted> {
     imports.into_iter().filter_map(of_import).collect()
 }
 
-fn task(code: &str, subject: &str, text: String, today: NaiveDate) -> Option<Wanted> {
+fn task(code: &str, subject: &str, text: String, today: NaiveDate) -> Option<WantedTask> {
     let mut draft = Draft::own(code, Role::HeadOfService.as_str(), today)?.saying(text);
     draft.details.subject = Some(subject.to_string());
     let task = draft.wanted(Origin::default());
-    Some(Wanted { ended_by: Some(Closer::Server), updates_details: true, ..task })
+    Some(WantedTask { ended_by: Some(Closer::Server), updates_details: true, ..task })
 }

@@ -17,11 +17,11 @@ use permanence_store::{
 
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
-use crate::follow_ups::record::{
-    FollowUpKind, FollowUpState, ON_MINUTES, OVERDUE, REMINDER, TASKS, Task, Wanted,
-};
-use crate::follow_ups::store::FollowUpRow;
 use crate::sittings::record::SittingStatus;
+use crate::tasks::record::{
+    FollowUpKind, ON_MINUTES, OVERDUE, REMINDER, TASKS, Task, TaskState, WantedTask,
+};
+use crate::tasks::store::TaskRow;
 
 /// The day and the status of a sitting.
 pub(crate) type SittingDay = (NaiveDate, SittingStatus);
@@ -95,7 +95,7 @@ pub(crate) async fn sitting_days(
 pub(super) async fn notices_about(
     conn: &mut Conn,
     council: &CouncilCode,
-    wanted: &[Wanted],
+    wanted: &[WantedTask],
 ) -> Result<Vec<Task>, StoreError> {
     let cases = distinct(wanted.iter().filter_map(|it| it.case_id));
     let days = distinct(wanted.iter().filter_map(|it| it.due_on));
@@ -105,7 +105,7 @@ pub(super) async fn notices_about(
         .filter(follow_ups::due_key.eq_any(&days))
         .filter(follow_ups::code.eq_any([OVERDUE, REMINDER]))
         .filter(follow_ups::case_id.eq_any(&cases).or(follow_ups::case_id.is_null()));
-    load!(conn, notices.select(FollowUpRow::as_select())).map(FollowUpRow::records)
+    load!(conn, notices.select(TaskRow::as_select())).map(TaskRow::records)
 }
 
 /// The sittings that have an open task on minutes.
@@ -116,7 +116,7 @@ pub(super) async fn sittings_with_open_minutes(
     let open = follow_ups::table
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
-        .filter(follow_ups::status.eq(FollowUpState::Open.as_str()))
+        .filter(follow_ups::status.eq(TaskState::Open.as_str()))
         .filter(follow_ups::code.eq_any(ON_MINUTES))
         .filter(follow_ups::sitting_id.is_not_null());
     load!(conn, open.select(follow_ups::sitting_id.assume_not_null()).distinct())

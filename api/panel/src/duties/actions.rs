@@ -2,12 +2,12 @@
 
 use chrono::{Months, NaiveDate};
 use permanence_core::Facts;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use permanence_core::tasks::duties::Records;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::done::Evidence;
-use crate::follow_ups::engine::{self, Lock, own_work};
+use crate::tasks::engine::{self, Lock, own_work};
 
 /// Periods that ended longer ago get no action: it is too late to do their duties.
 const LOOK_BACK: Months = Months::new(12);
@@ -24,7 +24,7 @@ pub(crate) async fn settle(context: &CouncilContext, as_of: NaiveDate) -> Result
     let evidence = Evidence::load(context, policy, evidence).await?;
     let Some(began_on) = evidence.began_on else { return Ok(()) };
     let settings = context.council.ask(as_of, Facts::default()).question.facts;
-    let start = settings.date(Step::TRACKED_FROM).map_or(began_on, |day| day.max(began_on));
+    let start = settings.date(ProcessStep::TRACKED_FROM).map_or(began_on, |day| day.max(began_on));
     let today = context.services.today();
     for duty in &policy.rulebook.duties {
         let mut records = Records::new(policy, duty, as_of);

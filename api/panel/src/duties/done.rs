@@ -12,11 +12,11 @@ use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::store::{activation_day, duty_action_list, first_record_day};
-use crate::follow_ups::record::Task;
 use crate::forms::record::{FormFilter, FormSubmission, FormsAbout};
 use crate::forms::store::form_submission_list;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
+use crate::tasks::record::Task;
 
 /// Number of forms read at a time.
 const PAGE: i64 = 1_000;

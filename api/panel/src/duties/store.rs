@@ -9,8 +9,8 @@ use permanence_service::fact_sheet::local_day;
 use permanence_store::schema::{audit_events, follow_ups};
 use permanence_store::{Conn, Moment, Row as _, StoreError, load};
 
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
-use crate::follow_ups::store::FollowUpRow;
+use crate::tasks::record::{FollowUpKind, Task, TaskState};
+use crate::tasks::store::TaskRow;
 
 /// Lists the actions of these duties that are open, or due on a day or later.
 pub(super) async fn duty_action_list(
@@ -20,7 +20,7 @@ pub(super) async fn duty_action_list(
     since: NaiveDate,
 ) -> Result<Vec<Task>, StoreError> {
     let codes: Vec<&str> = duties.iter().map(Code::as_str).collect();
-    let rows: Vec<FollowUpRow> = load!(
+    let rows: Vec<TaskRow> = load!(
         conn,
         follow_ups::table
             .filter(follow_ups::council.eq(council.as_str()))
@@ -29,14 +29,12 @@ pub(super) async fn duty_action_list(
             .filter(follow_ups::kind.eq(FollowUpKind::Action.as_str()))
             .filter(follow_ups::code.eq_any(&codes))
             .filter(
-                follow_ups::status
-                    .eq(FollowUpState::Open.as_str())
-                    .or(follow_ups::due_key.ge(since))
+                follow_ups::status.eq(TaskState::Open.as_str()).or(follow_ups::due_key.ge(since))
             )
             .order(follow_ups::id.asc())
-            .select(FollowUpRow::as_select())
+            .select(TaskRow::as_select())
     )?;
-    Ok(FollowUpRow::records(rows))
+    Ok(TaskRow::records(rows))
 }
 
 /// The day of the council's first record; `None` if it has none.

@@ -8,9 +8,9 @@ use crate::bookings::item_forms::is_for;
 use crate::bookings::lists::dated;
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::booking_list;
-use crate::follow_ups::engine::of_booking_in_txn;
-use crate::follow_ups::record::{Plan, Verdict};
 use crate::minutes::changes::follow_records;
+use crate::tasks::engine::of_booking_in_txn;
+use crate::tasks::record::{Plan, Verdict};
 
 /// After a form is stored: completes the task for it, and compares it with approved minutes.
 pub(super) async fn follow(

@@ -14,9 +14,9 @@ use crate::bookings::views_forms::recommendation;
 use crate::decisions::outcomes::outcomes_of;
 use crate::decisions::record::{DecisionKind, REVIEW, on_behalf_of};
 use crate::decisions::service::{Decided, NewDecision};
-use crate::follow_ups::record::{FollowUpState, Task};
 use crate::offers::forms::outcomes_for_caller;
 use crate::offers::schemas::add_field;
+use crate::tasks::record::{Task, TaskState};
 
 /// The outcomes to which the caller can correct a decision or a recommendation.
 pub(super) async fn outcomes(
@@ -92,9 +92,7 @@ pub(super) fn recorded(
     Decided { decision, follow_ups, case, .. }: &Decided,
 ) -> Value {
     let is_typed = |it: &&Task| {
-        it.details.is_typed_at_panel()
-            && it.code != *REVIEW
-            && it.status != FollowUpState::Cancelled
+        it.details.is_typed_at_panel() && it.code != *REVIEW && it.status != TaskState::Cancelled
     };
     let action = |it: &Task| {
         let details = &it.details;

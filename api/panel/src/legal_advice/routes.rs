@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, Scope, scope};
-use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::problem::{FieldError, Problem, ProblemCode, RequestPart};
 use permanence_http::values::{code, optional_code, texts};
 use permanence_http::{
     About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes,
@@ -151,7 +151,7 @@ fn forbidden(clauses: &[String]) -> Problem {
         return Problem::new(ProblemCode::Forbidden, Right::PrivilegedRead.refusal());
     }
     let detail = "The council's policy does not let any of your posts read this advice.";
-    let fault = FieldError::at(Place::Path, "/bookingId", "privileged", detail);
+    let fault = FieldError::at(RequestPart::Path, "/bookingId", "privileged", detail);
     Problem::new(ProblemCode::Forbidden, detail).with([fault.citing(clauses.iter().cloned())])
 }
 

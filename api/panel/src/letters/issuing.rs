@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_core::contract::Output;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::contract::code::task::SEND_COPIES;
-use permanence_core::life_cycle::FollowUpMove;
+use permanence_core::life_cycle::TaskMove;
 use permanence_core::panel::DraftedLetter;
 use permanence_core::{Answer, Capability, Code};
 use permanence_pages::Document;
@@ -16,21 +16,21 @@ use permanence_service::codes::in_sentence;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
-use permanence_store::ids::{FollowUpId, IssuedLetterId};
+use permanence_store::ids::{IssuedLetterId, TaskId};
 use serde_json::{Map, Value, json};
 
 use super::people::{People, with_printable_names};
 use super::record::{IssuedLetter, digest_of};
 use super::store::issued_letter_create_in_txn;
 use super::text;
-use crate::follow_ups::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
-use crate::follow_ups::corrections::due_after;
-use crate::follow_ups::distribution::roles_in;
-use crate::follow_ups::engine::add_in_txn;
-use crate::follow_ups::judgement::{Known, known, load, only_about};
-use crate::follow_ups::record::{FollowUpKind, Task, joined};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::siblings::complete_twin_in_txn;
+use crate::tasks::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
+use crate::tasks::corrections::due_after;
+use crate::tasks::distribution::roles_in;
+use crate::tasks::engine::add_in_txn;
+use crate::tasks::judgement::{Known, known, load, only_about};
+use crate::tasks::record::{FollowUpKind, Task, joined};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::siblings::complete_twin_in_txn;
 
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct LetterDraft {
@@ -46,7 +46,7 @@ pub struct LetterDraft {
 /// [`ServiceError::Invalid`] for facts that are not in the council's dictionary.
 pub async fn draft(
     context: &CouncilContext,
-    id: FollowUpId,
+    id: TaskId,
     admits: Admits,
     draft: LetterDraft,
 ) -> Result<Task, ServiceError> {
@@ -55,7 +55,7 @@ pub async fn draft(
     let work = context.work();
     work.write(async move |unit| {
         let mut letter = load_in_txn(unit, id, &admits).await?;
-        apply_move(&mut letter, FollowUpMove::Edit)?;
+        apply_move(&mut letter, TaskMove::Edit)?;
         letter.details.draft = Some(kept);
         store_change_in_txn(unit, letter, None).await
     })
@@ -85,7 +85,7 @@ async fn drafted(
 /// letter was already issued; [`ServiceError::Invalid`] for a date in the future or an unknown role.
 pub(crate) async fn issue(
     context: &CouncilContext,
-    id: FollowUpId,
+    id: TaskId,
     admits: Admits,
     (mut done, sent_to): (Completion, Vec<Code>),
     mut draft: Option<LetterDraft>,

@@ -22,11 +22,11 @@ use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::decisions::record::{Decision, on_behalf_of};
-use crate::follow_ups::distribution::roles_in;
-use crate::follow_ups::record::{FollowUpKind, TaskDetails};
-use crate::follow_ups::service::Draft;
 use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
+use crate::tasks::distribution::roles_in;
+use crate::tasks::record::{FollowUpKind, TaskDetails};
+use crate::tasks::service::Draft;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct People {

@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use permanence_core::Code;
 use permanence_pages::Document;
-use permanence_store::ids::{FollowUpId, IssuedLetterId, TemplateId};
+use permanence_store::ids::{IssuedLetterId, TaskId, TemplateId};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
@@ -29,7 +29,7 @@ pub struct LetterTemplate {
 pub struct IssuedLetter {
     pub id: IssuedLetterId,
     /// Id of the letter.
-    pub follow_up_id: FollowUpId,
+    pub follow_up_id: TaskId,
     pub content: Document,
     pub issued_at: DateTime<Utc>,
 }

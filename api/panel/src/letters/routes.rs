@@ -11,7 +11,7 @@ use permanence_service::ServiceError;
 
 use super::record::LetterTemplate;
 use super::service;
-use crate::follow_ups::routes::LetterPath;
+use crate::tasks::routes::LetterPath;
 
 pub fn configure(routes: &mut Routes) {
     routes

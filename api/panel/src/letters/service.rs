@@ -6,7 +6,7 @@ use permanence_pages::{Block, Document, Text};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, CouncilContext, ServiceError, audited};
 use permanence_store::StoreError;
-use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
+use permanence_store::ids::{CaseId, TaskId, TemplateId};
 
 use super::issuing::with_draft;
 use super::record::{LetterTemplate, digest_of};
@@ -15,10 +15,10 @@ use super::store::{
 };
 use super::text;
 use crate::decisions::store::decision_get;
-use crate::follow_ups::judgement::load;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
-use crate::follow_ups::siblings::was_done_with_sibling;
 use crate::sittings::page::date_text;
+use crate::tasks::judgement::load;
+use crate::tasks::record::{FollowUpKind, Task, TaskState};
+use crate::tasks::siblings::was_done_with_sibling;
 
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
@@ -96,7 +96,7 @@ pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, S
 /// A letter as it was issued, or as it would be issued today, with the cases that it names.
 pub(crate) async fn page(
     context: &CouncilContext,
-    id: FollowUpId,
+    id: TaskId,
 ) -> Result<(Vec<CaseId>, Document), ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     let (cases, mut page) = as_written(context, &letter).await?;
@@ -128,7 +128,7 @@ async fn as_written(
     let read =
         context.read(async |conn, council| issued_letter_get_last(conn, council, letter.id).await);
     let issued = read.await?;
-    let Some(issued) = issued.filter(|_| letter.status == FollowUpState::Completed) else {
+    let Some(issued) = issued.filter(|_| letter.status == TaskState::Completed) else {
         let page = text::letter(context, letter, &siblings, context.services.today()).await?;
         return Ok((all, page));
     };

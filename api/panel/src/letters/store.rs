@@ -5,7 +5,7 @@
 
 use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
-use permanence_store::ids::FollowUpId;
+use permanence_store::ids::TaskId;
 use permanence_store::schema::{issued_letters, letter_templates};
 use permanence_store::{Conn, Prepared, Row as _, StoreError, Tx, load, on, row};
 
@@ -26,7 +26,7 @@ row! {
         read { content: serde_json::from_str(&content)? }
     }
     create issued_letter_create_in_txn;
-    list issued_letter_list(follow_up_id: FollowUpId);
+    list issued_letter_list(follow_up_id: TaskId);
 }
 
 /// Returns the council's own template for a letter.
@@ -78,7 +78,7 @@ pub async fn letter_template_put_in_txn(
 pub async fn issued_letter_get_last(
     conn: &mut Conn,
     council: &CouncilCode,
-    follow_up_id: FollowUpId,
+    follow_up_id: TaskId,
 ) -> Result<Option<IssuedLetter>, StoreError> {
     Ok(on!(
         conn,

@@ -18,11 +18,11 @@ use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
-use crate::follow_ups::record::{FollowUpState, Task};
-use crate::follow_ups::siblings::{Twin, twins, written_from};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
+use crate::tasks::record::{Task, TaskState};
+use crate::tasks::siblings::{Twin, twins, written_from};
 use crate::wording::{Wording, listed};
 
 /// The template of a letter for which the council has none.
@@ -87,7 +87,7 @@ pub(crate) async fn siblings(
     let mut twins = context.services.store.read(read).await?;
     let joint = &letter.details.marks.joint_sha256;
     twins.retain(|Twin { follow_up: it, .. }| match letter.status {
-        FollowUpState::Open => it.status == FollowUpState::Open,
+        TaskState::Open => it.status == TaskState::Open,
         _ => joint.is_some() && it.details.marks.joint_sha256 == *joint,
     });
     Ok(twins)

@@ -11,9 +11,9 @@ use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 use super::news::{FRESH, News, Topic};
 use super::recipients::{Place, Recipient};
 use super::state::State;
-use crate::follow_ups::instruction::instruction;
-use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, OVERSEE_CHILD, Task};
-use crate::follow_ups::store::follow_up_list;
+use crate::tasks::instruction::instruction;
+use crate::tasks::record::{FollowUpKind, OVERSEE_CHILD, Task, TaskFilter};
+use crate::tasks::store::task_list;
 
 /// The tasks that have lately become overdue.
 pub(super) async fn load(
@@ -22,13 +22,10 @@ pub(super) async fn load(
     today: NaiveDate,
 ) -> Result<Vec<Task>, StoreError> {
     let code = [GIVE_ACCESS, OVERSEE_CHILD].into_iter().filter_map(|it| Code::new(it).ok());
-    let late = FollowUpFilter {
-        code: code.collect(),
-        overdue_on: Some(today),
-        ..FollowUpFilter::default()
-    };
+    let late =
+        TaskFilter { code: code.collect(), overdue_on: Some(today), ..TaskFilter::default() };
     let (all, kind) = (CaseScope::all(), FollowUpKind::Action);
-    let mut found = follow_up_list(conn, council, &all, kind, &late, (None, ALL_ROWS)).await?;
+    let mut found = task_list(conn, council, &all, kind, &late, (None, ALL_ROWS)).await?;
     found.retain(|it| it.due_key.checked_add_days(FRESH) >= Some(today));
     Ok(found)
 }

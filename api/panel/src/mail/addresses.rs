@@ -3,16 +3,16 @@
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
-use permanence_core::tasks::{A_WEEK, Closer, NO_LONGER_NEEDED, Returns, SERVER};
+use permanence_core::tasks::{A_WEEK, Closer, ComesBack, NO_LONGER_NEEDED, SERVER};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
 use super::recipients::Recipient;
 use super::state::State;
-use crate::follow_ups::engine::{self, Lock};
-use crate::follow_ups::record::{Cause, FollowUpState, Task, Verdict, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::actions_with_code;
+use crate::tasks::engine::{self, Lock};
+use crate::tasks::record::{Cause, Task, TaskState, Verdict, WantedTask};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::actions_with_code;
 
 /// Code of the task.
 pub const CORRECT_ADDRESS: &str = "correct_email_address";
@@ -40,7 +40,7 @@ impl Tasks {
     /// cancelling it after a week.
     pub(super) fn can_reach(&self, to: &Recipient) -> bool {
         let is_put_off = |task: &Task| {
-            task.status == FollowUpState::Cancelled
+            task.status == TaskState::Cancelled
                 && !task.is_dropped()
                 && task.changed_on().checked_add_days(A_WEEK) > Some(self.today)
         };
@@ -59,7 +59,7 @@ impl Tasks {
         waiting: impl Iterator<Item = &'a Recipient>,
     ) -> Result<(), ServiceError> {
         let each = waiting.unique_by(|to| &to.key);
-        let wanted: Vec<Wanted> =
+        let wanted: Vec<WantedTask> =
             each.filter_map(|to| self.wanted(to, state.lacks_reference(to))).collect();
         let mut plan = engine::plan(self.all.iter().cloned(), state.context.services.now());
         plan.want(&wanted, |task| match state.person(person_of(task).as_ref()) {
@@ -78,14 +78,14 @@ impl Tasks {
         to: &Recipient,
     ) -> Result<(), ServiceError> {
         let wanted = self.wanted(to, false).filter(|_| self.can_reach(to));
-        let mut wanted = wanted.map(|it| it.returning(Returns::AtOnce));
+        let mut wanted = wanted.map(|it| it.returning(ComesBack::AtOnce));
         wanted.iter_mut().for_each(|it| it.updates_details = true);
         let mut plan = engine::plan(self.all, context.services.now());
         plan.want(wanted.as_slice(), |_| None);
         engine::settle(context.work(), Lock::Mail, plan.changes()).await.map(drop)
     }
 
-    fn wanted(&self, to: &Recipient, lacks_reference: bool) -> Option<Wanted> {
+    fn wanted(&self, to: &Recipient, lacks_reference: bool) -> Option<WantedTask> {
         let name = &to.name;
         let (operation, description) = match (to.id, &to.email) {
             (Some(_), Some(_)) => (
@@ -118,7 +118,7 @@ impl Tasks {
         let more =
             [(RECIPIENT, json!(to.key)), ("personId", json!(to.id)), (REFUSED, json!(to.email))];
         draft.details.other.extend(more.map(|(name, value)| (name.to_owned(), value)));
-        let mut task = draft.wanted(Origin::default()).returning(Returns::AfterAWeek);
+        let mut task = draft.wanted(Origin::default()).returning(ComesBack::AfterAWeek);
         task.ended_by = Some(Closer::Server);
         Some(task)
     }

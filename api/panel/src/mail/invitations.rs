@@ -8,7 +8,7 @@ use chrono::{Days, NaiveDate, NaiveTime};
 use itertools::Itertools as _;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::panel::Hours;
-use permanence_core::rulebook::Part;
+use permanence_core::rulebook::PostKind;
 use permanence_service::{CouncilContext, JOBS_ACTOR};
 use permanence_store::ids::BookingId;
 use serde::{Deserialize, Serialize};
@@ -21,7 +21,7 @@ use super::{Invitation, Sender, text};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::calendars::entries::of_sitting;
 use crate::calendars::entry::{Entry, invitation};
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
+use crate::tasks::record::{FollowUpKind, Task, TaskState};
 
 /// Members are invited this long before a sitting, so that a year's sittings do not arrive at once.
 const NOTICE_FOR_MEMBERS: Days = Days::new(28);
@@ -128,7 +128,7 @@ fn is_prescribed(state: &State<'_>) -> bool {
 /// The posts that attend for each item, unless the policy has its own notices.
 pub(super) fn invited_posts<'a>(state: &State<'a>, day: &Day) -> Vec<&'a str> {
     let posts = state.policy.panel(Some(day.sitting.panel.as_str())).map(|panel| &panel.members);
-    let invited = posts.into_iter().flatten().filter(|post| post.part == Part::Invited);
+    let invited = posts.into_iter().flatten().filter(|post| post.part == PostKind::Invited);
     let all = invited.map(|post| post.role.as_str()).chain([SOCIAL_WORKER]).unique();
     if is_prescribed(state) { Vec::new() } else { all.collect() }
 }
@@ -178,12 +178,12 @@ fn invites(one: &Task, day: &Day, booking: &Booking) -> Option<bool> {
         && [BOOKING_EMAIL, PAPERS_REMINDER].contains(&one.code.as_str())
         && (one.booking_id, one.sitting_id) == (Some(booking.id), Some(day.sitting.id));
     is_invitation.then(|| match one.status {
-        FollowUpState::Open => true,
+        TaskState::Open => true,
         // What a user has sent is not repeated, unless the date has changed.
-        FollowUpState::Completed => {
+        TaskState::Completed => {
             one.completed_by.as_deref() == Some(JOBS_ACTOR) || day.sitting.moved_from.is_some()
         }
-        FollowUpState::Cancelled => false,
+        TaskState::Cancelled => false,
     })
 }
 

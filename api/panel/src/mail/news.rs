@@ -10,7 +10,7 @@ use permanence_service::access::chairs::means_the_chair;
 use permanence_service::case_people::needs_naming;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
-use permanence_store::ids::{BookingId, FollowUpId, SittingId};
+use permanence_store::ids::{BookingId, SittingId, TaskId};
 use permanence_store::of_cases::distinct;
 
 use super::invitations::Offer;
@@ -20,11 +20,11 @@ use super::{access, decisions, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
-use crate::follow_ups::instruction::instruction;
-use crate::follow_ups::minutes_steps::{Progress, Step};
-use crate::follow_ups::of_council::is_of_council;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, OVERDUE, REMINDER, Task};
 use crate::minutes::record::{Minutes, MinutesStatus};
+use crate::tasks::instruction::instruction;
+use crate::tasks::minutes_steps::{Progress, Step};
+use crate::tasks::of_council::is_of_council;
+use crate::tasks::record::{FollowUpKind, OVERDUE, REMINDER, Task, TaskState};
 
 /// A policy's notice that invites to a sitting.
 pub(super) const BOOKING_EMAIL: &str = "booking_email";
@@ -65,11 +65,11 @@ pub(super) enum Topic {
     MinutesReady,
     /// A recommendation of this sitting has been decided on.
     Decided(SittingId),
-    CaseToPresent(FollowUpId),
+    CaseToPresent(TaskId),
     Escalated(DueTask),
     Overdue(DueTask),
     Reminder(DueTask),
-    Notice(String, FollowUpId),
+    Notice(String, TaskId),
     /// A task without a date, by the day on which it arose and its label.
     Undated(NaiveDate, String),
 }
@@ -230,7 +230,7 @@ fn about_task(state: &State<'_>, notice: &Task, task: &Task) -> Option<Topic> {
     let name = name_of(state, task);
     let is_late = task.due_on.is_some_and(|day| day < state.today);
     match notice.code.as_str() {
-        _ if task.status != FollowUpState::Open => None,
+        _ if task.status != TaskState::Open => None,
         OVERDUE | REMINDER if is_late => Some(Topic::Overdue((task.due_on, name))),
         OVERDUE => None,
         REMINDER => Some(Topic::Reminder((task.due_on, name))),
@@ -316,7 +316,7 @@ fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
 /// The roles that had a notice about a removal learn that the case is on the list again.
 fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
     let was_sent = |one: &&Task| {
-        one.status == FollowUpState::Completed
+        one.status == TaskState::Completed
             && one.sitting_id == Some(day.sitting.id)
             && one.is_about_removal()
     };
@@ -348,7 +348,7 @@ fn of_minutes<'a>(
     // The message is what sends a draft to the chair, unless a user has taken it back.
     let completes = progress
         .task(Step::Write)
-        .filter(|it| it.status == FollowUpState::Open && it.details.reopened_on.is_none());
+        .filter(|it| it.status == TaskState::Open && it.details.reopened_on.is_none());
     let sent_back = minutes.details.sent_back.as_ref();
     let sent_to: Vec<&str> = minutes.details.sent_to.iter().map(|role| role.as_str()).collect();
     let (name, topic, roles) = match minutes.status {

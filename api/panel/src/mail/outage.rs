@@ -2,18 +2,18 @@
 
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
-use permanence_core::tasks::{Returns, SERVER};
+use permanence_core::tasks::{ComesBack, SERVER};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
 use serde_json::json;
 
 use super::store::{job_run_details, job_runs_delete_in_txn};
-use crate::follow_ups::engine::{self, Lock};
-use crate::follow_ups::record::{JobRun, Verdict, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::{NO_DAY, actions_with_code};
-use crate::follow_ups::store_job_runs::job_run_claim_in_txn;
+use crate::tasks::engine::{self, Lock};
+use crate::tasks::record::{JobRun, Verdict, WantedTask};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::{NO_DAY, actions_with_code};
+use crate::tasks::store_job_runs::job_run_claim_in_txn;
 
 /// Code of the task, and name of the run that has the start of an outage until it becomes that task.
 pub const RESTORE_MAIL: &str = "restore_mail";
@@ -57,7 +57,7 @@ pub async fn settle(
 /// Forgets the start of the outage. Without a wanted task, mail works again.
 async fn end_wait_in_txn(
     unit: &mut Unit<'_>,
-    wanted: Option<Wanted>,
+    wanted: Option<WantedTask>,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
     job_runs_delete_in_txn(unit.tx, unit.council, RESTORE_MAIL).await?;
@@ -67,12 +67,12 @@ async fn end_wait_in_txn(
     engine::settle_in_txn(unit, Lock::Mail, plan.changes()).await.map(drop)
 }
 
-fn wanted(since: NaiveDate, today: NaiveDate) -> Option<Wanted> {
+fn wanted(since: NaiveDate, today: NaiveDate) -> Option<WantedTask> {
     let description = format!(
         "Emails could not be sent since {}. Ask your IT service to check the mail server. Until it works again, send urgent invitations and notices yourself.",
         since.format("%-d %B %Y")
     );
     let draft = Draft::own(RESTORE_MAIL, PANEL_ADMINISTRATOR, today)?;
     // Each further day without mail is a new cause.
-    Some(draft.saying(description).wanted(Origin::default()).returning(Returns::AtOnce))
+    Some(draft.saying(description).wanted(Origin::default()).returning(ComesBack::AtOnce))
 }

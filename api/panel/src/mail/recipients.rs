@@ -13,12 +13,12 @@ use permanence_store::ids::{AnyId, CaseId, PersonId};
 use super::state::{Day, State};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
-use crate::follow_ups::record::Task;
 use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::{Person, PersonKind};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Holders, Setting, cover_for, holders};
+use crate::tasks::record::Task;
 
 /// A person whom a record names, also if the council keeps no record of them.
 #[derive(Clone, Default)]

@@ -8,7 +8,7 @@ use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
-use permanence_store::ids::{FollowUpId, PersonId};
+use permanence_store::ids::{PersonId, TaskId};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -17,10 +17,10 @@ use super::news::{News, roles_of};
 use super::recipients::Recipient;
 use super::store::job_run_details;
 use super::{Message, ignoring_collision};
-use crate::follow_ups::completion::Completion;
-use crate::follow_ups::record::{FollowUpState, JobRun, TaskDetails};
-use crate::follow_ups::store::{NO_DAY, follow_up_get};
-use crate::follow_ups::store_job_runs::job_run_claim_in_txn;
+use crate::tasks::completion::Completion;
+use crate::tasks::record::{JobRun, TaskDetails, TaskState};
+use crate::tasks::store::{NO_DAY, task_get};
+use crate::tasks::store_job_runs::job_run_claim_in_txn;
 
 /// One piece of news in a message.
 #[derive(Debug, Clone, Serialize)]
@@ -106,14 +106,14 @@ impl Memory {
 #[derive(Debug, Clone)]
 pub(super) struct Reach {
     pub(super) about: String,
-    follow_up: FollowUpId,
+    follow_up: TaskId,
     /// `None` is a person of whom the council has no record.
     people: Vec<Option<PersonId>>,
 }
 
 impl Reach {
     pub(super) fn all(news: &[News<'_>]) -> Vec<Self> {
-        let mut all: BTreeMap<FollowUpId, Self> = BTreeMap::new();
+        let mut all: BTreeMap<TaskId, Self> = BTreeMap::new();
         for one in news {
             let Some(follow_up) = one.completes.map(|it| it.id) else { continue };
             let new = || Self { about: one.about.clone(), follow_up, people: Vec::new() };
@@ -131,8 +131,8 @@ impl Reach {
         unit: &mut Unit<'_>,
         today: NaiveDate,
     ) -> Result<(), ServiceError> {
-        let found = follow_up_get(unit.tx, unit.council, self.follow_up).await?;
-        let Some(one) = found.filter(|one| one.status == FollowUpState::Open) else {
+        let found = task_get(unit.tx, unit.council, self.follow_up).await?;
+        let Some(one) = found.filter(|one| one.status == TaskState::Open) else {
             return Ok(());
         };
         let roles = roles_of(&one).into_iter().filter_map(|role| Code::new(role).ok()).collect();

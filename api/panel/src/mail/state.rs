@@ -6,7 +6,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::case_people;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{BookingId, CaseId, FollowUpId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, SittingId, TaskId};
 use permanence_store::of_cases::distinct;
 use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
@@ -16,14 +16,14 @@ use super::{access, decisions, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
-use crate::follow_ups::minutes_steps::Progress;
-use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
-use crate::follow_ups::store::{follow_up_get, follow_up_list};
 use crate::minutes::record::Minutes;
 use crate::minutes::store::minutes_get;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
+use crate::tasks::minutes_steps::Progress;
+use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter};
+use crate::tasks::store::{task_get, task_list};
 
 /// There are no messages about the minutes of older sittings.
 const LOOK_BACK: Days = Days::new(90);
@@ -123,7 +123,7 @@ impl<'a> State<'a> {
         })
     }
 
-    pub(super) fn chased(&self, id: FollowUpId) -> Option<&Task> {
+    pub(super) fn chased(&self, id: TaskId) -> Option<&Task> {
         self.chased.iter().find(|task| task.id == id)
     }
 
@@ -147,16 +147,16 @@ async fn notices(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<(Vec<Task>, Vec<Task>), StoreError> {
-    let open = FollowUpFilter { status: vec![FollowUpStanding::Open], ..FollowUpFilter::default() };
+    let open = TaskFilter { status: vec![FollowUpStanding::Open], ..TaskFilter::default() };
     let invitations =
-        FollowUpFilter { code: Code::new(INVITE_TO_PANEL).into_iter().collect(), ..open.clone() };
+        TaskFilter { code: Code::new(INVITE_TO_PANEL).into_iter().collect(), ..open.clone() };
     let (all, mut to_send, mut chased) = (CaseScope::all(), Vec::<Task>::new(), Vec::new());
     for (kind, filter) in [(FollowUpKind::Notice, open), (FollowUpKind::Action, invitations)] {
-        let found = follow_up_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?;
+        let found = task_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?;
         to_send.extend(found);
     }
     for id in distinct(to_send.iter().filter_map(|notice| notice.details.follow_up_id)) {
-        chased.extend(follow_up_get(conn, council, id).await?);
+        chased.extend(task_get(conn, council, id).await?);
     }
     Ok((to_send, chased))
 }

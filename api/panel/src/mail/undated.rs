@@ -5,13 +5,11 @@ use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::sent::Memory;
-use crate::follow_ups::engine::own_work;
-use crate::follow_ups::record::Task;
-use crate::follow_ups::siblings::once;
-use crate::follow_ups::stand_ins::{
-    LetterActions, MinutesOf, letters_once, minutes_once, reviews_once,
-};
-use crate::follow_ups::store::follow_up_list_undated;
+use crate::tasks::engine::own_work;
+use crate::tasks::record::Task;
+use crate::tasks::siblings::once;
+use crate::tasks::stand_ins::{LetterActions, MinutesOf, letters_once, minutes_once, reviews_once};
+use crate::tasks::store::task_list_undated;
 
 /// After one owner has had the message, the others can get it for this time. One of them may have had today's message already.
 const FOR_OTHER_OWNERS: Days = Days::new(1);
@@ -32,7 +30,7 @@ pub(super) async fn load(
     policy: &Policy,
     today: NaiveDate,
 ) -> Result<Vec<Task>, ServiceError> {
-    let mut all = context.read(follow_up_list_undated).await?;
+    let mut all = context.read(task_list_undated).await?;
     all.retain(|it| it.details.marks.mention_on.is_some_and(|on| on <= today));
     if all.is_empty() {
         return Ok(all);

@@ -13,9 +13,9 @@ use super::news::roles_of;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
 use crate::bookings::record::{Booking, BookingStatus};
-use crate::follow_ups::engine::{self, Lock};
-use crate::follow_ups::record::{Cause, FollowUpKind, Plan, Task, Verdict, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::engine::{self, Lock};
+use crate::tasks::record::{Cause, FollowUpKind, Plan, Task, Verdict, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 /// Code of the task to give access to a case, or to pass on its messages.
 pub const CASE_HIDDEN: &str = "case_hidden_from_recipient";
@@ -41,7 +41,8 @@ fn decide(state: &State<'_>, day: &Day, booking: &Booking, plan: &mut Plan) {
     let roles = notices.flat_map(|it| roles_of(it)).chain([SOCIAL_WORKER]).sorted().dedup();
     let place = Place::of(day, booking);
     let hidden = roles.filter(|role| booking.is_listed() && state.is_hidden_from(role, place));
-    let mut wanted: Vec<Wanted> = hidden.filter_map(|role| wanted(state, booking, role)).collect();
+    let mut wanted: Vec<WantedTask> =
+        hidden.filter_map(|role| wanted(state, booking, role)).collect();
     wanted.extend(to_invite(state, day, booking));
     // The notices arise again if the item returns to the list.
     let is_off = booking.status == BookingStatus::RemovedFromList;
@@ -53,7 +54,7 @@ fn decide(state: &State<'_>, day: &Day, booking: &Booking, plan: &mut Plan) {
 }
 
 /// The task to invite the posts for which the records show no person. The social worker and their manager follow from the allocation.
-fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<Wanted> {
+fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<WantedTask> {
     let mut posts = invited_posts(state, day);
     posts.retain(|role| {
         ![SOCIAL_WORKER, TEAM_MANAGER].contains(role)
@@ -77,7 +78,7 @@ fn waits(one: &Task) -> bool {
 }
 
 /// The task belongs to the case, and is hidden with it. If no administrator can see it, it is assigned to a person who can.
-fn wanted(state: &State<'_>, booking: &Booking, role: &str) -> Option<Wanted> {
+fn wanted(state: &State<'_>, booking: &Booking, role: &str) -> Option<WantedTask> {
     let place = Place { case: Some(booking.case_id), ..Place::default() };
     let sees = |it: &&Recipient| it.id.is_some() && state.may_know(it, place.case);
     let is_restricted = state.file.cases.get(&booking.case_id).is_some_and(|it| it.restricted);

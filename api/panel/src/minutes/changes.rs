@@ -3,22 +3,22 @@
 use itertools::Itertools as _;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::contract::code::task::CORRECT_MINUTES;
-use permanence_core::tasks::{NO_LONGER_NEEDED, Returns};
+use permanence_core::tasks::{ComesBack, NO_LONGER_NEEDED};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, CouncilContext, ServiceError};
-use permanence_store::ids::{CaseId, FollowUpId, SittingId};
+use permanence_store::ids::{CaseId, SittingId, TaskId};
 
 use super::draft::{drafted, up_to_date};
 use super::record::{Minutes, MinutesContent, MinutesItem};
 use super::service::{Shown, shown};
 use super::store::minutes_list_of_sitting;
-use crate::follow_ups::corrections::due_after;
-use crate::follow_ups::engine::{self, own_work};
-use crate::follow_ups::minutes_steps::Step;
-use crate::follow_ups::record::{Task, Verdict};
-use crate::follow_ups::service::{Draft, Origin, get};
-use crate::follow_ups::store::follow_up_list_of_sittings;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::corrections::due_after;
+use crate::tasks::engine::{self, own_work};
+use crate::tasks::minutes_steps::Step;
+use crate::tasks::record::{Task, Verdict};
+use crate::tasks::service::{Draft, Origin, get};
+use crate::tasks::store::task_list_of_sittings;
 
 const LOG_TARGET: &str = "permanence_api::panel::minutes";
 
@@ -92,14 +92,14 @@ async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), 
     let write = own_work(context).write(async move |unit| {
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         let mut own =
-            follow_up_list_of_sittings(unit.tx, unit.council, &[id], &[CORRECT_MINUTES]).await?;
+            task_list_of_sittings(unit.tx, unit.council, &[id], &[CORRECT_MINUTES]).await?;
         own.retain(|it| it.case_id.is_none());
         let text = "The attendance or a form has changed since the chair approved the minutes.";
         let draft =
             Draft::own(CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
         let wanted = draft.filter(|_| !agrees).map(|it| {
             let origin = Origin { sitting_id: Some(id), ..Origin::default() };
-            it.done_by("draftMinutes").saying(text).wanted(origin).returning(Returns::AtOnce)
+            it.done_by("draftMinutes").saying(text).wanted(origin).returning(ComesBack::AtOnce)
         });
         let mut plan = engine::plan(own, unit.now);
         plan.want(wanted.as_slice(), |_| Some(Verdict::cancel(NO_LONGER_NEEDED)));
@@ -111,7 +111,7 @@ async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), 
 /// Reads a task. That to approve minutes follows the version of their draft, so the draft is first stored as the records now give it.
 pub(crate) async fn task_with_text(
     context: &CouncilContext,
-    id: FollowUpId,
+    id: TaskId,
 ) -> Result<Task, ServiceError> {
     let task = Box::pin(get(context, id)).await?;
     match task.sitting_id.filter(|_| Step::of(&task) == Some(Step::Approve) && task.is_open()) {

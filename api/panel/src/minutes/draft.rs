@@ -32,14 +32,14 @@ use crate::decisions::record::{Decision, DecisionKind, on_behalf_of};
 use crate::decisions::store::decision_get;
 use crate::decisions::store_standing::urgent_decisions;
 use crate::due_work::{About, Extent, catch_up};
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
-use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::forms::record::FormSubmission;
 use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
 use crate::sittings::order::numbers;
 use crate::sittings::record::{Sitting, chair_role};
 use crate::sittings::service::get as sitting;
+use crate::tasks::record::{FollowUpKind, Task, TaskState};
+use crate::tasks::store::task_list_of_decision;
 
 /// A decision or recommendation with its follow-ups.
 type Made = (Decision, Vec<Task>);
@@ -218,7 +218,7 @@ async fn load_made(
     id: Option<DecisionId>,
 ) -> Result<Option<Made>, StoreError> {
     let Some(id) = id else { return Ok(None) };
-    let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
+    let follow_ups = task_list_of_decision(conn, council, id).await?;
     Ok(decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups)))
 }
 
@@ -308,7 +308,7 @@ pub(crate) fn made(
 ) -> MinutesDecision {
     let is_open = |one: &&Task| {
         one.kind == FollowUpKind::Action
-            && one.status != FollowUpState::Cancelled
+            && one.status != TaskState::Cancelled
             && one.code != *CHECK_SENT_LETTER
     };
     let action = |one: &Task| MinutesAction {

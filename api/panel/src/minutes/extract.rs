@@ -8,25 +8,25 @@ use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 
 use super::service::Shown;
-use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
-use crate::follow_ups::store::follow_up_list;
+use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter};
+use crate::tasks::store::task_list;
 
 /// The follow-ups on minutes that the decisions of a sitting have, within the caller's scope.
-pub(super) async fn minutes_follow_ups(
+pub(super) async fn minutes_tasks(
     conn: &mut Conn,
     caller: &Caller,
     id: SittingId,
     kind: FollowUpKind,
     status: Vec<FollowUpStanding>,
 ) -> Result<Vec<Task>, StoreError> {
-    let filter = FollowUpFilter {
+    let filter = TaskFilter {
         sitting_id: Some(id),
         code: Code::new(MINUTES).into_iter().collect(),
         status,
-        ..FollowUpFilter::default()
+        ..TaskFilter::default()
     };
     let page = (None, ALL_ROWS);
-    let mut all = follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await?;
+    let mut all = task_list(conn, &caller.council, &caller.scope, kind, &filter, page).await?;
     // The sitting's own distribution follows from the others.
     all.retain(|it| it.case_id.is_some() || kind == FollowUpKind::Record);
     Ok(all)

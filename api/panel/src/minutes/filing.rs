@@ -14,14 +14,14 @@ use super::changes::{Change, of_children};
 use super::record::{Minutes, MinutesItem};
 use crate::decisions::record::DecisionKind;
 use crate::decisions::store::decision_list_by_ids;
-use crate::follow_ups::corrections::due_after;
-use crate::follow_ups::engine::{add_in_txn, apply_in_txn};
-use crate::follow_ups::filing::{again, required};
-use crate::follow_ups::judgement::{facts_of, insert};
-use crate::follow_ups::record::{FollowUpState, Task, Verdict};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::follow_up_list_of_sittings;
 use crate::sittings::service::get as sitting;
+use crate::tasks::corrections::due_after;
+use crate::tasks::engine::{add_in_txn, apply_in_txn};
+use crate::tasks::filing::{again, required};
+use crate::tasks::judgement::{facts_of, insert};
+use crate::tasks::record::{Task, TaskState, Verdict};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::store::task_list_of_sittings;
 
 /// Why a task was cancelled whose text a later revision has changed.
 const MINUTES_CORRECTED: &str = "minutes_corrected";
@@ -102,7 +102,7 @@ impl MinutesToFile {
     pub(super) async fn store_in_txn(self, unit: &mut Unit<'_>) -> Result<(), ServiceError> {
         let codes = self.codes.iter().map(String::as_str).collect_vec();
         let stored =
-            follow_up_list_of_sittings(unit.tx, unit.council, &[self.sitting_id], &codes).await?;
+            task_list_of_sittings(unit.tx, unit.council, &[self.sitting_id], &codes).await?;
         for (case_id, change) in &self.children {
             for code in &codes {
                 let own =
@@ -141,7 +141,7 @@ impl MinutesToFile {
         }
         // A job may have stored the earlier text under the id of the open task, so the new text gets a new task.
         apply_in_txn(unit, open.collect_vec(), Verdict::cancel(MINUTES_CORRECTED), None).await?;
-        let filed = own.iter().rfind(|it| it.status == FollowUpState::Completed);
+        let filed = own.iter().rfind(|it| it.status == TaskState::Completed);
         let (origin, mut draft) = match (required, filed) {
             (Some(required), None) => required,
             (Some((origin, draft)), Some(_)) => {

@@ -11,8 +11,8 @@ use serde_json::{Map, Value};
 
 use crate::attendance::record::Capacity;
 use crate::decisions::record::{DecisionKind, MemberView};
-use crate::follow_ups::record::{Disclosure, joined};
 use crate::posts::record::OnBehalf;
+use crate::tasks::record::{Disclosure, joined};
 
 /// Status of minutes.
 #[dto(code)]

@@ -11,7 +11,7 @@ use super::routes::{MinutesPath, privileged, tagged};
 use super::sending_back::send_back;
 use super::sign_off;
 use super::views::MinutesView;
-use crate::follow_ups::record::Disclosure;
+use crate::tasks::record::Disclosure;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(approve_sitting_minutes).add(send_minutes_back).add(distribute_minutes);

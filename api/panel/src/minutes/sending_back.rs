@@ -7,9 +7,9 @@ use permanence_store::ids::MinutesId;
 use super::record::SentBack;
 use super::service::{MinutesForCaller, editable, load, shown};
 use crate::due_work::{About, follow_change};
-use crate::follow_ups::reopening::write_again_in_txn;
 use crate::posts::approver::Approving;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::reopening::write_again_in_txn;
 
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not a draft;

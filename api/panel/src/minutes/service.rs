@@ -18,7 +18,7 @@ use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
 use super::draft::{drafted, up_to_date};
-use super::extract::minutes_follow_ups;
+use super::extract::minutes_tasks;
 use super::held::keep_wordings;
 use super::record::{
     Minutes, MinutesContent, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus,
@@ -29,13 +29,13 @@ use super::store::{
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::due_work::{About, follow_change};
-use crate::follow_ups::minutes_steps::Progress;
-use crate::follow_ups::record::{FollowUpKind, FollowUpStanding, Task};
-use crate::follow_ups::store::follow_up_list_of_sittings;
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::texts::SittingTexts;
+use crate::tasks::minutes_steps::Progress;
+use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task};
+use crate::tasks::store::task_list_of_sittings;
 
 /// Minutes with the cases that the caller may see.
 #[derive(Debug, Clone, PartialEq)]
@@ -230,14 +230,13 @@ pub(super) async fn shown(
     let (mut unsent, mut to_correct) = (Vec::new(), Vec::new());
     if matches!(minutes.status, MinutesStatus::Approved | MinutesStatus::Distributed) {
         let (sittings, items) = ([minutes.sitting_id], &minutes.content.items);
-        to_correct =
-            follow_up_list_of_sittings(conn, council, &sittings, &[CORRECT_MINUTES]).await?;
+        to_correct = task_list_of_sittings(conn, council, &sittings, &[CORRECT_MINUTES]).await?;
         let is_seen = |id: CaseId| items.iter().any(|it| it.case_id == id);
         to_correct.retain(|it| it.is_open() && it.case_id.is_none_or(is_seen));
     }
     if minutes.status == MinutesStatus::Distributed {
         let (kind, open) = (FollowUpKind::Distribution, vec![FollowUpStanding::Open]);
-        unsent = minutes_follow_ups(conn, caller, minutes.sitting_id, kind, open).await?;
+        unsent = minutes_tasks(conn, caller, minutes.sitting_id, kind, open).await?;
         // The decision that replaces another goes out with the corrected minutes.
         unsent.retain(|it| {
             it.details.sent_to.is_some()

@@ -11,24 +11,24 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
 
-use super::extract::minutes_follow_ups;
+use super::extract::minutes_tasks;
 use super::filing::MinutesToFile;
 use super::record::{Minutes, MinutesStatus};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::due_work::{About, follow_change};
-use crate::follow_ups::approval::Approval;
-use crate::follow_ups::completion::Completion;
-use crate::follow_ups::corrections::corrected_in_txn;
-use crate::follow_ups::distribution::Sending;
-use crate::follow_ups::judgement::{forbidden, is_approved, load_any};
-use crate::follow_ups::minutes_steps::{Progress, Step, revision_of};
-use crate::follow_ups::record::{Disclosure, FollowUpKind, FollowUpStanding, FollowUpState, Task};
 use crate::people::names::Names;
 use crate::posts::approver::Approving;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::approval::Approval;
+use crate::tasks::completion::Completion;
+use crate::tasks::corrections::corrected_in_txn;
+use crate::tasks::distribution::Sending;
+use crate::tasks::judgement::{forbidden, is_approved, load_any};
+use crate::tasks::minutes_steps::{Progress, Step, revision_of};
+use crate::tasks::record::{Disclosure, FollowUpKind, FollowUpStanding, Task, TaskState};
 
 /// Records the chair's approval. `read` are the digests of the text that the caller has read, if they send any.
 ///
@@ -78,7 +78,7 @@ pub(crate) async fn approve(
     let mut whole = context.clone();
     whole.caller.scope.all = true;
     let records = of_sitting(&whole, minutes.sitting_id, FollowUpKind::Record).await?;
-    let open = |one: &Task| one.status != FollowUpState::Cancelled && !is_approved(one);
+    let open = |one: &Task| one.status != TaskState::Cancelled && !is_approved(one);
     let mut approvals = Vec::new();
     for record in records.into_iter().filter(open) {
         approvals.push(Approval::of(&whole, record, on).await?.without_filing());
@@ -133,7 +133,7 @@ pub(crate) async fn distribute(
     let mut done = Completion { on: Some(on), note: None, details: disclosure.details() };
     done.sent_to(context, &sent_to)?;
     disclosure.check(context, (on, Some(minutes.sitting_id)), &sent_to).await?;
-    open.retain(|one| one.status == FollowUpState::Open);
+    open.retain(|one| one.status == TaskState::Open);
     refuse_early_sending(context, &open, on).await?;
     let mut sendings = Vec::new();
     for one in open {
@@ -164,7 +164,7 @@ pub(crate) async fn take_step(
     let (Some(step), Some(sitting_id)) = (Step::of(task), task.sitting_id) else { return Ok(None) };
     let may_take = step == Step::Distribute
         || (step == Step::Approve && context.caller.rights.has(Right::PanelDecide));
-    if !may_take || task.status != FollowUpState::Open {
+    if !may_take || task.status != TaskState::Open {
         return Ok(None);
     }
     let progress =
@@ -188,7 +188,7 @@ pub(crate) async fn take_step(
         done.sent_to(context, sent_to)?;
     }
     let write = context.work().write(async move |unit| match task.status {
-        FollowUpState::Open => done.store_partial_in_txn(unit, task).await,
+        TaskState::Open => done.store_partial_in_txn(unit, task).await,
         _ => done.store_in_txn(unit, task, today).await,
     });
     write.await.map(Some)
@@ -260,6 +260,5 @@ pub(crate) async fn of_sitting(
     let (work, status) =
         (context.work(), vec![FollowUpStanding::Open, FollowUpStanding::Completed]);
     // No one approves or sends an item that is hidden from them.
-    work.list(async move |conn, caller| minutes_follow_ups(conn, caller, id, kind, status).await)
-        .await
+    work.list(async move |conn, caller| minutes_tasks(conn, caller, id, kind, status).await).await
 }

@@ -14,10 +14,10 @@ use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus, SentBack
 use super::service::{MinutesForCaller, editable, refuse_second_draft};
 use super::sign_off::{after_approval, not_to_send};
 use super::views_item::MinutesItemView;
-use crate::follow_ups::distribution::roles_in;
-use crate::follow_ups::minutes_steps::Step;
 use crate::offers::Checks;
 use crate::posts::views::OnBehalfView;
+use crate::tasks::distribution::roles_in;
+use crate::tasks::minutes_steps::Step;
 
 /// A revision of a sitting's minutes in a list.
 #[dto(from(minutes: &Minutes, lacks_recipients: bool, has_draft: bool))]

@@ -5,11 +5,11 @@ use permanence_service::rights::Right;
 use permanence_store::ids::SittingId;
 
 use super::{Check, Checks};
-use crate::follow_ups::record::{FollowUpKind, FollowUpState};
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::minutes::sign_off::{of_sitting, refuse_early_sending};
 use crate::posts::approver::Approving;
 use crate::posts::service::Posts;
+use crate::tasks::record::{FollowUpKind, TaskState};
 
 /// A sitting has at most one draft and one revision in force, so this also serves the list of its revisions.
 pub(crate) async fn checks(context: &CouncilContext, minutes: &Minutes) -> Checks {
@@ -34,6 +34,6 @@ pub(crate) async fn of_draft(context: &CouncilContext, id: SittingId) -> Checks 
 
 pub(super) async fn may_go_out(context: &CouncilContext, id: SittingId) -> Check {
     let mut open = of_sitting(context, id, FollowUpKind::Distribution).await?;
-    open.retain(|it| it.status == FollowUpState::Open);
+    open.retain(|it| it.status == TaskState::Open);
     refuse_early_sending(context, &open, context.services.today()).await
 }

@@ -7,22 +7,22 @@ use permanence_cases::offers::acting_with;
 use permanence_cases::record::Case;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{CaseId, FollowUpId, SittingId};
+use permanence_store::ids::{CaseId, SittingId, TaskId};
 use serde_json::Value;
 
 use super::{Check, Checks};
-use crate::follow_ups::approval::approvable;
-use crate::follow_ups::for_post::{may_change, may_close, signing_post};
-use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
-use crate::follow_ups::management::may_cancel;
-use crate::follow_ups::minutes_steps::Step;
-use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task};
-use crate::follow_ups::reopening::refuse_if_withdrawn;
-use crate::follow_ups::requests::is_officers_request;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::approver::Approving;
 use crate::posts::service::Posts;
+use crate::tasks::approval::approvable;
+use crate::tasks::for_post::{may_change, may_close, signing_post};
+use crate::tasks::judgement::{forbidden, refuse_forbidden};
+use crate::tasks::management::may_cancel;
+use crate::tasks::minutes_steps::Step;
+use crate::tasks::owner::Owner;
+use crate::tasks::record::{FollowUpKind, Task, TaskState};
+use crate::tasks::reopening::refuse_if_withdrawn;
+use crate::tasks::requests::is_officers_request;
 
 pub(crate) const COMPLETE: &str = "completeTask";
 
@@ -32,9 +32,9 @@ pub struct TaskOffers {
     context: CouncilContext,
     /// With the caller's posts and the sittings of the minutes, if a post is required of them.
     file: PanelFile,
-    own: HashSet<FollowUpId>,
+    own: HashSet<TaskId>,
     /// The policy's refusals. `None` for tasks that do not exist yet: their details will have its answer.
-    forbidden: Option<HashMap<FollowUpId, ServiceError>>,
+    forbidden: Option<HashMap<TaskId, ServiceError>>,
 }
 
 impl TaskOffers {
@@ -56,12 +56,12 @@ impl TaskOffers {
     ) -> Result<Self, ServiceError> {
         let writes = context.caller.rights.has(Right::ActionsWrite);
         let case = |task: &Task| task.case_id.and_then(&case);
-        let own_of = |owner: &Owner<'_>, tasks: Vec<&Task>| -> HashSet<FollowUpId> {
+        let own_of = |owner: &Owner<'_>, tasks: Vec<&Task>| -> HashSet<TaskId> {
             tasks.into_iter().filter(|it| owner.has(it, case(it))).map(|it| it.id).collect()
         };
         let own = owner.map(|it| own_of(it, tasks.iter().collect())).unwrap_or_default();
         let tasks: Vec<&Task> = tasks.iter().filter(|it| writes || own.contains(&it.id)).collect();
-        let open = || tasks.iter().copied().filter(|it| it.status == FollowUpState::Open);
+        let open = || tasks.iter().copied().filter(|it| it.status == TaskState::Open);
         let of_chair = tasks.iter().copied().filter(|it| takes_approval(it));
         let of_chair = of_chair.chain(open().filter(|it| Step::of(it) == Some(Step::Approve)));
         let mut wanted: Vec<Option<SittingId>> = of_chair.map(|it| it.sitting_id).collect();
@@ -105,7 +105,7 @@ impl TaskOffers {
         task: &Task,
         case: Option<&Case>,
     ) -> Result<Self, ServiceError> {
-        let (is_open, mut owner) = (task.status == FollowUpState::Open, None);
+        let (is_open, mut owner) = (task.status == TaskState::Open, None);
         let writer = acting_with(context.caller.clone(), Right::ActionsWrite);
         if is_open && !(writer.rights.has(Right::ActionsWrite) && writer.scope.all) {
             owner = Some(Owner::for_tasks(context, &[task]).await?);

@@ -14,11 +14,11 @@ use permanence_store::of_cases::distinct;
 
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
-use crate::follow_ups::record::Task;
 use crate::members::record::PanelMember;
 use crate::minutes::record::Revision;
 use crate::people::record::Person;
 use crate::sittings::record::Sitting;
+use crate::tasks::record::Task;
 
 /// Records that take one query for any number of cases or sittings. A reader names the parts that it needs.
 #[derive(Debug, Clone)]

@@ -21,8 +21,6 @@ use permanence_store::{ALL_ROWS, Conn, Document, StoreError, of_cases};
 use super::record::{PanelFile, Part, Recommended};
 use crate::attendance::store::attendance_list_of_sittings;
 use crate::bookings::store::{booking_list_of_cases, booking_list_of_sittings};
-use crate::follow_ups::record::ON_MINUTES;
-use crate::follow_ups::store::{follow_up_list_of_cases, follow_up_list_of_sittings};
 use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_list, panel_member_list_of_person};
 use crate::minutes::store::revisions_of_sittings;
@@ -30,6 +28,8 @@ use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::person_list_with_covered;
 use crate::people::store::{person_list, person_list_known};
 use crate::sittings::store::sitting_list_by_ids;
+use crate::tasks::record::ON_MINUTES;
+use crate::tasks::store::{task_list_of_cases, task_list_of_sittings};
 
 impl PanelFile {
     /// As [`Self::load`], on a connection for longer reads.
@@ -92,7 +92,7 @@ impl PanelFile {
                 self.bookings = all.into_iter().into_group_map_by(|it| it.case_id);
             }
             Part::Tasks => {
-                let all = follow_up_list_of_cases(conn, council, cases).await?.into_iter();
+                let all = task_list_of_cases(conn, council, cases).await?.into_iter();
                 self.tasks = all.filter_map(|it| Some((it.case_id?, it))).into_group_map();
             }
             Part::Decisions => self.decided_on = decision_days(conn, council, cases).await?,
@@ -129,7 +129,7 @@ impl PanelFile {
             Part::Minutes => {
                 let all = revisions_of_sittings(conn, council, days).await?;
                 self.revisions = all.into_iter().into_group_map_by(|it| it.sitting_id);
-                let all = follow_up_list_of_sittings(conn, council, days, &ON_MINUTES).await?;
+                let all = task_list_of_sittings(conn, council, days, &ON_MINUTES).await?;
                 let all = all.into_iter().sorted_by_key(|it| it.id);
                 self.on_minutes = all.filter_map(|it| Some((it.sitting_id?, it))).into_group_map();
             }

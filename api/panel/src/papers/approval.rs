@@ -3,7 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::PaperworkId;
+use permanence_store::ids::PaperId;
 use serde_json::json;
 
 use super::record::{Paper, PaperDetails};
@@ -41,7 +41,7 @@ pub(super) async fn approve(
         let mut details =
             json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
         set_notes(&mut details, &notes_in(&paper.details));
-        let (id, version) = (PaperworkId::generate(), 1);
+        let (id, version) = (PaperId::generate(), 1);
         let copy = Paper {
             id,
             version,

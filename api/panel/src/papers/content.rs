@@ -10,7 +10,7 @@ use futures_util::{Stream, TryStreamExt as _, stream};
 use permanence_core::CouncilCode;
 use permanence_service::{ServiceError, Services};
 use permanence_store::clock::Clock;
-use permanence_store::ids::{FileId, PaperworkId};
+use permanence_store::ids::{FileId, PaperId};
 use permanence_store::{Conn, Store, StoreError, Tx};
 use sha2::{Digest as _, Sha256};
 
@@ -62,7 +62,7 @@ impl Arrived {
         store: &Store,
         council: &CouncilCode,
         id: FileId,
-        paper: PaperworkId,
+        paper: PaperId,
     ) -> Result<(), StoreError> {
         self.file.rewind()?;
         let mut seq = 0;

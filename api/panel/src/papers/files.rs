@@ -5,7 +5,7 @@ use std::slice::from_ref;
 use permanence_service::external::record::ABSENT;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::StoreError;
-use permanence_store::ids::{FileId, PaperworkId};
+use permanence_store::ids::{FileId, PaperId};
 
 use super::changed_text::{bookings_with, others_in_txn, withdraw_approvals_in_txn};
 use super::content::{Arrived, discard};
@@ -29,7 +29,7 @@ const MAX_VERSIONS: u32 = 100;
 /// A paper with its item, if that is within the caller's scope.
 pub(super) async fn load(
     context: &CouncilContext,
-    id: PaperworkId,
+    id: PaperId,
 ) -> Result<(Paper, Item), ServiceError> {
     let found = context.read(async |conn, council| paper_get(conn, council, id).await);
     let paper = found.await?.ok_or(ServiceError::NotFound)?;
@@ -56,7 +56,7 @@ pub async fn may_read(
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the paper takes no more files.
 pub(super) async fn upload(
     context: &CouncilContext,
-    id: PaperworkId,
+    id: PaperId,
     admits: Option<Admits>,
     mut arrived: Arrived,
 ) -> Result<(Paper, Booking), ServiceError> {
@@ -93,7 +93,7 @@ pub(super) async fn upload(
 /// Gives a paper a stored file. Both the paper and its booking can have changed while the file was stored.
 async fn attach(
     context: &CouncilContext,
-    (id, before): (PaperworkId, Booking),
+    (id, before): (PaperId, Booking),
     sharing: Vec<Booking>,
     admits: Option<Admits>,
     file: PaperFile,

@@ -8,7 +8,7 @@ use permanence_core::case::EXTERNAL_REFS;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::{LifeCycle as _, PaperMove, PaperState};
 use permanence_core::panel::details;
-use permanence_store::ids::{BookingId, CaseId, FileId, PaperworkId};
+use permanence_store::ids::{BookingId, CaseId, FileId, PaperId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
@@ -29,7 +29,7 @@ pub(crate) const AFTER_DECISION: &str = "afterDecision";
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Paper {
-    pub id: PaperworkId,
+    pub id: PaperId,
     pub booking_id: BookingId,
     pub case_id: CaseId,
     pub document: Code,
@@ -54,7 +54,7 @@ pub struct PaperDetails {
     pub reference: Option<String>,
     /// The paper of an earlier booking of which this is a copy.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub carried_from: Option<PaperworkId>,
+    pub carried_from: Option<PaperId>,
     /// Address of the document in the council's own system. The server never requests it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,

@@ -20,7 +20,7 @@ use permanence_http::{
 };
 use permanence_service::ServiceError;
 use permanence_store::StoreError;
-use permanence_store::ids::PaperworkId;
+use permanence_store::ids::PaperId;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 
 use super::content::{Arrived, pieces};
@@ -111,7 +111,7 @@ async fn upload_paper_file(
 }
 
 /// Only a caller who may read a file may replace it.
-async fn check_upload(who: &Authz<scope::PanelBook>, id: PaperworkId) -> Reply<()> {
+async fn check_upload(who: &Authz<scope::PanelBook>, id: PaperId) -> Reply<()> {
     let (paper, _) = files::load(&who.context()?, id).await?;
     if paper.is_privileged() && paper.file().is_some() {
         check_privilege(who, paper.case_id).await?;

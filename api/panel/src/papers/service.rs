@@ -19,7 +19,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited,
 };
-use permanence_store::ids::{BookingId, PaperworkId};
+use permanence_store::ids::{BookingId, PaperId};
 use serde::Deserialize as _;
 use serde_json::json;
 
@@ -35,7 +35,6 @@ use crate::bookings::put_back::returned;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, load, load_as_stored};
 use crate::bookings::warnings::of_return;
-use crate::follow_ups::record::{FollowUpState, Task};
 use crate::posts::record::OnBehalf;
 use crate::posts::record::check_posts;
 use crate::posts::record::notes_in;
@@ -43,6 +42,7 @@ use crate::posts::record::set_notes;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, refuse};
 use crate::sittings::store::sitting_lock_in_txn;
+use crate::tasks::record::{Task, TaskState};
 
 /// The facts that members of a request to keep an item on the agenda set.
 const MEMBERS: [Member; 3] = [
@@ -132,7 +132,7 @@ pub(crate) async fn approvals_of(
     context: &CouncilContext,
     task: &Task,
 ) -> Result<Vec<(BookingId, NewPaper)>, ServiceError> {
-    let is_approval = task.code == *APPROVE_PAPER && task.status == FollowUpState::Open;
+    let is_approval = task.code == *APPROVE_PAPER && task.status == TaskState::Open;
     let Some((id, post)) =
         task.booking_id.zip(task.responsible_role.as_ref()).filter(|_| is_approval)
     else {
@@ -241,7 +241,7 @@ pub(super) async fn plan(
         members.insert(AFTER_DECISION.to_owned(), json!(true));
     }
     let mut paper = Paper {
-        id: PaperworkId::generate(),
+        id: PaperId::generate(),
         booking_id: id,
         case_id: item.booking.case_id,
         document: new.document,

@@ -5,7 +5,7 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::panel::details::readable;
-use permanence_store::ids::{CaseId, PaperworkId};
+use permanence_store::ids::{CaseId, PaperId};
 use permanence_store::schema::paperwork;
 use permanence_store::{Conn, Document, StoreError, load, row};
 
@@ -22,7 +22,7 @@ row! {
         read { details: readable::<PaperDetails>(details.0)? }
     }
     create paper_create_in_txn;
-    get paper_get(PaperworkId);
+    get paper_get(PaperId);
     update paper_update_in_txn;
 }
 

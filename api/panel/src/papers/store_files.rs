@@ -6,7 +6,7 @@
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::files::file_chunks_remove_in_txn;
-use permanence_store::ids::{FileId, PaperworkId};
+use permanence_store::ids::{FileId, PaperId};
 use permanence_store::schema::{file_chunks, file_uploads};
 use permanence_store::{Conn, Prepared, StoreError, Tx, load, on};
 
@@ -18,7 +18,7 @@ pub(super) async fn file_upload_begin_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     id: FileId,
-    paper: Option<PaperworkId>,
+    paper: Option<PaperId>,
 ) -> Result<(), StoreError> {
     let row = (
         file_uploads::council.eq(council.as_str()),
@@ -42,7 +42,7 @@ pub(super) async fn file_upload_end_in_txn(
 pub(super) async fn file_upload_list(
     conn: &mut Conn,
     council: &CouncilCode,
-) -> Result<Vec<(FileId, Option<PaperworkId>)>, StoreError> {
+) -> Result<Vec<(FileId, Option<PaperId>)>, StoreError> {
     let open = file_uploads::table.filter(file_uploads::council.eq(council.as_str()));
     load!(conn, open.select((file_uploads::file_id, file_uploads::paper_id)))
 }

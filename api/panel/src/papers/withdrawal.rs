@@ -5,7 +5,7 @@ use permanence_core::life_cycle::PaperMove;
 use permanence_service::external::record::refs_in;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
-use permanence_store::ids::{BookingId, PaperworkId};
+use permanence_store::ids::{BookingId, PaperId};
 
 use super::files::load;
 use super::record::{Paper, remove_content};
@@ -21,7 +21,7 @@ use crate::bookings::service::{Judged, unknown_booking_at};
 /// scope.
 pub async fn withdraw(
     context: &CouncilContext,
-    id: PaperworkId,
+    id: PaperId,
     admits: Admits,
     reason: String,
     right_booking: Option<BookingId>,

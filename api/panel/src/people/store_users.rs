@@ -7,7 +7,7 @@ use diesel::prelude::*;
 pub(crate) use permanence_cases::store_users::roles_used;
 use permanence_core::CouncilCode;
 use permanence_core::panel::FollowUpKind::{self, Action, Distribution, Letter, Record};
-use permanence_core::panel::FollowUpState;
+use permanence_core::panel::TaskState;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_store::schema::{audit_events, cases, follow_ups, people};
 use permanence_store::{Conn, StoreError, load};
@@ -43,7 +43,7 @@ pub(crate) async fn people_without_account(
                 follow_ups::kind
                     .eq_any([Action, Letter, Record, Distribution].map(FollowUpKind::as_str)),
             )
-            .filter(follow_ups::status.eq(FollowUpState::Open.as_str()))
+            .filter(follow_ups::status.eq(TaskState::Open.as_str()))
             .select(follow_ups::case_id)
     };
     let workers: Vec<Option<String>> = load!(

@@ -11,8 +11,8 @@ use super::chair::Chair;
 use super::record::check_posts;
 use super::record::{NOT_HELD, OnBehalf};
 use super::service::Posts;
-use crate::follow_ups::record::Task;
 use crate::panel_file::record::{PanelFile, Part};
+use crate::tasks::record::Task;
 
 /// An approval that the caller is about to record.
 #[derive(Debug, Clone, Copy)]

@@ -4,20 +4,20 @@ use chrono::NaiveDate;
 use permanence_core::panel::Hours;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::CaseScope;
-use permanence_store::ids::FollowUpId;
+use permanence_store::ids::TaskId;
 
 use super::record::Sitting;
 use crate::bookings::item::item_load;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::bookings::terms::{edition, keep_deadline};
-use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::engine::{add_in_txn, apply_in_txn, leave_sitting_in_txn};
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, Task, Verdict};
-use crate::follow_ups::service::Origin;
-use crate::follow_ups::store::{follow_up_get, follow_up_list_of_booking};
+use crate::tasks::creation::asked_for;
+use crate::tasks::engine::{add_in_txn, apply_in_txn, leave_sitting_in_txn};
+use crate::tasks::record::{FollowUpKind, Task, TaskState, Verdict};
+use crate::tasks::service::Origin;
+use crate::tasks::store::{task_get, task_list_of_booking};
 
 /// A follow-up with its new due date.
-pub(crate) type DueDay = (FollowUpId, Option<NaiveDate>);
+pub(crate) type DueDay = (TaskId, Option<NaiveDate>);
 
 /// Asks the policy for the due dates of the open follow-ups that the bookings of a sitting created, on its new date.
 pub(crate) async fn due_days(
@@ -33,7 +33,7 @@ pub(crate) async fn due_days(
             let council = &caller.council;
             let mut waiting = Vec::new();
             for booking in booking_list_of_sitting(conn, council, id).await? {
-                let mut open = follow_up_list_of_booking(conn, council, booking.id).await?;
+                let mut open = task_list_of_booking(conn, council, booking.id).await?;
                 open.retain(is_open_since_booking);
                 if !booking.is_active() || open.is_empty() {
                     continue;
@@ -76,7 +76,7 @@ pub(crate) async fn keep_due_days_in_txn(
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     for (id, due_on) in due {
-        let found = follow_up_get(unit.tx, unit.council, id).await?.filter(is_open_since_booking);
+        let found = task_get(unit.tx, unit.council, id).await?.filter(is_open_since_booking);
         let moves = |it: &Task| due_on.is_some() || it.details.due_set_by.is_none();
         apply_in_txn(unit, found.filter(moves), Verdict::DueOn(due_on), why.clone()).await?;
     }
@@ -154,7 +154,7 @@ pub(crate) async fn shift_slots_in_txn(
 
 /// The due dates of follow-ups of a decision depend on the decision, not on the sitting.
 fn is_open_since_booking(follow_up: &Task) -> bool {
-    follow_up.status == FollowUpState::Open
+    follow_up.status == TaskState::Open
         && follow_up.decision_id.is_none()
         && follow_up.kind != FollowUpKind::Notice
 }

@@ -27,14 +27,14 @@ use crate::due_work::{About, Extent, catch_up};
 /// How often the choice of a place is repeated because other callers were faster.
 const MAX_TRIES: usize = 50;
 
-pub type Place = places::Place<RecordIds>;
+pub type SittingPlace = places::SittingPlace<RecordIds>;
 
 /// Loads the child, if the case is within the caller's scope, and the sitting with the bookings on which the place depends. Their
 /// due work is done first.
 pub(crate) async fn load_for_place(
     context: &CouncilContext,
     case_id: CaseId,
-    place: &Place,
+    place: &SittingPlace,
 ) -> Result<(Child, Sitting, Vec<Booking>), ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let child = async |conn: &mut Conn| child_load(conn, council, scope, case_id).await;
@@ -88,7 +88,7 @@ fn has_capacity(sitting: &Sitting) -> bool {
 pub(crate) fn place(
     context: &CouncilContext,
     booking: &mut Booking,
-    to: &Place,
+    to: &SittingPlace,
     (case, sitting): (&Case, &Sitting),
     others: &mut [Booking],
 ) -> Result<(), ServiceError> {
@@ -100,7 +100,7 @@ pub(crate) fn place(
 fn citing_hours(
     context: &CouncilContext,
     sitting: &Sitting,
-    place: &Place,
+    place: &SittingPlace,
     rejection: Rejection,
 ) -> ServiceError {
     let policy = context.policy(sitting.held_on).ok();
@@ -147,7 +147,7 @@ pub(crate) async fn join_in_txn(
 
 /// Chooses a place again if another caller changed the free places in the meantime.
 pub(crate) async fn retry_lost_place<T>(
-    place: &Place,
+    place: &SittingPlace,
     attempt: impl AsyncFn() -> Result<T, ServiceError>,
 ) -> Result<T, ServiceError> {
     let is_lost = |fault: &Fault| {

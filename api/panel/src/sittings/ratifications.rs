@@ -12,9 +12,9 @@ use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
-use crate::follow_ups::engine::apply_in_txn;
-use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task, Verdict};
-use crate::follow_ups::store::follow_up_list;
+use crate::tasks::engine::apply_in_txn;
+use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter, Verdict};
+use crate::tasks::store::task_list;
 
 /// Sittings of one panel that were created, moved, cancelled or reinstated.
 pub(crate) struct Changed<'a> {
@@ -33,13 +33,13 @@ pub(crate) async fn follow_calendar_in_txn(
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     let Some(panel) = changed.after.first().map(|sitting| &sitting.panel) else { return Ok(()) };
-    let filter = FollowUpFilter {
+    let filter = TaskFilter {
         code: Code::new(RATIFY).into_iter().collect(),
         status: vec![FollowUpStanding::Open],
-        ..FollowUpFilter::default()
+        ..TaskFilter::default()
     };
     let (kind, all) = (FollowUpKind::Action, CaseScope::all());
-    let open = follow_up_list(unit.tx, unit.council, &all, kind, &filter, (None, ALL_ROWS)).await?;
+    let open = task_list(unit.tx, unit.council, &all, kind, &filter, (None, ALL_ROWS)).await?;
     for action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(unit.tx, unit.council, id).await? else { continue };

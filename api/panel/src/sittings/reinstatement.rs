@@ -17,7 +17,7 @@ use super::store::sitting_lock_in_txn;
 use super::waiting::fill_places_in_txn;
 use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::bookings::store::{booking_list, booking_list_of_sitting};
-use crate::follow_ups::engine::leave_sitting_in_txn;
+use crate::tasks::engine::leave_sitting_in_txn;
 
 /// Reason for the status of bookings that were deferred with their sitting.
 const CANCELLED: &str = "sitting_cancelled";

@@ -8,7 +8,7 @@ use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::Policy;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
-use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::problem::{FieldError, Problem, ProblemCode, RequestPart};
 use permanence_http::{Json, Query, Reply, Routes};
 
 use super::free::{FreeSitting, Wanted, next_free};
@@ -105,7 +105,7 @@ fn not_heard(policy: &Policy, request: &Code) -> Problem {
     let heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
     let message = &heard_by(policy, request)
         .unwrap_or_else(|| with_choices("No panel hears this type of request.", heard));
-    let fault = FieldError::at(Place::Query, "/requestType", "not_panel_business", message);
+    let fault = FieldError::at(RequestPart::Query, "/requestType", "not_panel_business", message);
     Problem::new(ProblemCode::BadQuery, message).with([fault])
 }
 

@@ -1,235 +1,179 @@
-//! The to-do list. Permission: `panel.read`, within the caller's scope.
-
-use std::slice::from_ref;
+//! The record of a task, and the changes that only some kinds have: the draft of a letter, the approval of minutes, and
+//! reopening. Permissions: `panel.read` and `actions.write`, within the caller's scope.
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_core::Code;
-use permanence_core::contract::code::OTHER_ACTION;
-use permanence_core::contract::code::task::AGREE_APOLOGIES;
-use permanence_core::identifier::spellings;
-use permanence_http::auth::{Authz, Right, scope};
-use permanence_http::filters::Filters;
-use permanence_http::problem::Problem;
-use permanence_http::{Listing, Page, Path, Query, Reply, Routes, Tagged};
-use permanence_service::ServiceError;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::admits;
+use permanence_http::values::Reason;
+use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_service::CouncilContext;
+use serde_json::{Map, Value};
 use uuid::Uuid;
 
+use super::approval::approve;
+use super::record::Task;
+use super::reopening::reopen;
 use super::service;
-use super::service::{ListedTask, Narrowing};
-use super::views::TaskView;
+use super::views::FollowUpView;
 use crate::attendance::apologies;
-use crate::follow_ups::of_council::PostHolder;
-use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding};
-use crate::follow_ups::routes::FollowUpPath;
-use crate::follow_ups::routes::names;
-use crate::follow_ups::routes::shown;
-use crate::minutes::changes::task_with_text;
+use crate::letters::issuing::{self, LetterDraft as Draft};
+use crate::offers::tasks::TaskOffers;
+use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(list_tasks).add(get_task);
-    super::routes_completion::configure(routes);
+    routes.add(get_follow_up).add(approve_minutes).add(reopen_follow_up).add(draft_letter);
 }
 
-/// Filters of the to-do list.
-#[dto(query, paged)]
-pub struct ListTasks {
-    /// Only tasks for which this role is responsible. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["social_worker"]))]
-    pub role: Vec<String>,
-    /// Only tasks assigned to this person.
-    pub assignee_id: Option<Uuid>,
-    /// Only the caller's own tasks: those assigned to them, and the unassigned ones of a post in which the case names them. If it
-    /// names no one, the task is for all who hold the post. The caller is the person whose `reference` is the `sub` claim of the
-    /// token. The panel administrator also has the notices to send, and the tasks that no other user has. A task from
-    /// `createAction` or an import stays with its role when it is assigned, and one without a case with the panel administrator.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub mine: bool,
-    /// Only overdue tasks.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub overdue: bool,
-    /// Only tasks that are due on this date or earlier.
-    pub due_to: Option<NaiveDate>,
-    /// Only tasks of this kind. Repeat the parameter for several.
-    #[rule(items(0, 5))]
-    pub kind: Vec<FollowUpKind>,
-    /// Only tasks with this status. Repeat the parameter for several. Default: `open`.
-    #[rule(items(0, 6))]
-    pub status: Vec<FollowUpStanding>,
-    /// Only tasks with this code. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["visit_child"]))]
-    pub code: Vec<String>,
-    /// Only tasks of this case.
-    pub case_id: Option<Uuid>,
-    /// Only tasks of this booking.
-    pub booking_id: Option<Uuid>,
-    /// Only tasks of this sitting.
-    pub sitting_id: Option<Uuid>,
-    /// Only tasks of this decision.
-    pub decision_id: Option<Uuid>,
-    /// Whether to leave out the notices that a task is overdue. Send it for a screen, which shows the late task itself.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub without_overdue_notices: bool,
-    /// Only tasks about the children of this social worker. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!([]))]
-    pub social_worker: Vec<String>,
-    /// Only tasks about the children of this team. Repeat the parameter for several.
-    #[rule(items(0, 50))]
-    #[schema(example = json!([]))]
-    pub team: Vec<String>,
-    /// Leaves out the tasks that were completed before this date.
-    pub completed_from: Option<NaiveDate>,
-    /// Only the tasks to file minutes or a decision in the case system, and those of `code`.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub filing: bool,
-    /// Only the tasks that the caller asked for with `createAction` or `sendApologies`. Send `status` too, for those that were done or dropped.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub asked: bool,
-    /// Only the tasks that a person has dropped, and not those that the server cancelled. It replaces `status`.
-    #[serde(default)]
-    #[schema(default = false, example = false)]
-    pub dropped: bool,
+/// Path of a follow-up of any kind.
+#[dto(path)]
+pub struct TaskPath {
+    /// Id of the task, of any kind.
+    pub follow_up_id: Uuid,
 }
 
-/// List tasks
+/// Path of a letter.
+#[dto(path)]
+pub struct LetterPath {
+    /// Id of the letter.
+    pub letter_id: Uuid,
+}
+
+/// Path of a record.
+#[dto(path)]
+pub struct RecordPath {
+    /// Id of the record.
+    pub record_id: Uuid,
+}
+
+/// Approval of minutes.
+#[dto(input)]
+pub struct MinutesApproval {
+    /// Date of the approval, not in the future. Default: today.
+    #[schema(example = "2026-02-27")]
+    pub approved_on: Option<NaiveDate>,
+}
+
+/// Draft of a letter.
+#[dto(input)]
+pub struct LetterDraft {
+    /// Facts stated in the letter, named as in the council's fact dictionary.
+    #[serde(default)]
+    #[schema(value_type = Object, example = json!({}))]
+    pub facts: Map<String, Value>,
+    /// Text of the letter.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The panel met on 25 March and agreed to the match.")]
+    pub text: Option<String>,
+}
+
+/// Get a task's own record
 ///
-/// Returns the open tasks within the caller's scope, earliest due date first: actions, letters, records, distributions and
-/// notices. Each names its child and the operation that completes it. The server adds a task for each record that waits for a
-/// next step, such as a booking that the panel did not reach, and clears it when that step is taken. Callers with `access.manage`
-/// also get the tasks about access to a case that is hidden from them, with only the case's reference. The holder of a post
-/// also gets its tasks that are about no child and no sitting, such as a monthly report.
+/// Returns a task of any kind (an action, a letter, a record, a distribution or a notice), with its version as `ETag`. `getTask`
+/// wraps this record with the child and the operation that completes it. An action has a due date only if the panel, a user or
+/// the rulebook gives one. `openDays` says how long it has waited.
 ///
-/// For completed or cancelled tasks, send `status`. So that no work is listed twice, two kinds of task are left out unless you
-/// filter by `kind`, `code` or `status`: an open action that a listed letter completes, and the tasks on each child's minutes
-/// while their sitting has a task on its minutes.
+/// A task is cancelled when the time in care, plan or placement to which it belongs ends. It opens again if you correct the
+/// record that ended it. Letters, minutes, the tasks to file them, and tasks from `createAction` are not cancelled in this way.
+/// When a child moves, a task from a panel's decision is cancelled only if it is to book the child again, or its scope is
+/// `placement`.
 ///
-/// With `mine`, a chair's task also goes to the post that chairs that sitting. The panel administrator also gets tasks without
-/// a responsible post, and tasks whose owner has left, is not staff, cannot open the case or cannot sign in. The server assumes
-/// that a person can sign in once they have opened a case, or if their record has a role such as `social_worker`.
+/// Only callers with access to all cases see a repeating task of the council, such as a monthly report. An overdue repeating task
+/// sends no reminder, because the next period's task serves as one. If a form completed a repeating task, the task opens again
+/// when the form gets another date.
 ///
-/// The head of service also gets the administrator's tasks about a child from whom an administrator is excluded.
+/// Some of the server's own tasks have further rules:
 ///
-/// Some posts, such as the supervising social worker, are not roles in a token. If the case names no one in such a post, the
-/// panel administrator gets that post's tasks, until a recorded holder of the post can sign in and see the case.
-#[op(get "/v1/councils/{council}/tasks", tag = "Panel")]
-async fn list_tasks(
+/// - `book_case_again`: if the policy has its own task to bring back a postponed request, this one appears only once the request
+///   has missed its sitting.
+/// - `review_decision` is completed by the next hearing of the request. It is not listed for a person who also has
+///   `book_case_again` for that request.
+/// - `sign_exception_report` is created only for a report from the last three months.
+#[op(get "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel")]
+async fn get_follow_up(
     who: Authz<scope::PanelRead>,
-    query: Query<ListTasks>,
-    listing: Listing,
-) -> Reply<Page<TaskView>> {
-    let after = listing.after(&query.0)?;
-    let today = who.services().today();
+    path: Path<TaskPath>,
+) -> Reply<Tagged<FollowUpView>> {
     let context = who.context()?;
-    let mut named = Filters::of_records(&context.council);
-    let role = named.responsible("role", &query.role);
-    let mut code = named.any_codes("code", &query.code);
-    named.check()?;
-    if query.filing {
-        let entries = context.policy(today)?.rulebook.filing.iter();
-        code.extend(entries.filter_map(|it| Code::new(it.code()).ok()));
-        if code.is_empty() {
-            return listing.complete(who.sees_all()).page([], None::<()>);
-        }
-    }
-    if query.asked && code.is_empty() {
-        code.extend(
-            [OTHER_ACTION, AGREE_APOLOGIES].into_iter().filter_map(|it| Code::new(it).ok()),
-        );
-    }
-    let completes_all = context.caller.rights.has(Right::ActionsWrite);
-    let owner = match query.mine || !completes_all {
-        true => Some(Owner::of(&context).await?),
-        false => None,
-    };
-    let due_before = query.due_to.and_then(|day| day.succ_opt());
-    let filter = FollowUpFilter {
-        case_id: query.case_id.map(Into::into),
-        booking_id: query.booking_id.map(Into::into),
-        sitting_id: query.sitting_id.map(Into::into),
-        decision_id: query.decision_id.map(Into::into),
-        status: if query.dropped {
-            vec![FollowUpStanding::Cancelled]
-        } else {
-            query.status.clone()
-        },
-        role,
-        code,
-        today,
-        assignee: query.assignee_id.map(Into::into),
-        overdue_on: due_before.into_iter().chain(query.overdue.then_some(today)).min(),
-        whose: None,
-    };
-    let manager = who.if_permitted::<scope::AccessManage>().await?;
-    let grants_access = manager.is_some();
-    let holder = match &owner {
-        _ if context.caller.scope.all || filter.is_of_one_child() => None,
-        Some(owner) => Some(owner.as_holder(&context)?),
-        None => Some(PostHolder::load(&context).await?),
-    };
-    let narrowing = Narrowing {
-        without_overdue_notices: query.without_overdue_notices,
-        social_worker: spellings(&query.social_worker),
-        team: spellings(&query.team),
-        completed_from: query.completed_from,
-        dropped: query.dropped,
-        asked_by: query.asked.then(|| context.caller.actor.id.clone()),
-    };
-    let (found, next) = service::list_of(
-        &context,
-        (owner.as_ref().filter(|_| query.mine), holder),
-        manager.map(|it| it.scope_of(Right::AccessManage)),
-        (&query.kind, narrowing),
-        filter,
-        after,
-        query.limit,
-    )
-    .await?;
-    let (views, waiting) = TaskView::all(&context, &found, owner.as_ref(), grants_access).await?;
-    // A ratification that waits for its sitting is no one's work today.
-    let shown = views.into_iter().filter(|it| !query.mine || !waiting.contains(&it.id.into()));
-    listing.complete(who.sees_all()).page(shown, next)
+    shown(&context, &service::get(&context, path.follow_up_id.into()).await?).await
 }
 
-/// Get a task with its child
+/// Approve minutes that are kept in another system
 ///
-/// Returns one task as `listTasks` has it, also a completed or cancelled one. `followUp.notOffered` says why an operation is not possible.
-#[op(get "/v1/councils/{council}/tasks/{followUpId}", tag = "Panel")]
-async fn get_task(
-    who: Authz<scope::PanelRead>,
-    path: Path<FollowUpPath>,
-) -> Reply<Tagged<TaskView>> {
-    let (context, id) = (who.context()?, path.follow_up_id.into());
-    let manager = who.if_permitted::<scope::AccessManage>().await?;
-    let (task, checked) = match (task_with_text(&context, id).await, &manager) {
-        (Err(ServiceError::NotFound), Some(manager)) => {
-            let managed = manager.scope_of(Right::AccessManage);
-            (service::about_access(&context, managed, id).await?, None)
-        }
-        (follow_up, _) => {
-            let follow_up = follow_up?;
-            let checked = shown(&context, &follow_up).await?.body;
-            let names = names(&context, from_ref(&follow_up)).await?;
-            let case = follow_up.case_id.and_then(|id| names.case(id)).cloned();
-            (ListedTask { follow_up, case }, Some(checked))
-        }
+/// Records that the chair approved the minutes in a record with the code `minutes`. Some policies allow the distribution
+/// of minutes only after that, and some require further records then; these are created. For minutes that were written with
+/// `draftMinutes`, use `approveSittingMinutes`, which does this for the whole sitting.
+#[op(post "/v1/councils/{council}/records/{recordId}/approval", tag = "Panel", also(409, 503))]
+async fn approve_minutes(
+    who: Authz<scope::ActionsWrite>,
+    path: Path<RecordPath>,
+    version: IfMatch,
+    body: Json<MinutesApproval>,
+) -> Reply<Tagged<FollowUpView>> {
+    let context = who.context()?;
+    let id = path.record_id.into();
+    shown(&context, &approve(&context, id, admits(version), body.approved_on).await?).await
+}
+
+/// Reopen a task
+///
+/// For a task of any kind that was completed by mistake, or that a person dropped with `cancelFollowUp`. That stays in the history,
+/// with the reason. A task that the server cancelled returns 409: it comes back by itself if the records need it again.
+///
+/// A notice is complete once the mail server has accepted it for all recipients. If you reopen it, the server sends it again,
+/// at most once a day. If you reopen `agree_apologies`, the apologies and the substitute leave the attendance.
+#[op(post "/v1/councils/{council}/follow-ups/{followUpId}/reopening", tag = "Panel", also(409))]
+async fn reopen_follow_up(
+    who: Authz<scope::ActionsWrite>,
+    path: Path<TaskPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<Tagged<FollowUpView>> {
+    let context = who.context()?;
+    let id = path.follow_up_id.into();
+    let (admits, reason) = (admits(version), body.0.reason);
+    let task = match Box::pin(apologies::undo_agreement(&context, id, &admits, &reason)).await? {
+        Some(task) => task,
+        None => reopen(&context, id, admits, reason).await?,
     };
-    let owner = Owner::for_tasks(&context, &[&task.follow_up]).await?;
-    let (mut views, _) =
-        TaskView::all(&context, from_ref(&task), Some(&owner), manager.is_some()).await?;
-    let mut view = views.pop().ok_or_else(Problem::not_found)?;
-    if let Some(checked) = checked {
-        (view.follow_up.operations, view.follow_up.not_offered) =
-            (checked.operations, checked.not_offered);
-    }
-    view.follow_up.warnings = Box::pin(apologies::warnings(&context, &task.follow_up)).await?;
-    Ok(Tagged::computed(view, task.follow_up.version))
+    shown(&context, &task).await
+}
+
+/// Draft a letter
+///
+/// Stores a draft of the letter and replaces any earlier one. `details.draft.missing` in the response lists the content
+/// that the council's policy still requires; the letter cannot be issued until it is complete. The names of the child, the
+/// chair and the addressees come from the records; state them only if they are missing or wrong.
+///
+/// The addressees are the people of the case. If it names none, they come from the facts under the letter's `names` in the
+/// rulebook, or else from the people who attended for this child only. Carers of an earlier placement are not used. Each
+/// sibling's case keeps only their own part of a joint letter. Only a redaction can change the text of a sent letter.
+#[op(put "/v1/councils/{council}/letters/{letterId}/draft", tag = "Panel", also(409, 503))]
+async fn draft_letter(
+    who: Authz<scope::ActionsWrite>,
+    path: Path<LetterPath>,
+    version: IfMatch,
+    body: Json<LetterDraft>,
+) -> Reply<Tagged<FollowUpView>> {
+    let context = who.context()?;
+    let LetterDraft { facts, text } = body.0;
+    let id = path.letter_id.into();
+    let letter = issuing::draft(&context, id, admits(version), Draft { facts, text }).await?;
+    shown(&context, &letter).await
+}
+
+pub(crate) async fn shown(context: &CouncilContext, done: &Task) -> Reply<Tagged<FollowUpView>> {
+    let names = names(context, std::slice::from_ref(done)).await?;
+    let offers =
+        Box::pin(TaskOffers::of_one(context, done, done.case_id.and_then(|id| names.case(id))))
+            .await?;
+    let mut view = FollowUpView::listed(done, context.services.today(), &names, &offers);
+    view.not_offered = Some(view.operations.not_offered());
+    Ok(Tagged::computed(view, done.version))
+}
+
+pub async fn names(context: &CouncilContext, found: &[Task]) -> Reply<Names> {
+    let cases = found.iter().filter_map(|one| one.case_id);
+    let people = found.iter().filter_map(|one| one.assignee_id);
+    Ok(Names::load(context, cases, people, []).await?)
 }

@@ -1,265 +1,216 @@
-//! Lists follow-ups of all kinds, with the child of each.
-
-use std::collections::BTreeMap;
+//! Follow-ups: required actions, letters, records and distribution, with responsible roles and due dates, and notices.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
-use permanence_cases::store::case_list_by_ids;
-use permanence_core::Code;
-use permanence_service::pages::{one_more, whole_page};
-use permanence_service::rights::Role;
-use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ALL_ROWS;
-use permanence_store::CaseScope;
-use permanence_store::StoreError;
-use permanence_store::ids::{CaseId, FollowUpId};
+use permanence_cases::store::case_get;
+use permanence_core::panel::Notice;
+use permanence_core::tasks::ComesBack;
+use permanence_core::{ClauseId, Code, evaluation};
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::Conn;
+use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId, TaskId};
+use serde_json::{Map, Value, json};
 
-use crate::due_work::catch_up_within;
-use crate::duties;
-use crate::follow_ups::of_council::PostHolder;
-use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{
-    ABOUT_ACCESS, FollowUpFilter, FollowUpKind, FollowUpStanding, OVERDUE, TASKS, Task,
-    is_apology_of,
-};
-use crate::follow_ups::siblings::once;
-use crate::follow_ups::stand_ins::{
-    LetterActions, MinutesOf, letters_once, minutes_once, reviews_once,
-};
-use crate::follow_ups::store::{follow_up_list, follow_up_list_of_kinds, follow_up_list_within};
+use super::of_council::{PostHolder, is_of_council};
+use super::record::{FollowUpKind, Task, TaskDetails, TaskFilter, WantedTask, is_apology_of};
+use super::store::{task_get, task_get_within};
+use crate::bookings::record::Booking;
+use crate::decisions::record::Decision;
+use crate::due_work::{About, Extent, catch_up};
 
-/// Number of follow-ups read at a time, at least.
-const MIN_READ: u16 = 200;
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Origin {
+    pub case_id: Option<CaseId>,
+    pub booking_id: Option<BookingId>,
+    pub sitting_id: Option<SittingId>,
+    pub decision_id: Option<DecisionId>,
+}
 
+impl From<&Task> for Origin {
+    fn from(one: &Task) -> Self {
+        Self {
+            case_id: one.case_id,
+            booking_id: one.booking_id,
+            sitting_id: one.sitting_id,
+            decision_id: one.decision_id,
+        }
+    }
+}
+
+impl From<&Decision> for Origin {
+    fn from(decision: &Decision) -> Self {
+        let Decision { id, case_id, booking_id, sitting_id, .. } = *decision;
+        Self { case_id: Some(case_id), booking_id, sitting_id, decision_id: Some(id) }
+    }
+}
+
+impl From<&Case> for Origin {
+    fn from(case: &Case) -> Self {
+        Self { case_id: Some(case.id), ..Self::default() }
+    }
+}
+
+impl From<&Booking> for Origin {
+    fn from(booking: &Booking) -> Self {
+        Self {
+            case_id: Some(booking.case_id),
+            booking_id: Some(booking.id),
+            sitting_id: Some(booking.sitting_id),
+            decision_id: None,
+        }
+    }
+}
+
+/// A follow-up that is not stored yet.
 #[derive(Debug, Clone, PartialEq)]
-pub struct ListedTask {
-    pub follow_up: Task,
-    /// The child's case; `None` if the follow-up is about a sitting.
-    pub case: Option<Case>,
+pub struct Draft {
+    pub kind: FollowUpKind,
+    /// What is required, a code.
+    pub code: Code,
+    pub responsible_role: Option<Code>,
+    pub due_on: Option<NaiveDate>,
+    /// Clauses that require it.
+    pub clauses: Vec<ClauseId>,
+    pub details: TaskDetails,
 }
 
-/// The filters that are applied to the tasks once they are read, with their cases.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Narrowing {
-    pub without_overdue_notices: bool,
-    pub social_worker: Vec<String>,
-    pub team: Vec<String>,
-    pub completed_from: Option<NaiveDate>,
-    pub asked_by: Option<String>,
-    pub dropped: bool,
-}
+impl Draft {
+    /// A task of the server's own, with a code of [`task`](permanence_core::contract::code::task).
+    pub(crate) fn own(code: &str, role: &str, due_on: NaiveDate) -> Option<Self> {
+        Some(Self {
+            kind: FollowUpKind::Action,
+            code: Code::new(code).ok()?,
+            responsible_role: Code::new(role).ok(),
+            due_on: Some(due_on),
+            clauses: Vec::new(),
+            details: TaskDetails::default(),
+        })
+    }
 
-impl Narrowing {
-    fn admits(&self, ListedTask { follow_up, case }: &ListedTask, hidden: &[CaseId]) -> bool {
-        // Those who manage access must not learn the worker or the team of a hidden child.
-        let case = case.as_ref().filter(|it| !hidden.contains(&it.id));
-        let has = |wanted: &[String], own: Option<&String>| {
-            wanted.is_empty() || own.is_some_and(|it| wanted.contains(it))
-        };
-        !(self.without_overdue_notices && follow_up.code == *OVERDUE)
-            && has(&self.social_worker, case.and_then(|it| it.social_worker.as_ref()))
-            && (self.asked_by.is_none() || self.asked_by == follow_up.details.asked_by)
-            && (!self.dropped || follow_up.details.cancelled_by.is_some())
-            && has(&self.team, case.and_then(|it| it.team.as_ref()))
-            && follow_up.completed_on.is_none_or(|day| Some(day) >= self.completed_from)
+    /// Names the operation that does the work, if completing the task is not enough.
+    #[must_use]
+    pub(crate) fn done_by(self, operation: &str) -> Self {
+        self.with(|details| details.operation = Some(operation.to_owned()))
+    }
+
+    /// Says what is to be done.
+    #[must_use]
+    pub(crate) fn saying(self, description: impl Into<String>) -> Self {
+        self.with(|details| details.description = Some(description.into()))
+    }
+
+    /// Changes its details.
+    #[must_use]
+    pub(crate) fn with(mut self, set: impl FnOnce(&mut TaskDetails)) -> Self {
+        set(&mut self.details);
+        self
+    }
+
+    #[must_use]
+    pub fn into_task(self, origin: Origin, now: chrono::DateTime<chrono::Utc>) -> Task {
+        self.wanted(origin).into_task(TaskId::generate(), now)
+    }
+
+    /// As a task that never comes back.
+    pub(crate) fn wanted(self, origin: Origin) -> WantedTask {
+        let mut it = WantedTask::new(self.kind, self.code);
+        (it.case_id, it.booking_id) = (origin.case_id, origin.booking_id);
+        (it.sitting_id, it.decision_id) = (origin.sitting_id, origin.decision_id);
+        (it.responsible_role, it.due_on) = (self.responsible_role, self.due_on);
+        (it.clauses, it.details) = (self.clauses, self.details);
+        it
+    }
+
+    /// As a task that lasts as long as a state of the child's records, which began on this day. A date of the policy follows the facts.
+    pub(crate) fn since(self, on: NaiveDate, origin: Origin, returns: ComesBack) -> WantedTask {
+        let mut it = self.wanted(origin).returning(returns);
+        (it.occasion_on, it.updates_details) = (Some(on), returns != ComesBack::Never);
+        it.updates_due_date = !it.clauses.is_empty();
+        it
     }
 }
 
-/// Position of the last task of a page.
-pub type TaskCursor = (NaiveDate, FollowUpId);
-
-/// Lists the open follow-ups within the caller's scope, earliest due date first. Also returns the cursor of the next
-/// page, if there is one.
-pub async fn list(
-    context: &CouncilContext,
-    filter: FollowUpFilter,
-    after: Option<TaskCursor>,
-    limit: u16,
-) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
-    catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
-    list_as_stored(context, filter, after, limit).await
-}
-
-/// The same for a request that has done their due work.
-pub async fn list_as_stored(
-    context: &CouncilContext,
-    filter: FollowUpFilter,
-    after: Option<TaskCursor>,
-    limit: u16,
-) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
-    let filter = FollowUpFilter { status: Vec::new(), ..filter };
-    selected(context, None, &Selection::new(None, &[], filter), after, limit).await
-}
-
-/// As [`list`], with the council's tasks of the `holder`; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
-/// means all kinds, and no status means open.
-pub(super) async fn list_of(
-    context: &CouncilContext,
-    (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
-    managed: Option<CaseScope>,
-    (kinds, narrowing): (&[FollowUpKind], Narrowing),
-    filter: FollowUpFilter,
-    after: Option<TaskCursor>,
-    limit: u16,
-) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
-    let scopes = managed.iter().chain([&context.caller.scope]).cloned().collect();
-    let today = context.services.today();
-    let mut all = context.policy(today)?.rulebook.duties.iter();
-    if holder.as_ref().is_some_and(|me| all.any(|it| me.holds(&it.responsible))) {
-        Box::pin(duties::actions::settle(context, today)).await?;
-    }
-    catch_up_within(context, &filter, scopes).await?;
-    let selection = Selection { holder, narrowing, ..Selection::new(managed, kinds, filter) };
-    selected(context, owner, &selection, after, limit).await
-}
-
-/// An open task about the access to a case that is hidden from the caller, as their list has it.
-pub(super) async fn about_access(
-    context: &CouncilContext,
-    managed: CaseScope,
-    id: FollowUpId,
-) -> Result<ListedTask, ServiceError> {
-    let code = ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
-    let filter =
-        FollowUpFilter { code, today: context.services.today(), ..FollowUpFilter::default() };
-    let (selection, mut after) = (Selection::new(Some(managed), &[], filter), None);
-    loop {
-        let (tasks, next) = selected(context, None, &selection, after, MIN_READ).await?;
-        if let Some(task) = tasks.into_iter().find(|it| it.follow_up.id == id) {
-            return Ok(task);
+/// A follow-up within the scope, after the due work.
+pub(crate) async fn get(context: &CouncilContext, id: TaskId) -> Result<Task, ServiceError> {
+    let (council, scope) = (&context.caller.council, &context.caller.scope);
+    let read = async |conn: &mut Conn| match task_get_within(conn, council, scope, id).await? {
+        None if context.caller.access.chairing.is_some() => {
+            visible(conn, &context.caller, id).await
         }
-        after = Some(next.ok_or(ServiceError::NotFound)?);
-    }
+        found => found.ok_or(ServiceError::NotFound),
+    };
+    let load = async || or_by_post(context, id, context.services.store.read(read).await).await;
+    let Task { case_id, sitting_id, .. } = load().await?;
+    let filter = TaskFilter { case_id, sitting_id, ..TaskFilter::default() };
+    catch_up(context, About::FollowUps(&filter), Extent::All).await?;
+    load().await
 }
 
-async fn selected(
+/// Looks for a task that was not found in the caller's scope among their own apologies, and the council's tasks for their posts.
+pub(super) async fn or_by_post(
     context: &CouncilContext,
-    owner: Option<&Owner<'_>>,
-    selection: &Selection,
-    mut after: Option<TaskCursor>,
-    limit: u16,
-) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
-    let mut tasks: Vec<ListedTask> = Vec::new();
-    loop {
-        let (found, next) =
-            next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
-        let is_own =
-            |it: &ListedTask| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
-        tasks.extend(
-            found
-                .into_iter()
-                .filter(|it| selection.narrowing.admits(it, &context.caller.scope.hidden))
-                .filter(is_own),
-        );
-        after = next;
-        if after.is_none() || tasks.len() > usize::from(limit) {
-            return Ok(whole_page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
+    id: TaskId,
+    in_scope: Result<Task, ServiceError>,
+) -> Result<Task, ServiceError> {
+    if context.caller.scope.all || !matches!(in_scope, Err(ServiceError::NotFound)) {
+        return in_scope;
+    }
+    let found = context.read(async |conn, council| task_get(conn, council, id).await).await?;
+    match found {
+        Some(task) if is_apology_of(&task, &context.caller.actor.id) => Ok(task),
+        Some(task)
+            if is_of_council(&task) && Box::pin(PostHolder::load(context)).await?.has(&task) =>
+        {
+            Ok(task)
         }
+        _ => in_scope,
     }
 }
 
-/// The follow-ups that a list reads.
-#[derive(Clone)]
-struct Selection {
-    kinds: Vec<FollowUpKind>,
-    filter: FollowUpFilter,
-    /// Further actions, in the cases to which the caller can give access.
-    managed: Option<(CaseScope, FollowUpFilter)>,
-    /// Whether a task is left out if another stands for it.
-    merges: bool,
-    /// The caller, if they get the council's tasks only by their posts.
-    holder: Option<PostHolder>,
-    narrowing: Narrowing,
+/// Loads a follow-up if its case is within the caller's scope. One without a case is for the whole council, and for a chair.
+pub(super) async fn visible(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: TaskId,
+) -> Result<Task, ServiceError> {
+    let found = task_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+    let seen = match found.case_id {
+        Some(case_id) => case_get(conn, &caller.council, &caller.scope, case_id).await?.is_some(),
+        None => caller.scope.all || caller.access.chairs(found.sitting_id),
+    };
+    if seen { Ok(found) } else { Err(ServiceError::NotFound) }
 }
 
-impl Selection {
-    fn new(managed: Option<CaseScope>, kinds: &[FollowUpKind], mut filter: FollowUpFilter) -> Self {
-        // With one of these filters, the letter that stands for an action may be missing from the list.
-        let merges = kinds.is_empty() && filter.code.is_empty() && filter.status.is_empty();
-        if filter.status.is_empty() {
-            filter.status.push(FollowUpStanding::Open);
-        }
-        let all = TASKS.into_iter().chain([FollowUpKind::Notice]);
-        let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
-        let managed =
-            managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
-        Self { kinds, filter, managed, merges, holder: None, narrowing: Narrowing::default() }
+/// Builds the notices for a follow-up of that kind, one for each role that receives it.
+#[must_use]
+pub(crate) fn notices(one: &evaluation::FollowUp, due_on: Option<NaiveDate>) -> Vec<Draft> {
+    Notice::all(one, due_on).into_iter().map(Draft::from).collect()
+}
+
+impl From<Notice> for Draft {
+    fn from(one: Notice) -> Self {
+        notice(one.code, one.to, one.due_on, one.clauses, Value::Object(one.details))
     }
 }
 
-/// The filter, narrowed to the open tasks about access; `None` if it excludes them.
-fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
-    // A request that names a hidden case or its record is logged as refused, so it must return nothing of that case.
-    if filter.case_id.is_some() || filter.booking_id.is_some() || filter.decision_id.is_some() {
-        return None;
+#[must_use]
+pub fn notice(
+    code: Code,
+    to: Option<Code>,
+    due_on: Option<NaiveDate>,
+    clauses: Vec<ClauseId>,
+    about: Value,
+) -> Draft {
+    let details = match about {
+        Value::Object(members) => members,
+        other => Map::from_iter([("about".to_owned(), json!(other))]),
+    };
+    Draft {
+        kind: FollowUpKind::Notice,
+        code,
+        responsible_role: to,
+        due_on,
+        clauses,
+        details: details.into(),
     }
-    let mut code: Vec<Code> =
-        ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
-    code.retain(|it| filter.code.is_empty() || filter.code.contains(it));
-    let mut status = filter.status.clone();
-    status.retain(|it| matches!(it, FollowUpStanding::Open | FollowUpStanding::Overdue));
-    let is_wanted = !status.is_empty() && !code.is_empty();
-    is_wanted.then(|| FollowUpFilter { code, status, ..filter.clone() })
-}
-
-/// The next follow-ups. Each piece of work is there once.
-async fn next_batch(
-    context: &CouncilContext,
-    Selection { kinds, filter, managed, merges, holder, narrowing }: Selection,
-    after: Option<TaskCursor>,
-    limit: u16,
-) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
-    let policy = context.policy(context.services.today())?;
-    let letters = if merges { LetterActions::of(policy) } else { LetterActions::default() };
-    let (work, chairing) = (
-        context.work(),
-        context.caller.access.chairing.clone().filter(|_| !context.caller.scope.all),
-    );
-    work.shown(async move |conn, caller, seal| {
-        let (council, scope) = (&caller.council, &caller.scope);
-        let rows = (after.as_ref(), one_more(limit));
-        let mut all = Vec::new();
-        for kinds in filter.read_together(&kinds) {
-            all.extend(follow_up_list_of_kinds(conn, council, scope, kinds, &filter, rows).await?);
-            // The council's tasks are actions, and notices about them.
-            let holder = holder.as_ref().filter(|_| {
-                kinds.iter().any(|it| matches!(it, FollowUpKind::Action | FollowUpKind::Notice))
-            });
-            if chairing.is_some() || holder.is_some() {
-                let later = (after.as_ref(), ALL_ROWS);
-                let without_case =
-                    follow_up_list_within(conn, council, None, kinds, &filter, later).await?;
-                all.extend(without_case.into_iter().filter(|it| {
-                    chairing.as_ref().is_some_and(|own| own.has(it.sitting_id))
-                        || holder.is_some_and(|me| me.has(it))
-                        || narrowing.asked_by.as_ref().is_some_and(|me| is_apology_of(it, me))
-                }));
-            }
-        }
-        if let Some((managed, filter)) = &managed {
-            all.extend(
-                follow_up_list(conn, council, managed, FollowUpKind::Action, filter, rows).await?,
-            );
-        }
-        all.sort_by_key(|one| (one.due_key, one.id));
-        all.dedup_by_key(|one| one.id);
-        let (all, next) = seal.page(all, limit, |one: &Task| (one.due_key, one.id));
-        // A case system files the minutes of each child.
-        let is_by_child =
-            filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
-        let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };
-        let all = minutes_once(conn, (caller, chairing.as_deref()), all, shown).await?;
-        let all = if merges { reviews_once(conn, caller, all).await? } else { all };
-        let all = if filter.is_of_one_child() { all } else { once(conn, caller, all).await? };
-        let found = letters_once(conn, caller, all, &letters).await?;
-        let ids: Vec<CaseId> = found.iter().filter_map(|one| one.case_id).collect();
-        let cases = case_list_by_ids(conn, council, &ids).await?;
-        let cases: BTreeMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
-        let task = |follow_up: Task| ListedTask {
-            case: follow_up.case_id.and_then(|id| cases.get(&id).cloned()),
-            follow_up,
-        };
-        Ok::<_, StoreError>((found.into_iter().map(task).collect::<Vec<_>>(), next))
-    })
-    .await
 }

@@ -1,192 +1,190 @@
-//! A task as the to-do list has it: with its child, its form and its next step.
+//! Follow-ups as the API returns them.
 
-use std::collections::HashMap;
-
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_cases::record::CaseStatus;
-use permanence_core::contract::code::RATIFY;
-use permanence_core::contract::code::task::GIVE_ADVICE;
-use permanence_core::contract::tasks::{is_done_by_booking, request_to_book};
-use permanence_core::rulebook::Policy;
-use permanence_http::auth::Right;
-use permanence_http::{Operations, Reply};
-use permanence_service::CouncilContext;
-use permanence_service::fact_sheet::local_day;
-use permanence_store::ids::FollowUpId;
+use permanence_cases::record::Case;
+use permanence_cases::views::ChildName;
+use permanence_cases::views_warnings::RecordWarning;
+use permanence_core::life_cycle::TaskMove;
+use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
+use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::service::ListedTask;
-use super::titles::Titles;
-use super::views_filing::FilingView;
-use super::views_schema::schema;
-use crate::bookings::ratifying::sitting_for_task;
-use crate::decisions::ratification::steps_to_ratify;
-use crate::decisions::views_urgent::OfferedSitting;
-use crate::follow_ups::for_post::right_for_work;
-use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{ACCESS_CHECKS, FollowUpState, Task};
-use crate::follow_ups::stand_ins::without_minutes;
-use crate::follow_ups::views::FollowUpView;
-use crate::mail::CASE_HIDDEN;
+use super::approval::approvable;
+use super::completion::status_after;
+use super::for_post::right_to_change;
+use super::management::{cancellable, escalatable};
+use super::minutes_steps::Step;
+use super::record::{FollowUpKind, Task, TaskState};
+use super::reopening::reopenable;
 use crate::offers::tasks::{COMPLETE, TaskOffers};
 use crate::people::names::Names;
+use crate::posts::views::OnBehalfView;
+pub use permanence_core::panel::FollowUpStatus;
 
-/// A task with its child.
-#[dto]
-pub struct TaskView {
-    /// Id of the task.
+/// A task: one that follows a decision, one from `createAction`, or a notice.
+#[dto(from(follow_up: &Task, today: NaiveDate))]
+pub struct FollowUpView {
+    /// Unique id.
     pub id: Uuid,
-    /// Its version, to send as `If-Match`.
+    /// Kind of task.
+    pub kind: FollowUpKind,
+    /// What is required, a code.
+    #[rule(len(1, 80))]
+    #[schema(example = "send_decision_letter")]
+    pub code: String,
+    /// Id of the case.
+    pub case_id: Option<Uuid>,
+    /// Id of the booking.
+    pub booking_id: Option<Uuid>,
+    /// Id of the sitting.
+    pub sitting_id: Option<Uuid>,
+    /// Id of the decision that required the task.
+    pub decision_id: Option<Uuid>,
+    /// Role responsible for it, or recipient of the notice.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_chair")]
+    pub responsible_role: Option<String>,
+    /// Due date; completion on this date is on time.
+    #[schema(example = "2026-04-01")]
+    pub due_on: Option<NaiveDate>,
+    /// Status today.
+    #[value(follow_up.status_on(today))]
+    pub status: FollowUpStatus,
+    /// Date of completion.
+    pub completed_on: Option<NaiveDate>,
+    /// User who completed it or recorded that it was sent, by the `sub` claim of their token.
+    #[rule(len(1, 300))]
+    #[schema(example = "sw-104")]
+    pub completed_by: Option<String>,
+    /// The responsible post, if a user who does not hold it completed the task.
+    #[rule(items(0, 1))]
+    #[schema(example = json!([]))]
+    #[value(OnBehalfView::all(&follow_up.details.on_behalf))]
+    pub on_behalf: Vec<OnBehalfView>,
+    /// Clauses that require it.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-ACTION-01"]))]
+    pub clauses: Vec<String>,
+    /// Id of the person who does it; null if it is unassigned.
+    pub assignee_id: Option<Uuid>,
+    /// Name of that person; null if the task is part of a booking or decision.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    #[value(None)]
+    pub assignee_name: Option<String>,
+    /// Date on which that person or the responsible role is reminded.
+    #[schema(example = "2026-03-27")]
+    pub remind_on: Option<NaiveDate>,
+    /// The child; null if the task is about a sitting.
+    #[value(None)]
+    pub child: Option<ChildName>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["completeTask"]))]
+    #[value(operations(follow_up))]
+    pub operations: Operations,
+    /// Further details from the policy, such as recipients or a form.
+    #[schema(value_type = Object, example = json!({"recipients": ["social_worker"]}))]
+    #[value(follow_up.details.shown().into())]
+    pub details: Value,
+    /// Note added at completion.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Told the child at home.")]
+    pub note: Option<String>,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the task.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
+    #[value(ETag::version(follow_up.version).as_str().to_owned())]
     pub etag: String,
-    /// The record of the task.
-    pub follow_up: FollowUpView,
-    /// The same as `nextOperation`.
-    #[rule(len(1, 80))]
-    #[schema(example = "completeTask")]
-    pub operation: String,
-    /// The council's reference for the child's case; null if the task is about a sitting.
-    #[rule(len(1, 100))]
-    #[schema(example = "CH-20417")]
-    pub reference: Option<String>,
-    /// Given names of the child.
-    #[rule(len(1, 200))]
-    #[schema(example = "Wren")]
-    pub given_name: Option<String>,
-    /// Family name of the child.
-    #[rule(len(1, 200))]
-    #[schema(example = "Finch")]
-    pub family_name: Option<String>,
-    /// JSON Schema (2020-12) of the body of `completeTask` for this task, with the recipients and content that the policy asks for.
-    #[schema(value_type = Object, example = json!({"type": "object", "required": []}))]
-    pub schema: Value,
-    /// Number of days since the task was created; null unless it is open. It shows the delay of a task without a due date.
-    #[schema(example = 12)]
-    pub open_days: Option<u32>,
-    /// Operation that does the task: `completeTask`, or the step that it waits for, such as `moveBooking`.
-    #[rule(len(1, 80))]
-    #[schema(example = "completeTask")]
-    pub next_operation: String,
-    /// What is to be done: the words of the person who set the task, or else an instruction with the request, sitting or recipient
-    /// that it is about. It is for people to read, so let a program use `followUp.code`.
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+    /// Operations that the caller cannot call now, each with the reason. Only when this one record is read or changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    #[schema(value_type = Option<Vec<UnofferedOperation>>)]
+    #[value(None)]
+    pub not_offered: Option<NotOffered>,
+    /// Warnings about the assignee, the due date or the words that the request gave the task. Only in the response to that request, and only if there are any.
+    /// In `getTask`, also those about apologies that the caller can agree.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 5))]
+    #[value(None)]
+    pub warnings: Option<Vec<RecordWarning>>,
+    /// What is to be done, as in `listTasks`. Only in `getCaseOverview`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[rule(len(0, 4000))]
     #[schema(example = "Write the minutes of 25 February")]
-    pub title: String,
-    /// For a decision outside panel that is still to be booked for ratification: the next sitting that can take it.
-    #[schema(example = json!(null))]
-    pub offered_sitting: Option<OfferedSitting>,
-    /// For a task to file minutes or a decision in the case system: what to file, and on whose file.
-    #[schema(example = json!(null))]
-    pub filing: Option<FilingView>,
+    #[value(None)]
+    pub title: Option<String>,
 }
 
-impl TaskView {
-    /// Each task with the next step of this caller. Also returns the ratifications that wait for their sitting.
-    pub(super) async fn all(
-        context: &CouncilContext,
-        found: &[ListedTask],
-        owner: Option<&Owner<'_>>,
-        grants_access: bool,
-    ) -> Reply<(Vec<Self>, Vec<FollowUpId>)> {
-        let today = context.services.today();
-        let completes_all = context.caller.rights.has(Right::ActionsWrite);
-        let follow_ups: Vec<Task> = found.iter().map(|task| task.follow_up.clone()).collect();
-        let cases = follow_ups.iter().filter_map(|it| it.case_id);
-        let names =
-            Names::load(context, cases, follow_ups.iter().filter_map(|it| it.assignee_id), [])
-                .await?;
-        let policy = context.policy(today)?;
-        let offers =
-            TaskOffers::with_owner(context, &follow_ups, |id| names.case(id), owner).await?;
-        let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
-        let to_draft = without_minutes(context, &follow_ups).await?;
-        let titles = Box::pin(Titles::load(context, &follow_ups)).await?;
-        let mut filing = Box::pin(FilingView::all(context, &follow_ups, &names)).await?;
-        let mut offered = HashMap::new();
-        for task in follow_ups.iter().filter(|it| to_book.contains(&it.id)) {
-            offered.insert(task.id, Box::pin(sitting_for_task(context, task)).await?);
-        }
-        let view = |task: &ListedTask| {
-            let mut view = Self::new(policy, task, today, &names, &offers, &titles);
-            view.filing = filing.remove(&task.follow_up.id);
-            if to_book.contains(&task.follow_up.id) {
-                // A ratification outlasts the time in care, and a closed case cannot be booked.
-                let is_closed =
-                    task.case.as_ref().is_some_and(|it| it.status == CaseStatus::Closed);
-                let step = if is_closed { "reopenCase" } else { "createBooking" };
-                step.clone_into(&mut view.next_operation);
-                let sitting = offered.get(&task.follow_up.id).and_then(Option::as_ref);
-                view.offered_sitting = sitting.map(OfferedSitting::from);
-            } else if to_draft.contains(&task.follow_up.id) {
-                "draftMinutes".clone_into(&mut view.next_operation);
-            }
-            let lacks_right =
-                right_for_work(&task.follow_up).is_some_and(|it| !context.caller.rights.has(it));
-            let only_completes = (!completes_all || lacks_right)
-                && task.follow_up.status == FollowUpState::Open
-                && offers.is_own(&task.follow_up)
-                && !(task.follow_up.code == *GIVE_ADVICE
-                    && context.caller.rights.has(Right::LegalAdvice));
-            // A person who cannot give access arranges for another one to act.
-            if only_completes || (task.follow_up.code == *CASE_HIDDEN && !grants_access) {
-                COMPLETE.clone_into(&mut view.next_operation);
-            }
-            view.operation.clone_from(&view.next_operation);
-            // Those who manage access learn only the reference of a hidden child.
-            if task.case.as_ref().is_some_and(|it| context.caller.scope.hidden.contains(&it.id)) {
-                (view.given_name, view.family_name) = (None, None);
-                view.follow_up = FollowUpView::new(&task.follow_up, today);
-                (view.follow_up.note, view.follow_up.operations) = (
-                    None,
-                    Operations::of([(
-                        COMPLETE,
-                        Right::AccessManage,
-                        ACCESS_CHECKS.contains(&task.follow_up.code.as_str()),
-                    )]),
-                );
-            }
-            view
-        };
-        Ok((found.iter().map(view).collect(), waiting.into_iter().collect()))
+impl FollowUpView {
+    /// Adds the name of the child.
+    #[must_use]
+    pub(crate) fn about(mut self, case: &Case) -> Self {
+        self.child = Some(ChildName::from(case));
+        self.operations = self.operations.on(Some(case));
+        self
     }
 
-    fn new(
-        policy: &Policy,
-        ListedTask { follow_up, case }: &ListedTask,
-        today: NaiveDate,
-        names: &Names,
-        offers: &TaskOffers,
-        titles: &Titles<'_>,
-    ) -> Self {
-        let case = case.as_ref();
-        let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
-        let step = follow_up.details.operation.clone().or_else(ratifies);
-        let books = is_done_by_booking(policy, &follow_up.code).then(|| "createBooking".to_owned());
-        let mut view = FollowUpView::listed(follow_up, today, names, offers);
-        if let Some((details, request)) =
-            view.details.as_object_mut().zip(request_to_book(policy, &follow_up.code))
-        {
-            details.entry("requestType").or_insert(request.into());
-        }
-        Self {
-            id: view.id,
-            etag: view.etag.clone(),
-            title: titles.of(follow_up),
-            follow_up: view,
-            operation: String::new(),
-            offered_sitting: None,
-            filing: None,
-            next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
-            reference: case.map(|case| case.reference.clone()),
-            given_name: case.and_then(|case| case.given_name.clone()),
-            family_name: case.and_then(|case| case.family_name.clone()),
-            schema: schema(policy, follow_up),
-            open_days: u32::try_from((today - local_day(follow_up.created_at)).num_days())
-                .ok()
-                .filter(|_| follow_up.status == FollowUpState::Open),
-        }
+    /// Adds the names of the child and of the person who does it.
+    #[must_use]
+    pub fn naming(mut self, follow_up: &Task, names: &Names) -> Self {
+        let case = follow_up.case_id.and_then(|id| names.case(id));
+        self.child = case.map(ChildName::from);
+        self.operations = self.operations.on(case);
+        self.assignee_name =
+            follow_up.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
+        self
     }
+
+    /// Keeps the operations whose checks of the caller and the policy pass.
+    #[must_use]
+    pub fn checked(mut self, follow_up: &Task, case: Option<&Case>, offers: &TaskOffers) -> Self {
+        if offers.is_own(follow_up)
+            && follow_up.status == TaskState::Open
+            && Step::of(follow_up) != Some(Step::Approve)
+        {
+            self.operations.add(COMPLETE, Right::PanelRead);
+        }
+        if offers.is_officers_request(follow_up) {
+            // The officer's only permission to write, so access in an emergency does not get the offer.
+            self.operations.add("cancelFollowUp", Right::FormsWrite);
+        }
+        self.operations.require(offers.checks(follow_up, case));
+        self
+    }
+
+    /// A follow-up in a list, with its names and the caller's operations.
+    #[must_use]
+    pub fn listed(follow_up: &Task, today: NaiveDate, names: &Names, offers: &TaskOffers) -> Self {
+        let case = follow_up.case_id.and_then(|id| names.case(id));
+        Self::new(follow_up, today).naming(follow_up, names).checked(follow_up, case, offers)
+    }
+}
+
+fn operations(one: &Task) -> Operations {
+    let can = |wanted| status_after(one, wanted).map(drop);
+    let (write, is_approval) = (right_to_change(one), Step::of(one) == Some(Step::Approve));
+    // A task that a record has completed accepts a second completion, but does not offer it.
+    let is_done = one.is_completed_by_record();
+    Operations::checked([
+        (COMPLETE, if is_approval { Right::PanelDecide } else { write }, can(TaskMove::Complete)),
+        ("draftLetter", Right::ActionsWrite, can(TaskMove::Edit)),
+        ("approveMinutes", Right::ActionsWrite, approvable(one)),
+        ("updateFollowUp", write, can(TaskMove::Edit)),
+        ("escalateFollowUp", Right::ActionsWrite, can(TaskMove::Edit).and(escalatable(one))),
+        ("cancelFollowUp", write, can(TaskMove::Cancel).and(cancellable(one))),
+        ("reopenFollowUp", write, can(TaskMove::Reopen).and(reopenable(one))),
+    ])
+    .of_case(one.case_id)
+    .without_if(one.kind != FollowUpKind::Letter || is_done, "draftLetter")
+    .without_if(one.kind != FollowUpKind::Record, "approveMinutes")
+    .without_if(is_done, COMPLETE)
+    .without_if(is_done, "updateFollowUp")
+    .without_if(is_done, "escalateFollowUp")
 }

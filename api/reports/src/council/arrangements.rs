@@ -10,7 +10,7 @@ use permanence_core::contract::record::day;
 use permanence_core::contract::{fact, long_term_care_after};
 use permanence_core::facts::Dictionary;
 use permanence_core::option::PermanenceOption;
-use permanence_core::rulebook::{Policy, Step};
+use permanence_core::rulebook::{Policy, ProcessStep};
 use permanence_core::{Code, Facts};
 use serde_json::{Value, json};
 
@@ -49,7 +49,7 @@ pub(super) fn permanence_decision(
 /// Whether the placement was long-term before the council's own steps were tracked, and no panel has refused it since.
 fn was_long_term(sheet: &Sheet<'_>, facts: &Facts, current: &Home) -> bool {
     let first_day =
-        facts.date(Step::TRACKED_FROM).or_else(|| facts.date(fact::STEPS_UNKNOWN_UNTIL));
+        facts.date(ProcessStep::TRACKED_FROM).or_else(|| facts.date(fact::STEPS_UNKNOWN_UNTIL));
     let coded_on = sheet.timeline.in_care().and_then(TimeInCare::long_term_since);
     current.is_long_term
         && coded_on.max(Some(current.started_on)).max(recoded_on(sheet, current)) < first_day

@@ -11,7 +11,7 @@ use permanence_core::care::CodedValue;
 use permanence_core::facts::Dictionary;
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::store::exception_report_list;
-use permanence_drift::exceptions::store::cases_after;
+use permanence_drift::findings::store::cases_after;
 use permanence_panel::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use permanence_panel::decisions::store_list::decision_list;
 use permanence_panel::sittings::record::{Sitting, SittingFilter, SittingPage};

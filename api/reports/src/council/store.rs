@@ -9,7 +9,7 @@ use permanence_core::contract::code::task::{
     APPROVE_MINUTES, CHASING, CHECK_BOOKING, FOR_EACH_POST, SUBMIT_PAPERS,
 };
 use permanence_panel::bookings::record::BookingStatus;
-use permanence_panel::follow_ups::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS};
+use permanence_panel::tasks::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS};
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{bookings, follow_ups, sittings};
 use permanence_store::{Conn, StoreError, load};
@@ -81,8 +81,8 @@ pub async fn report_action_list(
             .filter(follow_ups::code.ne_all([AGREE_APOLOGIES, CHECK_ATTENDANCE]))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
             .filter(follow_ups::code.ne_all(ABOUT_RESTRICTIONS))
-            .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::RESTORE_SYNC))
-            .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::CHECK_RESTORED))
+            .filter(follow_ups::code.ne(permanence_panel::tasks::record::RESTORE_SYNC))
+            .filter(follow_ups::code.ne(permanence_panel::tasks::record::CHECK_RESTORED))
             .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))
             .filter(follow_ups::code.ne(permanence_panel::mail::CASE_HIDDEN))
             .filter(follow_ups::code.ne(permanence_panel::mail::outage::RESTORE_MAIL))

@@ -16,7 +16,7 @@ use permanence_core::care::{EndReason, TimeInCare};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_core::facts::Dictionary;
-use permanence_drift::exceptions::store::cases_after;
+use permanence_drift::findings::store::cases_after;
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;

@@ -3,7 +3,7 @@
 use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::merged::merged_into;
 use permanence_core::weekly::{Practice, WaitLimits};
-use permanence_drift::exceptions::store::cases_after;
+use permanence_drift::findings::store::cases_after;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, StoreError};

@@ -6,7 +6,7 @@ use permanence_core::care::{CollectionYear, Placement};
 use super::chance::Chance;
 use super::life::Life;
 use super::returns::{code, day, line};
-use super::{InventedFile, Wanted, before, months_after};
+use super::{InventOptions, InventedFile, before, months_after};
 
 const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked After,\
     Start Date of Current Legal Status,Child's Legal Status,Date of Latest Statutory Review,\
@@ -34,7 +34,11 @@ const TEAMS: [(&str, &str); 5] = [
 const CHILDREN_PER_WORKER: u32 = 19;
 
 /// List 8 includes the children who left care in the last six months, list 10 those of the last twelve.
-pub(super) fn write(lives: &[Life], wanted: &Wanted, chance: &mut Chance) -> [InventedFile; 2] {
+pub(super) fn write(
+    lives: &[Life],
+    wanted: &InventOptions,
+    chance: &mut Chance,
+) -> [InventedFile; 2] {
     let (mut list_8, mut list_10) = (LIST_8.to_owned(), LIST_10.to_owned());
     let has_families = lives.iter().any(|life| life.family.is_some());
     if has_families {
@@ -57,7 +61,7 @@ pub(super) fn write(lives: &[Life], wanted: &Wanted, chance: &mut Chance) -> [In
     })
 }
 
-fn looked_after(text: &mut String, life: &Life, wanted: &Wanted, chance: &mut Chance) {
+fn looked_after(text: &mut String, life: &Life, wanted: &InventOptions, chance: &mut Chance) {
     let Some(last) = life.episodes.last() else { return };
     let visited = before(last.ended_on.unwrap_or(wanted.as_of), chance.between(0, 27));
     let (team, worker) = life.allocation.clone().unwrap_or_else(|| {

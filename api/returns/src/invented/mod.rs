@@ -29,7 +29,7 @@ pub use well_run::{
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Wanted {
+pub struct InventOptions {
     /// The same seed generates the same children.
     pub seed: u64,
     /// Number of children who are looked after on `as_of`.
@@ -40,7 +40,7 @@ pub struct Wanted {
     pub years: u32,
 }
 
-impl Wanted {
+impl InventOptions {
     /// Five years up to this day.
     #[must_use]
     pub const fn new(children: u32, as_of: NaiveDate) -> Self {
@@ -91,7 +91,7 @@ pub struct Invented {
 }
 
 #[must_use]
-pub fn invent(wanted: &Wanted) -> Invented {
+pub fn invent(wanted: &InventOptions) -> Invented {
     let mut chance = Chance::new(wanted.seed);
     let mut lives = Vec::new();
     let mut invented = Invented::default();

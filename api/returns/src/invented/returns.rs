@@ -7,9 +7,9 @@ use chrono::NaiveDate;
 use permanence_core::care::{CodedValue, CollectionYear, Episode, PlacementGroup};
 
 use super::life::Life;
-use super::{InventedFile, Wanted};
+use super::{InventOptions, InventedFile};
 
-pub(super) fn write(lives: &[Life], wanted: &Wanted) -> Vec<InventedFile> {
+pub(super) fn write(lives: &[Life], wanted: &InventOptions) -> Vec<InventedFile> {
     let first = CollectionYear::holding(wanted.covered_from()).first_year();
     let last = CollectionYear::holding(wanted.as_of).first_year();
     (first..=last)
@@ -24,7 +24,7 @@ struct Year {
 }
 
 impl Year {
-    fn new(year: CollectionYear, wanted: &Wanted) -> Self {
+    fn new(year: CollectionYear, wanted: &InventOptions) -> Self {
         Self { year, until: year.last_day().min(wanted.as_of) }
     }
 

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use super::chance::Chance;
 use super::life::Life;
 use super::teller::Teller;
-use super::{Invented, OtherFacts, Planted, Wanted, after, before};
+use super::{InventOptions, Invented, OtherFacts, Planted, after, before};
 
 macro_rules! stories {
     ($($(#[$doc:meta])* $name:ident = $code:literal, $share:literal;)+) => {
@@ -196,7 +196,7 @@ impl Teller<'_> {
 }
 
 /// Generates the story of a child who left care within the years that the returns cover.
-pub(super) fn left_care(reference: String, wanted: &Wanted, chance: &mut Chance) -> Life {
+pub(super) fn left_care(reference: String, wanted: &InventOptions, chance: &mut Chance) -> Life {
     let (from, until) = (wanted.covered_from(), before(wanted.as_of, 30));
     let span = u64::try_from((until - from).num_days()).unwrap_or(0);
     let left = after(from, chance.between(10, span.max(11)));

@@ -38,7 +38,7 @@ fn told(reading: &Reading, as_of: NaiveDate) -> BTreeMap<String, CareFacts> {
 #[test]
 fn a_generated_council_is_read_without_errors_or_warnings() {
     for (children, as_of) in [(545, "2026-11-22"), (1366, "2026-03-31"), (60, "2024-04-01")] {
-        let wanted = Wanted::new(children, day(as_of));
+        let wanted = InventOptions::new(children, day(as_of));
         let reading = reading(&invent(&wanted), wanted.as_of);
         let complaints: Vec<_> = reading
             .issues
@@ -67,7 +67,7 @@ fn a_generated_council_is_read_without_errors_or_warnings() {
 
 #[test]
 fn the_collection_years_are_determined_from_the_files_alone() {
-    let wanted = Wanted::new(100, day("2026-11-22"));
+    let wanted = InventOptions::new(100, day("2026-11-22"));
     let invented = invent(&wanted);
     let reading = reading(&invented, wanted.as_of);
     assert_eq!(
@@ -82,11 +82,11 @@ fn the_collection_years_are_determined_from_the_files_alone() {
 
 #[test]
 fn the_same_seed_generates_the_same_council() {
-    let wanted = Wanted::new(120, day("2026-11-22"));
+    let wanted = InventOptions::new(120, day("2026-11-22"));
     assert_eq!(invent(&wanted), invent(&wanted));
-    let other = Wanted { seed: 2, ..wanted };
+    let other = InventOptions { seed: 2, ..wanted };
     assert_ne!(invent(&wanted).files, invent(&other).files);
-    let references: BTreeSet<_> = invent(&Wanted::new(1366, wanted.as_of))
+    let references: BTreeSet<_> = invent(&InventOptions::new(1366, wanted.as_of))
         .planted
         .into_iter()
         .map(|planted| planted.child)
@@ -124,7 +124,7 @@ fn clock(story: Story) -> Option<(&'static str, &'static str)> {
 
 #[test]
 fn every_planted_date_is_found_in_the_facts() {
-    let wanted = Wanted::new(545, day("2026-11-22"));
+    let wanted = InventOptions::new(545, day("2026-11-22"));
     let invented = invent(&wanted);
     let told = told(&reading(&invented, wanted.as_of), wanted.as_of);
     let mut stories = BTreeSet::new();
@@ -151,7 +151,7 @@ fn every_planted_date_is_found_in_the_facts() {
 
 #[test]
 fn adoption_is_the_plan_if_it_was_decided_and_not_reversed() {
-    let wanted = Wanted::new(545, day("2026-11-22"));
+    let wanted = InventOptions::new(545, day("2026-11-22"));
     let invented = invent(&wanted);
     let told = told(&reading(&invented, wanted.as_of), wanted.as_of);
     for planted in &invented.planted {
@@ -173,7 +173,7 @@ fn every_other_fact_is_in_the_dictionary() {
     use permanence_core::facts::{Dictionary, Facts};
     let dictionary =
         Dictionary::new(permanence_core::vocabulary::Vocabulary::shared(), &BTreeMap::new());
-    let invented = invent(&Wanted::new(545, day("2026-11-22")));
+    let invented = invent(&InventOptions::new(545, day("2026-11-22")));
     for other in &invented.facts {
         let wire = other
             .facts

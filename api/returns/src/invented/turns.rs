@@ -8,7 +8,7 @@ use permanence_core::care::{
 
 use super::chance::Chance;
 use super::life::Life;
-use super::{InventedFile, Wanted, lists, returns};
+use super::{InventOptions, InventedFile, lists, returns};
 
 /// A permanence plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -220,7 +220,7 @@ impl InventedChild {
     #[must_use]
     pub fn files(children: Vec<Self>, as_of: NaiveDate, years: u32) -> Vec<InventedFile> {
         let lives: Vec<Life> = children.into_iter().map(|child| child.life).collect();
-        let wanted = Wanted { years, ..Wanted::new(0, as_of) };
+        let wanted = InventOptions { years, ..InventOptions::new(0, as_of) };
         let mut files = returns::write(&lives, &wanted);
         files.extend(lists::write(&lives, &wanted, &mut Chance::new(wanted.seed)));
         files

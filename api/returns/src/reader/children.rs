@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::NaiveDate;
 use permanence_core::care::Teller;
 
-use super::Reader;
+use super::ImportReader;
 use crate::allocation::Allocations;
 use crate::child_names;
 use crate::delivered::Piece;
@@ -19,7 +19,7 @@ use crate::{annex_a, cells, checks, dated, dates, records, ssd};
 /// From this age on, the return has young people who have left care in its header.
 const CARE_LEAVER_AGE: u32 = 16;
 
-impl Reader {
+impl ImportReader {
     pub(super) fn child(&mut self, mut whose: Whose<'_>) -> Child {
         self.drop_older_copies(&mut whose.rows);
         self.put_newest_first(&mut whose.rows);

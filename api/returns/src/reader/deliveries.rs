@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
 
-use super::{Context, Reader};
+use super::{Context, ImportReader};
 use crate::child_names::is_name;
 use crate::delivered::{self, Behind, COMPLETE, Piece};
 use crate::format::{Format, Table};
@@ -16,7 +16,7 @@ use crate::report::{Action, Issue, Rule};
 use crate::survey::{DAYS_PER_REVIEW, Tally};
 use crate::{complete, drawn};
 
-impl Reader {
+impl ImportReader {
     /// What the import replaces. `confirmed` if the sender accepts that it is older or removes records.
     #[must_use]
     pub fn refresh(&self, earlier: &Coverage, confirmed: bool) -> Refresh {

@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use permanence_core::care::{LegalStatus, Teller};
 
-use super::Reader;
+use super::ImportReader;
 use crate::delivered::Piece;
 use crate::format::Table;
 use crate::merge::Child;
 use crate::report::{Action, Issue, Rule};
 use crate::ssd::{LastExtract, Wording};
 
-impl Reader {
+impl ImportReader {
     /// Gives an extract that has been the same for too long the last day on which it counted as current.
     pub(super) fn compare_extract(&mut self, digest: String) {
         let is_ssd = self.drafts.iter().map(|it| it.table.map(Table::source) == Some(Teller::Ssd));
@@ -53,7 +53,7 @@ impl Reader {
     }
 }
 
-impl Reader {
+impl ImportReader {
     /// The council's latest large extract, if the import has one, and whether that has been the same for too long.
     #[must_use]
     pub fn extract(&self) -> Option<(&LastExtract, bool)> {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_core::care::{CareHistory, Coverage};
 
-use super::Reader;
+use super::ImportReader;
 use crate::complete;
 use crate::delivered::Piece;
 use crate::format::Table;
@@ -29,7 +29,7 @@ impl Checks {
     }
 }
 
-impl Reader {
+impl ImportReader {
     /// Counts a child, who has rows in these sections.
     pub(super) fn count(&mut self, child: &Child, sections: &BTreeSet<usize>) {
         for place in sections {

@@ -14,7 +14,7 @@ use crate::episodes::left_care_on;
 use crate::format::Table;
 use crate::merge::Child;
 use crate::plans::PlanReading;
-use crate::reader::Reader;
+use crate::reader::ImportReader;
 use crate::told::{Facts, SourceFact, SourceFacts};
 use crate::unread::find;
 
@@ -50,7 +50,7 @@ impl MissingPlans {
     }
 
     /// Why the table of a complete extract cannot show a missing plan.
-    pub(super) fn doubt(&self, refresh: &Refresh, reader: &Reader) -> Option<PlanDoubt> {
+    pub(super) fn doubt(&self, refresh: &Refresh, reader: &ImportReader) -> Option<PlanDoubt> {
         let has_episodes = refresh.deliveries.contains_key(&Piece::of(Table::SsdClaEpisodes));
         let (missing, piece) = (self.newly_missing, Piece::of(PLANS));
         let is_implausible =

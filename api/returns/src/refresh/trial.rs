@@ -18,7 +18,7 @@ use crate::episodes::left_care_on;
 use crate::format::Table;
 use crate::intake::Refusal;
 use crate::merge::Child;
-use crate::reader::Reader;
+use crate::reader::ImportReader;
 use crate::report::Rule;
 use crate::ssd::LastExtract;
 use crate::told::{self, SourceFact};
@@ -230,7 +230,7 @@ impl Trial {
     /// `first` has the [held tables](Holds::held_tables) of an interrupted attempt. These stay, because the records now have a
     /// part of the files.
     #[must_use]
-    pub fn holds(self, reader: &Reader, first: Option<&BTreeMap<String, String>>) -> Holds {
+    pub fn holds(self, reader: &ImportReader, first: Option<&BTreeMap<String, String>>) -> Holds {
         let (unusable, faulty) = (reader.unusable(), reader.faulty());
         let judged = self.refresh.deliveries.keys();
         let judged = judged.filter(|piece| !self.refresh.confirmed && !unusable.contains(piece));

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use crate::forms::{Dates, Encoding, Form, Grid, Names, References, grid, saved, workbook};
 use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, facts};
-use permanence_returns::invented::{Wanted, invent};
+use permanence_returns::invented::{InventOptions, invent};
 use permanence_returns::report::Severity;
 use permanence_returns::{SourceFile, read};
 use proptest::prelude::*;
@@ -21,7 +21,7 @@ fn today() -> NaiveDate {
 fn tables() -> &'static Vec<(String, Grid)> {
     static TABLES: OnceLock<Vec<(String, Grid)>> = OnceLock::new();
     TABLES.get_or_init(|| {
-        let mut wanted = Wanted::new(60, today());
+        let mut wanted = InventOptions::new(60, today());
         wanted.years = 3;
         let files = invent(&wanted).files.into_iter();
         files.map(|file| (file.name, grid(&file.text))).collect()

@@ -32,7 +32,7 @@ use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
 use self::record::Loan;
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
-use self::store_chairs::{Wanted, chairs};
+use self::store_chairs::{BusinessOf, chairs};
 use self::store_claims::{OfPerson, claims_of_person, sitting_of_record, still_heard};
 use self::store_readers::{access_list_of, has_left};
 use crate::records::Case;
@@ -285,8 +285,9 @@ async fn chairing(
     }
     let posts = services.chair_posts(council);
     let (person, now) = (&principal.subject, services.now());
-    let read =
-        async |conn: &mut Conn| chairs(conn, council, &posts, Wanted::Person(person), now).await;
+    let read = async |conn: &mut Conn| {
+        chairs(conn, council, &posts, BusinessOf::Person(person), now).await
+    };
     Ok(Some(Arc::new(Box::pin(services.store.read(read)).await?.of(person))))
 }
 

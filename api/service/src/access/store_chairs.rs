@@ -33,12 +33,12 @@ type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
 
 /// The part of the business that is needed.
 #[derive(Debug, Clone, Copy)]
-pub enum Wanted<'a> {
+pub enum BusinessOf<'a> {
     Person(&'a str),
     Cases(&'a [CaseId]),
 }
 
-impl<'a> Wanted<'a> {
+impl<'a> BusinessOf<'a> {
     const fn person(self) -> Option<&'a str> {
         match self {
             Self::Person(person) => Some(person),
@@ -59,7 +59,7 @@ pub fn chairs<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
     posts: &'a ChairPosts,
-    wanted: Wanted<'a>,
+    wanted: BusinessOf<'a>,
     now: DateTime<Utc>,
 ) -> BoxFuture<'a, Result<Chairs, StoreError>> {
     Box::pin(async move {

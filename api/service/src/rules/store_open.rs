@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
-use permanence_core::panel::{BookingStatus, FollowUpState, SittingStatus};
+use permanence_core::panel::{BookingStatus, SittingStatus, TaskState};
 use permanence_store::schema::{
     bookings, case_facts, cases, decisions, follow_ups, sittings, tracker_entries,
 };
@@ -50,7 +50,7 @@ pub(super) async fn open_records(
     ));
     let followed_up = follow_ups::table
         .filter(follow_ups::council.eq(council))
-        .filter(follow_ups::status.eq(FollowUpState::Open.as_str()))
+        .filter(follow_ups::status.eq(TaskState::Open.as_str()))
         .select(follow_ups::decision_id);
     let is_awaited = decisions::booking_id.eq_any(undecided().select(bookings::id.nullable()));
     let outcomes = decisions::table

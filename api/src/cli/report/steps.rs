@@ -6,7 +6,7 @@ use std::io::{Write as _, stderr};
 
 use chrono::NaiveDate;
 use permanence_core::FactName;
-use permanence_drift::exceptions::service::caseload;
+use permanence_drift::findings::service::caseload;
 use permanence_returns::format::Table;
 use permanence_returns::report::Section;
 use permanence_service::{CouncilContext, ServiceError};

@@ -6,7 +6,7 @@ use std::io::Write;
 use itertools::Itertools as _;
 use permanence_core::contract::{Acts, effects, fact, origin};
 use permanence_core::facts::FactType;
-use permanence_core::rulebook::{Clause, Policy, Rule, Step};
+use permanence_core::rulebook::{Clause, Policy, ProcessStep, Rule};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::{Code, FactName};
 use permanence_plugin::build::Compiled;
@@ -112,8 +112,8 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
         writeln!(out, "  finding: {}", flags.iter().join(", "))?;
     }
     let mut facts = policy.facts_of(&clause.id);
-    if facts.contains(Step::TRACKED_FROM) {
-        writeln!(out, "  for imported children, set: {}", Step::TRACKED_FROM)?;
+    if facts.contains(ProcessStep::TRACKED_FROM) {
+        writeln!(out, "  for imported children, set: {}", ProcessStep::TRACKED_FROM)?;
     }
     policy.rules_of(&clause.id).for_each(|rule| rule.named_facts(&mut facts));
     // An entry of a checklist can be sent as a fact of its own, but stored papers need none.

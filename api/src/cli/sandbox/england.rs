@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use chrono::TimeDelta;
 use itertools::Itertools as _;
-use permanence_returns::invented::{InventedFile, Wanted, like_england_earlier};
+use permanence_returns::invented::{InventOptions, InventedFile, like_england_earlier};
 use serde_json::{Value, json};
 
 use super::instance::Setup;
@@ -60,7 +60,11 @@ pub(super) fn further_staff() -> Vec<Value> {
 }
 
 /// Imports the files of a week ago at that time, and then today's, so that the list has a week to compare with.
-pub(super) async fn import(setup: &Setup, remote: &Remote, wanted: &Wanted) -> Result<(), Failure> {
+pub(super) async fn import(
+    setup: &Setup,
+    remote: &Remote,
+    wanted: &InventOptions,
+) -> Result<(), Failure> {
     let now = like_england_earlier(wanted, 0);
     // The drifting children come first, so that each team has some. The first two are siblings.
     let drifting = now.drifting.iter().map(|(child, _)| child.as_str());

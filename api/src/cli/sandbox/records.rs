@@ -7,7 +7,7 @@ use permanence_core::calendar::Pattern;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_http::openapi::text;
 use permanence_http::server::build_server_with;
-use permanence_returns::invented::{InventedFile, Wanted, well_run};
+use permanence_returns::invented::{InventOptions, InventedFile, well_run};
 use permanence_service::rights::Role;
 use permanence_service::rules;
 use reqwest::Method;
@@ -47,7 +47,8 @@ pub(super) async fn create(setup: &Setup, options: &Options) -> Result<Snapshot,
 
     let (code, name) = (setup.council.code().to_string(), editions.council.name.clone());
     let base = format!("/v1/councils/{code}");
-    let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children(), today) };
+    let wanted =
+        InventOptions { seed: options.seed, ..InventOptions::new(options.children(), today) };
     if options.england {
         prepare_panels(&remote, &base, policy, today, england::further_staff()).await;
         england::import(setup, &remote, &wanted).await?;

@@ -23,7 +23,7 @@ impl Ids for Numbers {
     type Member = u32;
     type Person = u32;
     type Decision = u32;
-    type FollowUp = u32;
+    type Task = u32;
     type External = String;
 }
 

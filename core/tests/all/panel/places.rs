@@ -1,13 +1,15 @@
 //! Slots, capacity, siblings and the waiting list.
 
 use permanence_core::panel::BookingStatus;
-use permanence_core::panel::places::{Place, check_place, from_waiting_list, place, places_left};
+use permanence_core::panel::places::{
+    SittingPlace, check_place, from_waiting_list, place, places_left,
+};
 use permanence_core::rejection::Rejection;
 use serde_json::json;
 
 use super::{Booking, Numbers, Sitting, booking, sitting};
 
-const ANY: Place<Numbers> = Place {
+const ANY: SittingPlace<Numbers> = SittingPlace {
     sitting_id: 1,
     session: None,
     slot_starts_at: None,
@@ -17,7 +19,7 @@ const ANY: Place<Numbers> = Place {
 };
 
 /// Books the next case, and returns its slot or the member and the code of the rejection.
-fn book(sitting: &Sitting, all: &mut Vec<Booking>, at: &Place<Numbers>) -> String {
+fn book(sitting: &Sitting, all: &mut Vec<Booking>, at: &SittingPlace<Numbers>) -> String {
     let mut new = booking(u32::try_from(all.len()).unwrap() + 1, json!({}));
     match place(&mut new, at, Some("north"), sitting, all, 77) {
         Ok(()) => assert_eq!(check_place(&new, sitting, all), Ok(())),
@@ -32,8 +34,8 @@ fn book(sitting: &Sitting, all: &mut Vec<Booking>, at: &Place<Numbers>) -> Strin
     slot
 }
 
-fn from(start: &str) -> Place<Numbers> {
-    Place { slot_starts_at: Some(start.parse().unwrap()), ..ANY }
+fn from(start: &str) -> SittingPlace<Numbers> {
+    SittingPlace { slot_starts_at: Some(start.parse().unwrap()), ..ANY }
 }
 
 #[test]
@@ -65,10 +67,10 @@ fn siblings_share_one_place() {
     book(&sitting, &mut all, &ANY);
     assert_eq!(book(&sitting, &mut all, &ANY), "/sittingId sitting_full");
     assert_eq!(
-        book(&sitting, &mut all, &Place { with: Some(9), ..ANY }),
+        book(&sitting, &mut all, &SittingPlace { with: Some(9), ..ANY }),
         "/withBookingId not_found"
     );
-    assert_eq!(book(&sitting, &mut all, &Place { with: Some(1), ..ANY }), "no slot");
+    assert_eq!(book(&sitting, &mut all, &SittingPlace { with: Some(1), ..ANY }), "no slot");
     assert_eq!((all[0].item_id, all[1].item_id), (Some(77), Some(77)));
     let larger = Sitting { capacity: Some(3), ..sitting };
     assert_eq!(places_left(&larger, None, &all), Some(2));
@@ -77,7 +79,7 @@ fn siblings_share_one_place() {
 #[test]
 fn a_booking_waits_until_a_place_is_free() {
     let (sitting, mut all) = (sitting(json!({ "slotMinutes": 60 })), Vec::new());
-    let or_wait = Place { or_wait: true, ..ANY };
+    let or_wait = SittingPlace { or_wait: true, ..ANY };
     assert_eq!([(); 2].map(|()| book(&sitting, &mut all, &or_wait)), ["13:00:00", "no slot"]);
     assert_eq!((all[0].is_waiting(), all[1].is_waiting()), (false, true));
     assert_eq!(from_waiting_list(&all[1], &sitting, &all), None);

@@ -4,12 +4,12 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::panel::FollowUpKind;
-use permanence_core::tasks::{self, Cause, Closer, Returns, SERVER, of_task};
+use permanence_core::tasks::{self, Cause, Closer, ComesBack, SERVER, of_task};
 use serde_json::{Value, json};
 
 use super::{Numbers, Task, follow_up};
 
-type Wanted = tasks::Wanted<Numbers>;
+type WantedTask = tasks::WantedTask<Numbers>;
 type Verdict = tasks::Verdict<Numbers>;
 
 fn day(text: &str) -> NaiveDate {
@@ -22,8 +22,9 @@ fn plan(stored: &[Task], today: &str) -> tasks::Plan<Numbers> {
 }
 
 /// A task for a state of the child's records since 1 March, due on 8 March.
-fn wanted(returns: Returns) -> Wanted {
-    let mut it = Wanted::new(FollowUpKind::Action, Code::new("visit").unwrap()).returning(returns);
+fn wanted(returns: ComesBack) -> WantedTask {
+    let mut it =
+        WantedTask::new(FollowUpKind::Action, Code::new("visit").unwrap()).returning(returns);
     (it.case_id, it.due_on, it.occasion_on) = (Some(1), Some(day("03-08")), Some(day("03-01")));
     it
 }
@@ -39,7 +40,7 @@ fn stored(status: &str, by: Option<&str>, mut details: Value) -> Task {
 }
 
 /// The due date of the task that is created on a day.
-fn created(old: &Task, wanted: &Wanted, today: &str) -> Option<NaiveDate> {
+fn created(old: &Task, wanted: &WantedTask, today: &str) -> Option<NaiveDate> {
     let mut plan = plan(std::slice::from_ref(old), today);
     let is_lacking = plan.lacks(wanted);
     plan.want(std::slice::from_ref(wanted), |_| None);
@@ -51,7 +52,7 @@ fn created(old: &Task, wanted: &Wanted, today: &str) -> Option<NaiveDate> {
 
 #[test]
 fn one_rule_says_whether_a_closed_task_comes_back() {
-    use Returns::{AfterAWeek, AtOnce, Never, UnlessCancelled};
+    use ComesBack::{AfterAWeek, AtOnce, Never, UnlessCancelled};
     let completed = stored("completed", Some("sw-1"), json!({}));
     let cancelled = stored("cancelled", None, json!({ "cancelledBy": "sw-1" }));
     let dropped = stored("cancelled", None, json!({ "cancelledBecause": "no_longer_needed" }));
@@ -74,7 +75,7 @@ fn one_rule_says_whether_a_closed_task_comes_back() {
 
 #[test]
 fn a_deadline_of_the_policy_stays_when_its_task_comes_back() {
-    let mut it = wanted(Returns::AfterAWeek);
+    let mut it = wanted(ComesBack::AfterAWeek);
     it.updates_due_date = true;
     assert_eq!(created(&stored("completed", Some("sw-1"), json!({})), &it, "03-20"), it.due_on);
 }
@@ -82,7 +83,7 @@ fn a_deadline_of_the_policy_stays_when_its_task_comes_back() {
 #[test]
 fn a_task_comes_back_at_once_if_the_record_that_ended_its_cause_is_gone() {
     let old = stored("completed", Some(SERVER), json!({ "completedByRecord": "decision" }));
-    let mut it = wanted(Returns::Never);
+    let mut it = wanted(ComesBack::Never);
     assert_eq!(created(&old, &it, "03-03"), None);
     it.ended_by = Some(Closer::Record(RecordKind::Decision));
     assert_eq!(created(&old, &it, "03-03"), it.due_on);
@@ -90,7 +91,7 @@ fn a_task_comes_back_at_once_if_the_record_that_ended_its_cause_is_gone() {
 
 #[test]
 fn work_counts_for_a_corrected_occasion_but_not_for_a_later_one() {
-    let (old, mut it) = (stored("completed", Some("sw-1"), json!({})), wanted(Returns::Never));
+    let (old, mut it) = (stored("completed", Some("sw-1"), json!({})), wanted(ComesBack::Never));
     it.occasion_on = Some(day("02-20"));
     assert_eq!(created(&old, &it, "03-10"), None);
     it.occasion_on = Some(day("03-05"));
@@ -123,7 +124,7 @@ fn a_task_that_is_opened_again_does_not_end_the_one_that_took_its_place() {
     let first = stored("open", None, json!({ "reopenedOn": "2026-03-10" }));
     let second = Task { id: 2, ..first.clone() };
     let mut plan = plan(&[first, second], "03-10");
-    plan.want(&[wanted(Returns::AfterAWeek)], |_| Some(Verdict::cancel("gone")));
+    plan.want(&[wanted(ComesBack::AfterAWeek)], |_| Some(Verdict::cancel("gone")));
     assert!(plan.changes().is_empty());
 }
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api::auth::Role;
-use permanence_api::demo::{Invented, Story, Wanted, invent};
+use permanence_api::demo::{InventOptions, Invented, Story, invent};
 use permanence_core::code::camel;
 use serde_json::{Value, json};
 
@@ -15,7 +15,7 @@ const TODAY: &str = "2026-03-02";
 
 /// Imports an invented council's returns and records the additional facts.
 async fn fill(app: &TestApp, council: &str) -> Invented {
-    let invented = invent(&Wanted::new(140, TODAY.parse().unwrap()));
+    let invented = invent(&InventOptions::new(140, TODAY.parse().unwrap()));
     let caller = app.client(council, Role::IntegrationClient);
     let files: Vec<Value> = invented
         .files

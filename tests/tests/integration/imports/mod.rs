@@ -20,7 +20,7 @@ mod units;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api::auth::Role;
-use permanence_api::demo::{Wanted, invent};
+use permanence_api::demo::{InventOptions, invent};
 use permanence_api::store::audit::{audit_check, audit_head};
 use permanence_api::store::{Conn, StoreError};
 use permanence_core::CouncilCode;
@@ -33,7 +33,7 @@ pub(crate) const IMPORTS: &str = "/v1/councils/derby/imports";
 
 /// The returns of an invented council with this many children, and their number of rows.
 pub(crate) fn invented(children: u32) -> (Vec<Value>, u64) {
-    let invented = invent(&Wanted::new(children, "2026-03-31".parse().unwrap()));
+    let invented = invent(&InventOptions::new(children, "2026-03-31".parse().unwrap()));
     let rows = invented.files.iter().map(|file| file.text.lines().count() - 1);
     let rows = u64::try_from(rows.sum::<usize>()).unwrap();
     let files = invented.files.iter();

@@ -4,8 +4,8 @@ use std::fmt::Debug;
 
 use permanence_api::auth::Role;
 use permanence_core::life_cycle::{
-    BookingMove, BookingState, DecisionMove, DecisionState, FollowUpMove, FollowUpState, LifeCycle,
-    MinutesMove, MinutesState, PaperMove, PaperState,
+    BookingMove, BookingState, DecisionMove, DecisionState, LifeCycle, MinutesMove, MinutesState,
+    PaperMove, PaperState, TaskMove, TaskState,
 };
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -187,32 +187,32 @@ on_both_databases!(
                 .expect("the action")
         };
         let moves = [
-            FollowUpMove::Edit,
-            FollowUpMove::Complete,
-            FollowUpMove::Reopen,
-            FollowUpMove::Cancel,
-            FollowUpMove::Complete,
+            TaskMove::Edit,
+            TaskMove::Complete,
+            TaskMove::Reopen,
+            TaskMove::Cancel,
+            TaskMove::Complete,
         ];
         let state = async || match action().await["status"].as_str().expect("a status") {
-            "open" | "overdue" => FollowUpState::Open,
-            "cancelled" => FollowUpState::Cancelled,
-            _ => FollowUpState::Completed,
+            "open" | "overdue" => TaskState::Open,
+            "cancelled" => TaskState::Cancelled,
+            _ => TaskState::Completed,
         };
         let made = walk(3, 14, &moves, state, async |wanted| {
             let action = action().await;
             let (id, etag) = (text(&action["id"]), text(&action["etag"]));
             let (call, body) = match wanted {
-                FollowUpMove::Edit => (
+                TaskMove::Edit => (
                     (Method::PATCH, format!("/follow-ups/{id}")),
                     json!({ "remindOn": "2026-03-27" }),
                 ),
-                FollowUpMove::Complete => {
+                TaskMove::Complete => {
                     ((Method::POST, format!("/follow-ups/{id}/completion")), json!({}))
                 }
-                FollowUpMove::Cancel => {
+                TaskMove::Cancel => {
                     ((Method::POST, format!("/follow-ups/{id}/cancellation")), reason.clone())
                 }
-                FollowUpMove::Reopen => {
+                TaskMove::Reopen => {
                     ((Method::POST, format!("/follow-ups/{id}/reopening")), reason.clone())
                 }
             };

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use permanence_api::auth::Role;
 use permanence_api::plugins::from_document;
-use permanence_api::returns::invented::{Wanted, well_run};
+use permanence_api::returns::invented::{InventOptions, well_run};
 use permanence_api::stories::{self, Book};
 use serde_json::{Value, json};
 
@@ -51,7 +51,7 @@ fn the_stories_of_the_law_pass_on_postgres() {
 #[tokio::test]
 async fn an_imported_caseload_gets_dates_and_no_rows_on_the_weekly_list() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
-    let invented = well_run(&Wanted::new(150, "2026-03-02".parse().unwrap()));
+    let invented = well_run(&InventOptions::new(150, "2026-03-02".parse().unwrap()));
     let files: Value =
         invented.files.iter().map(|it| json!({ "name": it.name, "content": it.text })).collect();
     let client = app.client("derby", Role::IntegrationClient);

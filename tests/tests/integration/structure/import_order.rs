@@ -8,16 +8,16 @@ use super::{Source, assert_finds, assert_none, sources};
 const CASES: &str = "record name_search store_names store_users users routes_path assessment views_people views_warnings if_unusual store_synced store store_other_reference merged last_sent imported syncs \
     care_history disposed facts protections owners references service unusual closure confirmations warnings external retention store_single store_posts posts offers single care_events setting_facts \
     views routes routes_closure routes_confirmations routes_external routes_search";
-const DRIFT: &str = "trackers steps weekly exceptions exception_reports comparisons";
+const DRIFT: &str = "trackers steps weekly findings exception_reports comparisons";
 
 // `panel` has four layers, and each has its own order.
-const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings papers legal_advice bookings \
+const PANEL_RECORDS: &str = "members people posts tasks attendance sittings papers legal_advice bookings \
     decisions letters minutes panel_file forms duties due_work calendars mail trackers";
-const PANEL_USE_CASES: &str = "unusual before_birth refusal panel_file members people posts follow_ups duties sittings wording bookings due_work \
-    attendance letters trackers decisions minutes legal_advice papers offers hearings forms calendars mail tasks";
-const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings forms hearings minutes tasks";
-const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance hearings letters decisions minutes \
-    legal_advice papers forms calendars tasks";
+const PANEL_USE_CASES: &str = "unusual before_birth refusal panel_file members people posts tasks duties sittings wording bookings due_work \
+    attendance letters trackers decisions minutes legal_advice papers offers hearings forms calendars mail task_lists";
+const PANEL_VIEWS: &str = "views offers people posts tasks attendance papers decisions bookings sittings forms hearings minutes task_lists";
+const PANEL_ROUTES: &str = "members people sittings bookings tasks attendance hearings letters decisions minutes \
+    legal_advice papers forms calendars task_lists";
 
 const DUE_WORK_FIRST: &str = "a request first does the due work of what it is about";
 
@@ -25,12 +25,12 @@ const DUE_WORK_FIRST: &str = "a request first does the due work of what it is ab
 const UPWARD: &[(&str, &str, &str)] = &[
     ("api/panel/src/bookings/lists.rs", "due_work", DUE_WORK_FIRST),
     ("api/panel/src/bookings/service.rs", "due_work", DUE_WORK_FIRST),
-    ("api/panel/src/follow_ups/service.rs", "due_work", DUE_WORK_FIRST),
+    ("api/panel/src/tasks/service.rs", "due_work", DUE_WORK_FIRST),
     ("api/panel/src/sittings/places.rs", "due_work", DUE_WORK_FIRST),
     ("api/panel/src/sittings/dependents.rs", "bookings", "bookings move with their sitting"),
     ("api/panel/src/posts/service.rs", "bookings::item", "who chairs depends on the item"),
     (
-        "api/panel/src/follow_ups/distribution.rs",
+        "api/panel/src/tasks/distribution.rs",
         "sittings::service",
         "recipients depend on the sitting",
     ),
@@ -131,7 +131,7 @@ fn an_upward_import_is_found() {
         ("panel", "people/names.rs", "use crate::minutes::{\nrecord, draft};", "minutes::draft"),
         ("panel", "people/store.rs", "use super::{record, service};", "people::service"),
         ("cases", "store.rs", "// crate::routes\nsuper::service::get();", "service::get"),
-        ("drift", "weekly/page/mod.rs", "use super::super::exceptions;", "exceptions"),
+        ("drift", "weekly/page/mod.rs", "use super::super::findings;", "findings"),
         ("drift", "weekly/lists.rs", "use crate::unlisted::item;", "unlisted::item"),
         ("drift", "forecasts/mod.rs", "", "a place in the order"),
     ] {

@@ -7,8 +7,8 @@ use std::fmt::Debug;
 use permanence_api::auth::{Reach, Right, Role, reach};
 use permanence_api::problem::ProblemCode;
 use permanence_core::life_cycle::{
-    BookingState, DecisionState, ExceptionReportState, FollowUpState, LifeCycle, MinutesState,
-    PaperState,
+    BookingState, DecisionState, ExceptionReportState, LifeCycle, MinutesState, PaperState,
+    TaskState,
 };
 
 use super::root;
@@ -103,7 +103,7 @@ fn the_documented_life_cycles_are_those_of_the_code() {
         ("paper", life_cycle::<PaperState>()),
         ("decision", life_cycle::<DecisionState>()),
         ("minutes", life_cycle::<MinutesState>()),
-        ("follow-up", life_cycle::<FollowUpState>()),
+        ("follow-up", life_cycle::<TaskState>()),
         ("exception report", life_cycle::<ExceptionReportState>()),
     ] {
         assert_generated("docs/life-cycles.md", name, &table);

@@ -5,13 +5,13 @@ use super::{Source, assert_finds, assert_none, server_sources};
 /// Code that builds a task's row, changes one of its fields, or writes it.
 const WRITES: [&str; 13] = [
     "task_create_in_txn(",
-    "follow_up_update_in_txn(",
+    "task_update_in_txn(",
     "insert_into(follow_ups",
     "update(follow_ups",
     "= Task {",
     "(Task {",
-    ".status = FollowUpState::",
-    "FollowUpMove::Complete)?",
+    ".status = TaskState::",
+    "TaskMove::Complete)?",
     ".due_key =",
     ".assignee_id = person",
     ".set_details(",
@@ -21,16 +21,16 @@ const WRITES: [&str; 13] = [
 
 /// The files that may have such code, and why.
 const WRITERS: [(&str, &str); 12] = [
-    ("panel/src/follow_ups/engine.rs", "the engine"),
-    ("panel/src/follow_ups/store.rs", "the queries"),
-    ("panel/src/follow_ups/upgraded.rs", "the audit events of a migration"),
-    ("panel/src/follow_ups/own.rs", "a user creates an action"),
-    ("panel/src/follow_ups/management.rs", "a user changes, cancels or escalates a task"),
-    ("panel/src/follow_ups/completion.rs", "a user completes a task"),
-    ("panel/src/follow_ups/reopening.rs", "a user opens a task again"),
-    ("panel/src/follow_ups/approval.rs", "a user approves minutes"),
-    ("panel/src/follow_ups/siblings.rs", "a user's completion counts for a sibling"),
-    ("panel/src/follow_ups/corrections.rs", "a user's completion counts for a corrected decision"),
+    ("panel/src/tasks/engine.rs", "the engine"),
+    ("panel/src/tasks/store.rs", "the queries"),
+    ("panel/src/tasks/upgraded.rs", "the audit events of a migration"),
+    ("panel/src/tasks/own.rs", "a user creates an action"),
+    ("panel/src/tasks/management.rs", "a user changes, cancels or escalates a task"),
+    ("panel/src/tasks/completion.rs", "a user completes a task"),
+    ("panel/src/tasks/reopening.rs", "a user opens a task again"),
+    ("panel/src/tasks/approval.rs", "a user approves minutes"),
+    ("panel/src/tasks/siblings.rs", "a user's completion counts for a sibling"),
+    ("panel/src/tasks/corrections.rs", "a user's completion counts for a corrected decision"),
     ("panel/src/letters/issuing.rs", "a user drafts or issues a letter"),
     ("imports/src/tables/", "a user imports actions"),
 ];
@@ -42,7 +42,7 @@ const WHOLE_PAGES: [(&str, &str); 12] = [
     ("service/src/audit/service.rs", "the whole of a sealed case is hidden from the log"),
     ("case-file/src/history/service.rs", "the same; the timeline is sealed as it is loaded"),
     ("case-file/src/facts/known.rs", "a fact applies today, and its note is sealed"),
-    ("panel/src/tasks/service.rs", "each batch is sealed as it is loaded"),
+    ("panel/src/task_lists/service.rs", "each batch is sealed as it is loaded"),
     ("cases/src/service.rs", "cases"),
     ("cases/src/protections/holds/service.rs", "a hold covers sealed records too"),
     ("cases/src/protections/access/service.rs", "grants"),
@@ -70,7 +70,7 @@ fn only_the_engine_and_users_write_tasks() {
 
 #[test]
 fn another_writer_of_tasks_is_found() {
-    let code = "task.status = FollowUpState::Cancelled;\nunit.update(task, None).await?;";
+    let code = "task.status = TaskState::Cancelled;\nunit.update(task, None).await?;";
     let file = Source::planted("api/panel/src/mail/unsent.rs", code);
     assert_finds(&uses(&[file], &WRITES, &WRITERS), "unsent.rs:1");
 }

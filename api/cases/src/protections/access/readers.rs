@@ -9,7 +9,7 @@ use permanence_service::access::chairs::Chairs;
 use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::{Guard, Ways};
 use permanence_service::access::record::CaseAccess;
-use permanence_service::access::store_chairs::{Wanted, chairs};
+use permanence_service::access::store_chairs::{BusinessOf, chairs};
 use permanence_service::access::store_claims::{claims_on_cases, still_heard};
 use permanence_service::access::store_readers::not_at_work;
 use permanence_service::fact_sheet::local_day;
@@ -68,7 +68,7 @@ async fn load(
         let mut claims = claims_on_cases(conn, council, &[id], today).await?;
         claims.retain(|it| it.holds_on(today) || it.sitting_id.is_some());
         let claims = still_heard(conn, council, claims, today).await?;
-        let in_chair = chairs(conn, council, &posts, Wanted::Cases(&[id]), now).await?;
+        let in_chair = chairs(conn, council, &posts, BusinessOf::Cases(&[id]), now).await?;
         let (gone, _) = not_at_work(conn, council, today).await?;
         Ok::<_, ServiceError>((claims, in_chair, gone, guard_of(conn, council, id, now).await?))
     });

@@ -141,7 +141,7 @@ impl Entry {
 pub(crate) fn can_be_reported(finding: &Finding) -> bool {
     finding.certainty != Certainty::CannotBeKnown
         || (finding.ran_out_on.is_some()
-            && finding.missing.iter().all(|it| rulebook::Step::is_progress(&snake(it)))
+            && finding.missing.iter().all(|it| rulebook::ProcessStep::is_progress(&snake(it)))
             && !finding.missing.is_empty()
             && !is_of_law(&finding.clauses))
 }

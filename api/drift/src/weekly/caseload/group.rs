@@ -33,7 +33,7 @@ pub(crate) struct Group {
 #[derive(Clone, Default)]
 pub(crate) struct Sums {
     workers: OnceLock<HashSet<String>>,
-    pub(crate) counts: OnceLock<Arc<ExceptionCounts>>,
+    pub(crate) counts: OnceLock<Arc<FindingCounts>>,
     pub(crate) set_aside: OnceLock<Arc<BTreeMap<ClauseId, SetAsideCounts>>>,
     pub(crate) longest_first: OnceLock<Arc<ByTimeLimit>>,
     pub(crate) latest_first: OnceLock<Arc<ByTimeLimit>>,
@@ -43,7 +43,7 @@ pub(crate) struct Sums {
 
 /// Number of findings for each clause.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct ExceptionCounts {
+pub struct FindingCounts {
     /// Number of open cases that were checked.
     pub cases: usize,
     /// Number of cases with a finding that is certain or a lower bound.

@@ -15,8 +15,8 @@ use permanence_core::evaluation::FollowUp as Asked;
 use permanence_core::evaluation::Severity;
 use permanence_core::mechanism::{Due, Mechanism};
 use permanence_core::outcomes::allowed;
-use permanence_core::rulebook::{Creates, Policy, Rule, Step};
-use permanence_core::tasks::Returns;
+use permanence_core::rulebook::{Creates, Policy, ProcessStep, Rule};
+use permanence_core::tasks::ComesBack;
 use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
 use permanence_core::{Answer, Capability, Code, Effect};
 use permanence_service::access::chairs::means_the_chair;
@@ -33,12 +33,12 @@ use super::file::ChildFile;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
 use crate::due_work::postponed::overdue_requests;
-use crate::follow_ups::record::Wanted;
-use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::record::Sitting;
 use crate::sittings::record::SittingStatus;
+use crate::tasks::record::WantedTask;
+use crate::tasks::service::{Draft, Origin};
 
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// For a synced or typed child without `steps_tracked_from`, an occasion is history if it was longer than this before the case
 /// was entered.
@@ -50,7 +50,7 @@ pub(super) struct Answers {
     pub(super) has_facts: bool,
     pub(super) timeline: Timeline,
     /// What the rules with an occasion ask for.
-    pub(super) occasions: Vec<Wanted>,
+    pub(super) occasions: Vec<WantedTask>,
     pub(super) papers: Vec<MissingPapers>,
     /// The bookings on a coming sitting whose request has been decided outside panel, with that day.
     pub(super) decided_outside: Vec<(BookingId, NaiveDate)>,
@@ -206,7 +206,7 @@ async fn occasions(
     context: &CouncilContext,
     file: &ChildFile<'_>,
     sheet: Option<&Sheet<'_>>,
-) -> Result<Vec<Wanted>, ServiceError> {
+) -> Result<Vec<WantedTask>, ServiceError> {
     let (policy, today) = (file.policy, file.today);
     let can_apply = file.is_open() && rules_with_occasion(policy).next().is_some();
     let Some(sheet) = sheet.filter(|_| can_apply) else { return Ok(Vec::new()) };
@@ -214,8 +214,8 @@ async fn occasions(
     let asked = context.council.ask(today, sheet.facts());
     let facts = &asked.question.facts;
     let entered_on = local_day(entered_at(file.case));
-    let from = facts.date(Step::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
-    let start = facts.date(Step::TRACKED_FROM).unwrap_or(entered_on);
+    let from = facts.date(ProcessStep::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
+    let start = facts.date(ProcessStep::TRACKED_FROM).unwrap_or(entered_on);
     let mut found: Vec<(Draft, NaiveDate)> = Vec::new();
     let mut without_history = None;
     if child.stated.iter().any(Stated::is_history) {
@@ -249,7 +249,7 @@ async fn occasions(
             let mut draft = Draft::from(one);
             draft.clauses.clone_from(&rule.clauses);
             // A new occasion can have a time limit that counts from years ago, such as from the second review.
-            if draft.due_on.is_some() && draft.due_on < facts.date(Step::TRACKED_FROM) {
+            if draft.due_on.is_some() && draft.due_on < facts.date(ProcessStep::TRACKED_FROM) {
                 draft.due_on = draft.due_on.max(Some(on));
             }
             match found.iter_mut().find(|(it, _)| (it.kind, &it.code) == (draft.kind, &draft.code))
@@ -263,7 +263,7 @@ async fn occasions(
         }
     }
     let origin = Origin::from(file.case);
-    Ok(found.into_iter().map(|(draft, on)| draft.since(on, origin, Returns::Never)).collect())
+    Ok(found.into_iter().map(|(draft, on)| draft.since(on, origin, ComesBack::Never)).collect())
 }
 
 /// Whether every action of a rule is due on or after `start`, however long ago its occasion was.

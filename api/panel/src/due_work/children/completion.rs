@@ -16,8 +16,8 @@ use super::file::ChildFile;
 use crate::bookings::record::BookingStatus;
 use crate::decisions::record::REVIEW;
 use crate::due_work::postponed::is_postponed;
-use crate::follow_ups::record::{FollowUpKind, Plan, Task, Verdict};
-use crate::follow_ups::siblings::was_done_with_sibling;
+use crate::tasks::record::{FollowUpKind, Plan, Task, Verdict};
+use crate::tasks::siblings::was_done_with_sibling;
 
 /// How long before its day a review can be heard.
 const EARLY_REVIEW: Days = Days::new(42);

@@ -15,11 +15,11 @@ use permanence_store::ids::BookingId;
 use super::answers::Answers;
 use crate::bookings::record::{Booking, CARE_ENDED};
 use crate::due_work::postponed::{Diary, Request};
-use crate::follow_ups::record::Task;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::Person;
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Setting};
+use crate::tasks::record::Task;
 
 pub(super) struct ChildFile<'a> {
     pub(super) today: NaiveDate,

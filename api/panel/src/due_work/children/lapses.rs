@@ -5,8 +5,8 @@ use permanence_core::tasks::of_task::outdated;
 
 use super::file::ChildFile;
 use crate::bookings::record::BookingStatus;
-use crate::follow_ups::record::{Cause, FollowUpKind, Plan, Task, Verdict};
-use crate::follow_ups::upgraded::is_upgraded;
+use crate::tasks::record::{Cause, FollowUpKind, Plan, Task, Verdict};
+use crate::tasks::upgraded::is_upgraded;
 
 pub(super) fn follow(file: &ChildFile<'_>, plan: &mut Plan) {
     plan.end_notices();

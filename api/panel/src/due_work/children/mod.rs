@@ -25,10 +25,10 @@ use permanence_store::ids::CaseId;
 
 use super::memory::PerCase;
 use super::store::case_ids;
-use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::record::Plan;
+use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::record::Plan;
 
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// Number of cases read at a time.
 const PAGE: usize = 200;

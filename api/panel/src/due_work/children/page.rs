@@ -28,10 +28,10 @@ use crate::bookings::record::BookingStatus;
 use crate::decisions::record::REVIEW;
 use crate::due_work::postponed::{Diary, is_postponed};
 use crate::due_work::store::upgrade_days;
-use crate::follow_ups::record::Task;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::people::store::person_list_known;
 use crate::people::store_users::roles_used;
+use crate::tasks::record::Task;
 
 /// The records of those of some children who can have a task.
 pub(super) struct Page<'a> {

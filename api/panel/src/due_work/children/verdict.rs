@@ -9,7 +9,7 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::tasks::is_due_at_sitting;
 use permanence_core::scope::{Scope, Scoped};
 use permanence_core::tasks::NO_LONGER_NEEDED;
-use permanence_store::ids::{FollowUpId, PersonId};
+use permanence_store::ids::{PersonId, TaskId};
 
 use super::answers::rules_with_occasion;
 use super::file::ChildFile;
@@ -17,7 +17,7 @@ use super::kinds::signatures::signed;
 use crate::bookings::record::{CARE_ENDED, CASE_CLOSED};
 use crate::decisions::record::REVIEW;
 use crate::due_work::postponed::{brings_back, is_postponed};
-use crate::follow_ups::record::{Cause, FollowUpKind, Task, Verdict, Wanted, is_for_worker};
+use crate::tasks::record::{Cause, FollowUpKind, Task, Verdict, WantedTask, is_for_worker};
 
 /// The reason for the cancellation, by what has ended.
 const REASONS: [(Scope, &str); 4] = [
@@ -38,7 +38,7 @@ pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
     if !task.is_open() && !follows_timeline {
         return Vec::new();
     }
-    let is_asked = |it: &Wanted| {
+    let is_asked = |it: &WantedTask| {
         let asked = proposed(file, it);
         asked.is_same_as(task) && asked.cause() == task.cause()
     };
@@ -64,7 +64,7 @@ pub(super) fn without_cause(file: &ChildFile<'_>, task: &Task) -> Verdict {
 }
 
 /// Whether the span of a wanted task lasts.
-pub(super) fn lasts(file: &ChildFile<'_>, wanted: &Wanted) -> bool {
+pub(super) fn lasts(file: &ChildFile<'_>, wanted: &WantedTask) -> bool {
     let task = proposed(file, wanted);
     !follows_timeline(&task) || end_of(file, &task).is_none()
 }
@@ -85,8 +85,8 @@ pub(super) fn follows_timeline(task: &Task) -> bool {
     })
 }
 
-fn proposed(file: &ChildFile<'_>, wanted: &Wanted) -> Task {
-    wanted.clone().into_task(FollowUpId::generate(), file.case.updated_at)
+fn proposed(file: &ChildFile<'_>, wanted: &WantedTask) -> Task {
+    wanted.clone().into_task(TaskId::generate(), file.case.updated_at)
 }
 
 /// Why a task is no longer needed.
@@ -143,7 +143,7 @@ fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     let details = &task.details;
     let is_by_policy = details.set_by_panel != Some(true) && details.due_set_by.is_none();
     let decided_on = file.decided_on(task).filter(|_| is_by_policy)?;
-    let is_replaced = |it: &&Wanted| {
+    let is_replaced = |it: &&WantedTask| {
         (it.kind, &it.code) == (task.kind, &task.code) && it.occasion_on <= Some(decided_on)
     };
     file.answers.occasions.iter().find(is_replaced)?.due_on

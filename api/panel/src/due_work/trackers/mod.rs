@@ -19,13 +19,13 @@ use permanence_store::of_cases::{by_case, distinct};
 
 use super::memory::PerCase;
 use super::store::case_ids;
-use crate::follow_ups::engine::own_work;
+use crate::tasks::engine::own_work;
 use crate::trackers::record::TrackerEntry;
 use crate::trackers::store::tracker_entries_of_cases;
 use fit::Assessed;
 pub use fit::{Fit, fits_nowhere, joined_in_error};
 
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// Number of cases read at a time.
 const PAGE: usize = 200;

@@ -14,7 +14,7 @@ use permanence_core::care::{EndReason, LegalStatus, Placement};
 use super::paths::{ADOPTION, FOSTERING, GUARDIANSHIP, HOME, Path, RESIDENTIAL, SUPPORTED};
 use super::{council, days_between, reviews};
 use crate::invented::life::Life;
-use crate::invented::{InventedFile, Wanted, after, before, lists};
+use crate::invented::{InventOptions, InventedFile, after, before, lists};
 
 /// The lowest and the highest number.
 type Between = (u64, u64);
@@ -73,13 +73,13 @@ pub struct LikeEngland {
 
 /// Generates a council whose files were drawn three days before `wanted.as_of`.
 #[must_use]
-pub fn like_england(wanted: &Wanted) -> LikeEngland {
+pub fn like_england(wanted: &InventOptions) -> LikeEngland {
     like_england_earlier(wanted, 0)
 }
 
 /// The same council, with the files that it had some days earlier.
 #[must_use]
-pub fn like_england_earlier(wanted: &Wanted, days: u64) -> LikeEngland {
+pub fn like_england_earlier(wanted: &InventOptions, days: u64) -> LikeEngland {
     let mut kinds = DRIFT.iter().flat_map(|kind| std::iter::repeat_n(kind, kind.1));
     let (mut drifting, mut share, mut first) = (Vec::new(), 0, None::<Life>);
     let (files, _) = council(wanted, days, |path, _| {

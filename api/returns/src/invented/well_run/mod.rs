@@ -12,7 +12,7 @@ use chrono::NaiveDate;
 
 use super::chance::Chance;
 use super::life::Life;
-use super::{InventedFile, Wanted, after, before, lists, months_after, reference, returns};
+use super::{InventOptions, InventedFile, after, before, lists, months_after, reference, returns};
 pub use delays::Delay;
 pub use england::{LikeEngland, like_england, like_england_earlier};
 use paths::Path;
@@ -40,7 +40,7 @@ pub struct OverdueChild {
 
 /// Generates a council whose files were drawn three days before `wanted.as_of`.
 #[must_use]
-pub fn well_run(wanted: &Wanted) -> WellRun {
+pub fn well_run(wanted: &InventOptions) -> WellRun {
     let (mut delays, mut overdue) = (delays::planted(), Vec::new());
     let (files, drawn_on) = council(wanted, 0, |path, covered_from| {
         let Some(delay) = delays.next() else { return path.in_care() };
@@ -55,12 +55,12 @@ pub fn well_run(wanted: &Wanted) -> WellRun {
 /// The files of a council and their day. `in_care` invents each child in care, and gets the first day of the returns.
 /// The files can show the same children as they were some days earlier.
 fn council(
-    wanted: &Wanted,
+    wanted: &InventOptions,
     days_earlier: u64,
     mut in_care: impl FnMut(&mut Path, NaiveDate) -> Life,
 ) -> (Vec<InventedFile>, NaiveDate) {
     let drawn_on = before(wanted.as_of, 3);
-    let wanted = Wanted { as_of: drawn_on, ..*wanted };
+    let wanted = InventOptions { as_of: drawn_on, ..*wanted };
     let covered_from = wanted.covered_from();
     let covered = days_between(covered_from, drawn_on);
     // Three children leave each year for every ten in care.
@@ -78,7 +78,7 @@ fn council(
         });
     }
     lives.sort_by(|one, other| one.reference.cmp(&other.reference));
-    let wanted = Wanted { as_of: before(drawn_on, days_earlier), ..wanted };
+    let wanted = InventOptions { as_of: before(drawn_on, days_earlier), ..wanted };
     if days_earlier > 0 {
         lives = lives.into_iter().filter_map(|life| life.known_on(wanted.as_of)).collect();
     }

@@ -12,7 +12,7 @@ fn a_well_run_council_is_read_without_warnings_on_any_day() {
         (3, 90, "2024-03-03"),
         (u64::MAX, 60, "2026-12-16"),
     ] {
-        let wanted = Wanted { seed, ..Wanted::new(children, as_of.parse().unwrap()) };
+        let wanted = InventOptions { seed, ..InventOptions::new(children, as_of.parse().unwrap()) };
         let council = well_run(&wanted);
         let files = council.files.iter().map(|file| SourceFile {
             name: &file.name,
@@ -60,7 +60,7 @@ fn children_without_a_delay_have_every_review_in_time() {
 
 #[test]
 fn an_ordinary_council_has_the_proportions_of_england() {
-    let council = like_england(&Wanted::new(560, "2026-12-21".parse().unwrap()));
+    let council = like_england(&InventOptions::new(560, "2026-12-21".parse().unwrap()));
     let list = council.files.iter().find(|it| it.name.contains("list-8")).unwrap();
     let rows = list.text.lines().map(|line| line.split(',').collect::<Vec<_>>());
     let in_care: Vec<_> = rows.filter(|row| row[8].is_empty()).collect();

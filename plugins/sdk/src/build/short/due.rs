@@ -10,7 +10,7 @@ use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::{Condition, Test};
 use permanence_core::contract::fact;
 use permanence_core::contract::hearings::Part;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -92,7 +92,7 @@ enum NotRecorded {
 pub(super) struct Deadline {
     /// Those of the mechanism `due_date`.
     pub parameters: Value,
-    pub step: Option<Step>,
+    pub step: Option<ProcessStep>,
     pub certain_when: Option<Value>,
     pub settled_by: Vec<&'static str>,
     pub met: Met,
@@ -200,12 +200,12 @@ impl Expansion<'_> {
             Either::Word(fact) => self.is_own_step(fact.as_str()),
             Either::Map(_) => true,
         });
-        let step = if then_every.is_some() { Step::Repeating } else { Step::Once };
+        let step = if then_every.is_some() { ProcessStep::Repeating } else { ProcessStep::Once };
         Some(Deadline {
             settled_by: is_step.then(|| self.tracking_day(source)).into_iter().collect(),
             parameters,
             certain_when: (due.if_not_recorded == NotRecorded::Overdue).then(|| {
-                json!({ "any": [{ "fact": "records_known_to", "absent": true }, { "fact": Step::TRACKED_FROM, "known": true }] })
+                json!({ "any": [{ "fact": "records_known_to", "absent": true }, { "fact": ProcessStep::TRACKED_FROM, "known": true }] })
             }),
             step: is_step.then_some(step),
             met,
@@ -234,7 +234,7 @@ impl Expansion<'_> {
             let imported = json!({ "fact": "records_known_to", "absent": false });
             let fact = json!({
                 "means": "For an imported child, the day from which the council records its own steps here.",
-                "first_of": [{ "when": imported, "fact": Step::TRACKED_FROM }],
+                "first_of": [{ "when": imported, "fact": ProcessStep::TRACKED_FROM }],
             });
             self.derive(NAME, fact, &source.at);
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{Days, NaiveDate};
-use permanence_api::demo::{InventedFile, Wanted, like_england};
+use permanence_api::demo::{InventOptions, InventedFile, like_england};
 use serde_json::{Value, json};
 
 type Row = BTreeMap<String, String>;
@@ -43,7 +43,7 @@ const MATCHED: &str = "Date of Matching Child and Prospective Adopters";
 impl Records {
     /// 120 children. The generator always plants 25 who drift, as among 560, so only every fifth of those is kept.
     pub fn invent(first_day: NaiveDate) -> Self {
-        let wanted = Wanted::new(140, first_day);
+        let wanted = InventOptions::new(140, first_day);
         let council = like_england(&wanted);
         let drifting = council.drifting.iter().enumerate();
         let left_out: Vec<&str> =
@@ -53,7 +53,7 @@ impl Records {
             let content: String = file.text.split_inclusive('\n').filter(is_kept).collect();
             json!({ "name": file.name, "content": content })
         });
-        let whole = like_england(&Wanted { years: 15, ..wanted }).files;
+        let whole = like_england(&InventOptions { years: 15, ..wanted }).files;
         let [episodes, reviews, adoptions] =
             ["episodes", "reviews", "list-10"].map(|table| rows(&whole, table));
         let in_care = rows(&council.files, "list-8").into_iter().filter(|row| {

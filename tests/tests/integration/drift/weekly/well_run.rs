@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use permanence_api::auth::Role;
-use permanence_api::demo::{Delay, Wanted, well_run};
+use permanence_api::demo::{Delay, InventOptions, well_run};
 use serde_json::json;
 
 use super::{page, references};
@@ -19,7 +19,7 @@ const OF_POLICIES: [Delay; 4] = [
 ];
 
 async fn lists(database: TestDatabase, council: &'static str, covered: &[Delay]) {
-    let invented = well_run(&Wanted::new(120, "2026-03-02".parse().unwrap()));
+    let invented = well_run(&InventOptions::new(120, "2026-03-02".parse().unwrap()));
     let day = Day::at(&database, council, "2026-03-02T09:30:00Z").await;
     let files: Vec<_> =
         invented.files.iter().map(|it| json!({ "name": it.name, "content": it.text })).collect();

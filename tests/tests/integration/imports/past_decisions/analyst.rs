@@ -1,6 +1,6 @@
 //! One token takes an analyst from the files to the weekly list and back.
 
-use permanence_api::returns::invented::{Wanted, well_run};
+use permanence_api::returns::invented::{InventOptions, well_run};
 
 use super::*;
 use crate::on_both_databases;
@@ -8,7 +8,7 @@ use crate::on_both_databases;
 on_both_databases!(
     async fn an_analyst_imports_reads_the_list_and_undoes(database: &TestDatabase) {
         let office = Office::on(database, "derby", MONDAY).await;
-        let invented = well_run(&Wanted::new(30, MONDAY.parse().unwrap()));
+        let invented = well_run(&InventOptions::new(30, MONDAY.parse().unwrap()));
         let files = invented.files.iter().map(|it| json!({ "name": it.name, "content": it.text }));
         let body = json!({ "kind": "ssda903", "files": files.collect::<Value>() });
         office.post(Role::PerformanceAnalyst, "/imports", body.clone()).await.expect(403);

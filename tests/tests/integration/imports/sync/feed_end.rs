@@ -41,7 +41,8 @@ async fn typing_takes_no_child_over_from_a_feed_that_has_stopped() {
             let missed = pilot.missed(child).await;
             assert!(missed.iter().all(|day| day.as_str() <= "2026-08-03"), "{from:?}: {missed:?}");
             let unknown = pilot.reasons("missing_data", child).await;
-            let names_step = |it: &Value| it["step"]["text"].to_string().contains("end the data feed");
+            let names_step =
+                |it: &Value| it["step"]["text"].to_string().contains("end the data feed");
             assert!(unknown.iter().any(names_step), "{from:?}: {unknown:#?}");
         }
         let row = &pilot.reasons("missing_data", "CH0").await[0];

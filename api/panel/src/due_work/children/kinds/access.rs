@@ -8,7 +8,7 @@ use permanence_core::contract::code::task::{ALLOCATE_WORKER, GIVE_ACCESS};
 use permanence_core::contract::code::{
     PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
 };
-use permanence_core::tasks::Returns;
+use permanence_core::tasks::ComesBack;
 use permanence_service::access::readers::{Guard, Ways};
 use permanence_service::case_people::staff_in_role;
 use permanence_service::codes::label;
@@ -18,14 +18,14 @@ use serde_json::json;
 
 use super::{ChildFile, Kind};
 use crate::bookings::record::Booking;
-use crate::follow_ups::owner::List;
-use crate::follow_ups::record::{
-    ABOUT_ACCESS, ABOUT_TASKS, FollowUpKind, Task, Wanted, is_for_worker,
-};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::staff::{Accounts, Staff};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, holders};
+use crate::tasks::owner::List;
+use crate::tasks::record::{
+    ABOUT_ACCESS, ABOUT_TASKS, FollowUpKind, Task, WantedTask, is_for_worker,
+};
+use crate::tasks::service::{Draft, Origin};
+use crate::tasks::staff::{Accounts, Staff};
 
 pub(super) const KIND: Kind =
     Kind { codes: &[GIVE_ACCESS], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
@@ -33,7 +33,7 @@ pub(super) const KIND: Kind =
 /// The posts that are responsible for a child.
 const RESPONSIBLE: [&str; 2] = [SOCIAL_WORKER, TEAM_MANAGER];
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     let (case, today, guard) = (file.case, file.today, file.panel.guards.get(&file.case.id)?);
     let mut unseen: Vec<&Task> = tasks.iter().collect();
     unseen.retain(|it| it.is_open() && !ABOUT_ACCESS.contains(&it.code.as_str()));
@@ -115,7 +115,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
     task(file, &posts, !of_panel.is_empty()).filter(|_| !posts.is_empty())
 }
 
-fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>, is_booked: bool) -> Option<Wanted> {
+fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>, is_booked: bool) -> Option<WantedTask> {
     let labels: Vec<String> = posts.iter().map(|post| label(file.policy, post)).collect();
     let description = format!(
         "This child, or one of their tasks, is hidden from the person who is responsible: {}. Give that person access, or pass the work to a person who has it.{}",
@@ -129,7 +129,11 @@ fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>, is_booked: bool) -> Option
     let mut draft = Draft::own(GIVE_ACCESS, Role::HeadOfService.as_str(), file.today)?;
     draft.details.other.insert("posts".to_owned(), json!(posts));
     let draft = draft.saying(description).done_by("grantCaseAccess");
-    Some(draft.since(local_day(file.case.created_at), Origin::from(file.case), Returns::AfterAWeek))
+    Some(draft.since(
+        local_day(file.case.created_at),
+        Origin::from(file.case),
+        ComesBack::AfterAWeek,
+    ))
 }
 
 /// The post that does a task. The role of a notice only receives it.

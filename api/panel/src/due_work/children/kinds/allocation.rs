@@ -3,18 +3,18 @@
 use permanence_cases::record::Case;
 use permanence_core::contract::code::task::{ALLOCATE_WORKER, SUBMIT_PAPERS};
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER};
-use permanence_core::tasks::{A_WEEK, Returns};
+use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_service::fact_sheet::local_day;
 
 use super::{ChildFile, Kind};
-use crate::follow_ups::own::is_own;
-use crate::follow_ups::record::{FollowUpKind, Task, Wanted, is_for_worker};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::own::is_own;
+use crate::tasks::record::{FollowUpKind, Task, WantedTask, is_for_worker};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind =
     Kind { codes: &[ALLOCATE_WORKER], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     let case = file.case;
     let has_left = file.panel.has_lost_worker(case, file.today);
     let waits = |one: &Task| {
@@ -34,7 +34,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
     }
     let draft = Draft::own(ALLOCATE_WORKER, allocator(case), file.today.checked_add_days(A_WEEK)?)?;
     let on = local_day(case.updated_at);
-    Some(draft.done_by("updateCase").since(on, Origin::from(case), Returns::AfterAWeek))
+    Some(draft.done_by("updateCase").since(on, Origin::from(case), ComesBack::AfterAWeek))
 }
 
 /// The role that chooses a child's worker. A team manager sees only the cases of their teams.

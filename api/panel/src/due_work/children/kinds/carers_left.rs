@@ -3,21 +3,21 @@
 use chrono::NaiveDate;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::contract::code::task::CHECK_BOOKING;
-use permanence_core::tasks::{A_WEEK, Returns};
+use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_store::ids::BookingId;
 
 use super::{ChildFile, Kind};
 use crate::bookings::carers_left::warning;
-use crate::follow_ups::record::{Task, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{Task, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind { codes: &[CHECK_BOOKING], wanted };
 
-fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     file.answers.carers_left.iter().filter_map(|(id, on)| task(file, *id, *on)).collect()
 }
 
-fn task(file: &ChildFile<'_>, id: BookingId, left_on: NaiveDate) -> Option<Wanted> {
+fn task(file: &ChildFile<'_>, id: BookingId, left_on: NaiveDate) -> Option<WantedTask> {
     let booking = file.booking(Some(id))?;
     // A feed can bring the move long after its day.
     let due_on = file.today.checked_add_days(A_WEEK)?.min(file.panel.held_on(booking.sitting_id)?);
@@ -26,5 +26,5 @@ fn task(file: &ChildFile<'_>, id: BookingId, left_on: NaiveDate) -> Option<Wante
         warning(left_on)
     );
     let draft = Draft::own(CHECK_BOOKING, SOCIAL_WORKER, due_on)?.saying(text);
-    Some(draft.since(left_on, Origin::from(booking), Returns::Never))
+    Some(draft.since(left_on, Origin::from(booking), ComesBack::Never))
 }

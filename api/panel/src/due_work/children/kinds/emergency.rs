@@ -8,21 +8,21 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 
 use super::ChildFile;
-use crate::follow_ups::record::{CHECK_ACCESS, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{CHECK_ACCESS, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 /// Older access gets no task, so an upgrade does not ask about past years.
 const RECENT: Days = Days::new(28);
 
 /// Each task has its access as its subject, so it is created once, and stays open until a person closes it.
-pub(super) fn wanted(file: &ChildFile<'_>) -> Vec<Wanted> {
+pub(super) fn wanted(file: &ChildFile<'_>) -> Vec<WantedTask> {
     let taken = file.panel.guards.get(&file.case.id).into_iter().flat_map(|it| it.emergencies());
     let since = file.today.checked_sub_days(RECENT);
     let recent = taken.filter(|it| Some(local_day(it.created_at)) >= since);
     recent.filter_map(|it| task(file, it)).collect()
 }
 
-fn task(file: &ChildFile<'_>, access: &CaseAccess) -> Option<Wanted> {
+fn task(file: &ChildFile<'_>, access: &CaseAccess) -> Option<WantedTask> {
     let on = local_day(access.created_at);
     let text = format!(
         "{} took emergency access to this case on {}. Read their reason in the list of access to cases. Complete this task if it was right; if not, exclude them first.",

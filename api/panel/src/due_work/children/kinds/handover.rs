@@ -3,22 +3,22 @@
 use itertools::Itertools as _;
 use permanence_cases::imported::Unsettled;
 use permanence_core::contract::code::task::{ALLOCATE_TEAM, SETTLE_WORKER};
-use permanence_core::tasks::{A_WEEK, Returns};
+use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_service::rights::Role;
 
 use super::allocation::allocator;
 use super::{ChildFile, Kind};
-use crate::follow_ups::record::{Task, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{Task, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind { codes: &[SETTLE_WORKER, ALLOCATE_TEAM], wanted };
 
-fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     let Some(open) = file.unsettled else { return Vec::new() };
     settle_worker(file, open).into_iter().chain(allocate_team(file, open)).collect()
 }
 
-fn settle_worker(file: &ChildFile<'_>, open: &Unsettled) -> Option<Wanted> {
+fn settle_worker(file: &ChildFile<'_>, open: &Unsettled) -> Option<WantedTask> {
     let rows = open.rows.as_ref()?;
     let name = |id: &String| file.panel.person(id).map_or_else(|| id.clone(), |it| it.name.clone());
     let text = format!(
@@ -28,16 +28,16 @@ fn settle_worker(file: &ChildFile<'_>, open: &Unsettled) -> Option<Wanted> {
     );
     let draft =
         Draft::own(SETTLE_WORKER, allocator(file.case), file.today.checked_add_days(A_WEEK)?)?;
-    let mut task = draft.saying(text).since(rows.since, Origin::from(file.case), Returns::Never);
+    let mut task = draft.saying(text).since(rows.since, Origin::from(file.case), ComesBack::Never);
     task.updates_details = true;
     Some(task)
 }
 
-fn allocate_team(file: &ChildFile<'_>, open: &Unsettled) -> Option<Wanted> {
+fn allocate_team(file: &ChildFile<'_>, open: &Unsettled) -> Option<WantedTask> {
     let since = open.team_since?;
     let text = "This child has a new social worker whose team is not recorded, so no team manager sees them. Give the case its team.";
     let due_on = file.today.checked_add_days(A_WEEK)?;
     let draft = Draft::own(ALLOCATE_TEAM, Role::HeadOfService.as_str(), due_on)?;
     let draft = draft.saying(text).done_by("updateCase");
-    Some(draft.since(since, Origin::from(file.case), Returns::UnlessCancelled))
+    Some(draft.since(since, Origin::from(file.case), ComesBack::UnlessCancelled))
 }

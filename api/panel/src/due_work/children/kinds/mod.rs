@@ -17,10 +17,10 @@ mod recall;
 mod sealing;
 pub(super) mod signatures;
 
-use permanence_core::tasks::Returns;
+use permanence_core::tasks::ComesBack;
 
 use super::file::ChildFile;
-use crate::follow_ups::record::{ABOUT_ACCESS, Cause, Task, Wanted};
+use crate::tasks::record::{ABOUT_ACCESS, Cause, Task, WantedTask};
 
 /// A kind sees the tasks as those before it have left them. The kinds about access look at all open tasks, so they stay last.
 pub(super) const KINDS: &[Kind] = &[
@@ -43,7 +43,7 @@ pub(super) const KINDS: &[Kind] = &[
 pub(super) struct Kind {
     /// The codes of its tasks; none for those that the policy chooses. An open task with one of them is cancelled once it is not wanted.
     codes: &'static [&'static str],
-    pub(super) wanted: fn(&ChildFile<'_>, &[Task]) -> Vec<Wanted>,
+    pub(super) wanted: fn(&ChildFile<'_>, &[Task]) -> Vec<WantedTask>,
 }
 
 impl Kind {
@@ -61,6 +61,6 @@ impl Kind {
 }
 
 /// Whether a task depends on the roles in which people have worked.
-pub(super) fn depends_on_users(wanted: &Wanted) -> bool {
-    ABOUT_ACCESS.contains(&wanted.code.as_str()) && wanted.returns == Returns::AfterAWeek
+pub(super) fn depends_on_users(wanted: &WantedTask) -> bool {
+    ABOUT_ACCESS.contains(&wanted.code.as_str()) && wanted.returns == ComesBack::AfterAWeek
 }

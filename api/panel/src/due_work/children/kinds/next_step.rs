@@ -5,7 +5,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, task};
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::{A_WEEK, Closer, Returns};
+use permanence_core::tasks::{A_WEEK, Closer, ComesBack};
 use permanence_service::fact_sheet::local_day;
 
 use super::{ChildFile, Kind};
@@ -13,8 +13,8 @@ use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, re
 use crate::decisions::record::DECISION_WITHDRAWN;
 use crate::due_work::children::verdict::lasts;
 use crate::due_work::postponed::{brings_back, is_postponed};
-use crate::follow_ups::record::{FollowUpState, Task, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{Task, TaskState, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind {
     codes: &[
@@ -27,12 +27,12 @@ pub(super) const KIND: Kind = Kind {
     wanted,
 };
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let step = |booking: &Booking| {
         let held_on = file.panel.held_on(booking.sitting_id)?;
         let (draft, returns) = match file.is_open() {
             true => next_step(booking, held_on, tasks, file)?,
-            false => (left_behind(booking, held_on, file)?, Returns::AfterAWeek),
+            false => (left_behind(booking, held_on, file)?, ComesBack::AfterAWeek),
         };
         let mut step = draft.since(held_on, Origin::from(booking), returns);
         // If a decision is wanted again, the one that completed the task was withdrawn.
@@ -64,14 +64,14 @@ fn next_step(
     held_on: NaiveDate,
     tasks: &[Task],
     file: &ChildFile<'_>,
-) -> Option<(Draft, Returns)> {
+) -> Option<(Draft, ComesBack)> {
     let policy = file.policy;
     let (is_over, changed_on) = (held_on < file.today, local_day(booking.updated_at));
     let request = file.request(booking, tasks);
     let (code, operation, since) = match booking.status {
         BookingStatus::Listed if recommendation_of(booking).is_some() => {
             if let Some(step) = for_decision_maker(booking, held_on, file) {
-                return Some((step, Returns::AfterAWeek));
+                return Some((step, ComesBack::AfterAWeek));
             }
             (task::OBTAIN_DECISION, "recordDecision", listed_since(booking, held_on))
         }
@@ -83,7 +83,7 @@ fn next_step(
                 listed_since(booking, held_on),
             )?;
             let text = "This item has no decision, and its request has been booked again. Withdraw it, or record its decision if it was heard.";
-            return Some((draft.saying(text), Returns::AfterAWeek));
+            return Some((draft.saying(text), ComesBack::AfterAWeek));
         }
         BookingStatus::Listed if is_over => {
             (task::NOT_REACHED, "moveBooking", listed_since(booking, held_on))
@@ -106,7 +106,7 @@ fn next_step(
             let asks = |it: &&Task| it.decision_id.is_some() && brings_back(policy, it);
             let since = match request.own_tasks().find(asks).map(|it| it.status) {
                 // The policy's own task comes first. The administrator steps in once that has missed its sitting.
-                Some(FollowUpState::Open) => request.due_on().filter(|on| *on < file.today)?,
+                Some(TaskState::Open) => request.due_on().filter(|on| *on < file.today)?,
                 Some(_) => {
                     request.due_on().and_then(|on| on.checked_sub_days(A_WEEK)).unwrap_or(held_on)
                 }
@@ -126,7 +126,7 @@ fn next_step(
     let post = responsible(policy, code).or(decider.map(|it| it.1.as_str()));
     let draft = own(code, post.unwrap_or(PANEL_ADMINISTRATOR), operation, since)?;
     let can_end = booking.is_active() || code == task::OBTAIN_DECISION;
-    let returns = if can_end { Returns::AfterAWeek } else { Returns::UnlessCancelled };
+    let returns = if can_end { ComesBack::AfterAWeek } else { ComesBack::UnlessCancelled };
     Some((draft, returns))
 }
 

@@ -3,18 +3,18 @@
 use permanence_core::tasks::Closer;
 
 use super::{ChildFile, Kind};
-use crate::follow_ups::record::{Cause, FollowUpState, Task, Wanted};
+use crate::tasks::record::{Cause, Task, TaskState, WantedTask};
 
 pub(super) const KIND: Kind = Kind { codes: &[], wanted };
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let asked = file.answers.occasions.iter();
     asked.filter(|it| !tasks.iter().any(|task| is_required_by_panel(task, it))).cloned().collect()
 }
 
 /// Whether a booking or a decision already has the same task for this occasion.
-fn is_required_by_panel(known: &Task, wanted: &Wanted) -> bool {
-    let was_cancelled = known.status == FollowUpState::Cancelled
+fn is_required_by_panel(known: &Task, wanted: &WantedTask) -> bool {
+    let was_cancelled = known.status == TaskState::Cancelled
         && known.closer() == Some(Closer::User)
         && Some(known.changed_on()) >= wanted.occasion_on;
     (known.kind, &known.code) == (wanted.kind, &wanted.code)

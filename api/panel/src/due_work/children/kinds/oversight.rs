@@ -2,17 +2,17 @@
 
 use itertools::Itertools as _;
 use permanence_cases::protections::causes::{RestrictionCause, is_waiting};
-use permanence_core::tasks::{Closer, Returns};
+use permanence_core::tasks::{Closer, ComesBack};
 use permanence_service::access::readers::Guard;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 use serde_json::json;
 
 use super::{ChildFile, Kind, emergency};
-use crate::follow_ups::record::{CHECK_ACCESS, OVERSEE_CHILD, Task, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Fit, holders};
+use crate::tasks::record::{CHECK_ACCESS, OVERSEE_CHILD, Task, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind { codes: &[CHECK_ACCESS, OVERSEE_CHILD], wanted };
 
@@ -23,7 +23,7 @@ const OVERSEEING: [Role; 2] = [Role::TeamManager, Role::HeadOfService];
 /// The field of a task's details with the readers to check.
 const READERS: &str = "readers";
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let case = file.case;
     let mut wanted = emergency::wanted(file);
     // One task is about all cases that wait for a list.
@@ -31,7 +31,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
     let Some(guard) = file.panel.guards.get(&case.id).filter(|_| is_restricted) else {
         return wanted;
     };
-    let task = |code: &str, operation: &str, text: String, returns: Returns| {
+    let task = |code: &str, operation: &str, text: String, returns: ComesBack| {
         let draft = Draft::own(code, Role::HeadOfService.as_str(), file.today)?;
         let draft = draft.saying(text).done_by(operation);
         Some(draft.since(local_day(case.created_at), Origin::from(case), returns))
@@ -42,7 +42,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
             "These people were named on this restricted case, and can now read it: {}. Complete this task if that is right, or exclude them.",
             new.iter().map(|id| file.panel.person(id).map_or(*id, |it| &it.name)).join(", ")
         );
-        wanted.extend(task(CHECK_ACCESS, "completeTask", text, Returns::AtOnce).map(|mut it| {
+        wanted.extend(task(CHECK_ACCESS, "completeTask", text, ComesBack::AtOnce).map(|mut it| {
             it.details.other.insert(READERS.to_owned(), json!(new));
             it
         }));
@@ -56,7 +56,12 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
                 "This restricted child is overdue, and is on no manager's weekly list. Give access to their manager or yourself."
             }
         };
-        wanted.extend(task(OVERSEE_CHILD, "grantCaseAccess", text.to_owned(), Returns::AfterAWeek));
+        wanted.extend(task(
+            OVERSEE_CHILD,
+            "grantCaseAccess",
+            text.to_owned(),
+            ComesBack::AfterAWeek,
+        ));
     }
     wanted
 }

@@ -8,19 +8,19 @@ use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::contract::code::task::{
     APPROVE_PAPER, GIVE_ADVICE, PROVIDE_PAPERS, SUBMIT_PAPERS,
 };
-use permanence_core::tasks::{Closer, Returns};
+use permanence_core::tasks::{Closer, ComesBack};
 use permanence_service::case_people::is_same_post;
 use serde_json::json;
 
 use super::{ChildFile, Kind};
 use crate::due_work::children::answers::MissingPapers;
-use crate::follow_ups::record::{FollowUpState, Task, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{Task, TaskState, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind =
     Kind { codes: &[SUBMIT_PAPERS, PROVIDE_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let mut all = Vec::new();
     for missing in &file.answers.papers {
         let author = |paper: &Code| {
@@ -47,25 +47,25 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
 }
 
 /// A user who completes the task gives the approval. So if one is wanted after that, it is for another text, and the task returns at once.
-fn asked_again(wanted: Wanted, tasks: &[Task]) -> Wanted {
+fn asked_again(wanted: WantedTask, tasks: &[Task]) -> WantedTask {
     let is_same = |it: &&Task| {
         it.code == wanted.code
             && it.booking_id == wanted.booking_id
             && it.responsible_role == wanted.responsible_role
     };
     let has_approved =
-        |it: &Task| it.status == FollowUpState::Completed && it.closer() == Some(Closer::User);
+        |it: &Task| it.status == TaskState::Completed && it.closer() == Some(Closer::User);
     let mut closed = tasks.iter().filter(is_same).filter(|it| !it.is_open() && !it.is_dropped());
-    if closed.all(has_approved) { wanted.returning(Returns::AtOnce) } else { wanted }
+    if closed.all(has_approved) { wanted.returning(ComesBack::AtOnce) } else { wanted }
 }
 
 /// Advice can be given at the sitting itself.
-fn advice(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<Wanted> {
+fn advice(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<WantedTask> {
     let booking = file.booking(Some(missing.booking_id))?;
     let held_on = file.panel.held_on(booking.sitting_id)?;
     let draft = Draft::own(GIVE_ADVICE, missing.advice_from.as_ref()?.as_str(), held_on)?
         .done_by("recordLegalAdvice");
-    Some(draft.since(held_on, Origin::from(booking), Returns::UnlessCancelled))
+    Some(draft.since(held_on, Origin::from(booking), ComesBack::UnlessCancelled))
 }
 
 /// The task has the papers in its details, under `member`. There is none without papers.
@@ -74,14 +74,14 @@ fn task(
     missing: &MissingPapers,
     (code, post): (&str, &str),
     (member, papers): (&str, Vec<&Code>),
-) -> Option<Wanted> {
+) -> Option<WantedTask> {
     let booking = file.booking(Some(missing.booking_id)).filter(|_| !papers.is_empty())?;
     let held_on = file.panel.held_on(booking.sitting_id)?;
     let due_on = missing.due_on.unwrap_or(held_on).max(booking.booked_on);
     let mut draft = Draft::own(code, post, due_on)?;
     draft.details.other.insert(member.to_owned(), json!(papers));
     let draft = draft.done_by("submitPaperwork");
-    let mut task = draft.since(held_on, Origin::from(booking), Returns::UnlessCancelled);
+    let mut task = draft.since(held_on, Origin::from(booking), ComesBack::UnlessCancelled);
     task.updates_due_date = true;
     Some(task)
 }

@@ -3,27 +3,26 @@
 use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::code::task::{ITEM_TAKEN_OFF, SITTING_CANCELLED};
-use permanence_core::tasks::Returns;
+use permanence_core::tasks::ComesBack;
 use permanence_service::fact_sheet::local_day;
 use serde_json::json;
 
 use super::{ChildFile, Kind};
 use crate::bookings::record::BookingStatus;
 use crate::due_work::children::lapses::is_about_place;
-use crate::follow_ups::record::{FollowUpState, Task, Wanted};
-use crate::follow_ups::service::{Origin, notice};
 use crate::sittings::record::SittingStatus;
+use crate::tasks::record::{Task, TaskState, WantedTask};
+use crate::tasks::service::{Origin, notice};
 
 pub(super) const KIND: Kind = Kind { codes: &[SITTING_CANCELLED, ITEM_TAKEN_OFF], wanted };
 
-fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
-    let sent =
-        tasks.iter().filter(|it| it.status == FollowUpState::Completed && is_about_place(it));
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
+    let sent = tasks.iter().filter(|it| it.status == TaskState::Completed && is_about_place(it));
     let each = sent.unique_by(|it| (it.booking_id, it.sitting_id, it.responsible_role.clone()));
     each.filter_map(|sent| recall(file, sent)).collect()
 }
 
-fn recall(file: &ChildFile<'_>, sent: &Task) -> Option<Wanted> {
+fn recall(file: &ChildFile<'_>, sent: &Task) -> Option<WantedTask> {
     let booking = file.booking(sent.booking_id).filter(|it| !file.has_ended(it))?;
     let sitting = file.panel.sittings.get(&sent.sitting_id?)?;
     let has_left = booking.sitting_id != sitting.id
@@ -37,5 +36,5 @@ fn recall(file: &ChildFile<'_>, sent: &Task) -> Option<Wanted> {
     let (to, due_on) = (sent.responsible_role.clone(), Some(local_day(booking.updated_at)));
     let about = json!({ "heldOn": sitting.held_on });
     let draft = notice(Code::new(code).ok()?, to, due_on, Vec::new(), about);
-    Some(draft.since(sitting.held_on, Origin::from(sent), Returns::Never))
+    Some(draft.since(sitting.held_on, Origin::from(sent), ComesBack::Never))
 }

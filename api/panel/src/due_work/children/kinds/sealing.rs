@@ -6,19 +6,19 @@ use permanence_cases::protections::causes::RestrictionCause;
 use permanence_cases::retention::sealing::SealNeed;
 use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_core::retention::Adopted;
-use permanence_core::tasks::Returns;
+use permanence_core::tasks::ComesBack;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 
 use super::{ChildFile, Kind};
 use crate::due_work::children::answers::HISTORY;
-use crate::follow_ups::record::{CHECK_SEAL, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{CHECK_SEAL, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind =
     Kind { codes: &[SEAL_CASE, CHECK_SEAL], wanted: |file, _| Vec::from_iter(wanted(file)) };
 
-fn wanted(file: &ChildFile<'_>) -> Option<Wanted> {
+fn wanted(file: &ChildFile<'_>) -> Option<WantedTask> {
     match file.seal_need? {
         SealNeed::Doubtful(adopted) => proposal(file, adopted),
         SealNeed::Unfounded if file.is_open() => check(file),
@@ -26,14 +26,14 @@ fn wanted(file: &ChildFile<'_>) -> Option<Wanted> {
     }
 }
 
-fn check(file: &ChildFile<'_>) -> Option<Wanted> {
+fn check(file: &ChildFile<'_>) -> Option<WantedTask> {
     let sealed_on = file.case.restriction(RestrictionCause::Adoption)?.on;
     let text = "The adoption for which this case was sealed is no longer in its records: it was corrected or withdrawn, or a restore has lost it. The child's team still cannot see the case. Lift the restriction only if the child was not adopted. Otherwise have the adoption recorded again, or complete this task.";
     let draft = Draft::own(CHECK_SEAL, Role::HeadOfService.as_str(), file.today)?.saying(text);
-    Some(draft.since(sealed_on, Origin::from(file.case), Returns::Never))
+    Some(draft.since(sealed_on, Origin::from(file.case), ComesBack::Never))
 }
 
-fn proposal(file: &ChildFile<'_>, adopted: Adopted) -> Option<Wanted> {
+fn proposal(file: &ChildFile<'_>, adopted: Adopted) -> Option<WantedTask> {
     let case = file.case;
     let entered_on = local_day(entered_at(case));
     let on = adopted.day().or(case.closed_on).unwrap_or(entered_on);
@@ -57,6 +57,6 @@ fn proposal(file: &ChildFile<'_>, adopted: Adopted) -> Option<Wanted> {
     Some(draft.saying(text).done_by("setCaseRestriction").since(
         on,
         Origin::from(case),
-        Returns::UnlessCancelled,
+        ComesBack::UnlessCancelled,
     ))
 }

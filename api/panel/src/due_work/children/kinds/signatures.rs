@@ -6,12 +6,12 @@ use permanence_core::Capability;
 use permanence_core::contract::code::task::SIGN_REPORT;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
-use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER};
+use permanence_core::tasks::{A_WEEK, Closer, ComesBack, SERVER};
 use serde_json::json;
 
 use super::{ChildFile, Kind};
-use crate::follow_ups::record::{REPORT_ID, Task, Verdict, Wanted};
-use crate::follow_ups::service::{Draft, Origin};
+use crate::tasks::record::{REPORT_ID, Task, Verdict, WantedTask};
+use crate::tasks::service::{Draft, Origin};
 
 pub(super) const KIND: Kind = Kind { codes: &[SIGN_REPORT], wanted };
 
@@ -23,20 +23,20 @@ pub(in crate::due_work::children) fn has_signatures(policy: &Policy) -> bool {
 }
 
 /// A post that has to sign several reports gets them one after the other.
-fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
+fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     let child = file.child.filter(|_| file.is_open());
     let reports = child.into_iter().flat_map(|it| it.current_reports(file.today));
     reports.unique_by(|it| it.awaits.clone()).filter_map(|it| task(file, &it)).collect()
 }
 
-fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<Wanted> {
+fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<WantedTask> {
     let due_on = report.written_on.checked_add_days(A_WEEK)?;
     let mut draft = Draft::own(SIGN_REPORT, report.awaits.as_ref()?.as_str(), due_on)?;
     draft.details.other.insert(REPORT_ID.to_owned(), json!(report.id));
     let draft = draft.saying("Read the exception report, and sign it.");
     let draft = draft.done_by("signOffExceptionReport");
     let mut task =
-        draft.since(report.written_on, Origin::from(file.case), Returns::UnlessCancelled);
+        draft.since(report.written_on, Origin::from(file.case), ComesBack::UnlessCancelled);
     // A signature on one report does not stand for that on its correction.
     (task.updates_due_date, task.ended_by) = (true, Some(Closer::Server));
     Some(task)

@@ -2,7 +2,7 @@
 
 use permanence_core::condition::Condition;
 use permanence_core::contract::fact;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use permanence_core::{Code, FactName};
 use serde_json::{Value, json};
 
@@ -57,7 +57,7 @@ impl Expansion<'_> {
         let of_span = clause.per.map(|per| self.required_in(per, requires, node));
         let mechanism = json!({ "must_be_recorded": { "requires": of_span.as_ref().unwrap_or(requires), "flag": flag, "effect": effect, "since": clause.since } });
         let mut rule = self.finding_rule(clause, flag, self.conditions(clause));
-        let step = (clause.earlier == Some(Earlier::Counted)).then_some(Step::Once);
+        let step = (clause.earlier == Some(Earlier::Counted)).then_some(ProcessStep::Once);
         extend(&mut rule, json!({ "rule": mechanism, "step": step }));
         // No import shows the council's own steps, so an empty list or a missing record proves nothing there.
         let tests = node.get("requires").map(Node::all).unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use permanence_core::Code;
 use permanence_core::contract::fact;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use permanence_core::scope::Scope;
 use serde_json::{Value, json};
 
@@ -47,7 +47,7 @@ impl Expansion<'_> {
             // Files do not show what a panel decided.
             json!({ "any": [
                 { "fact": fact::RECORDS_KNOWN_TO, "absent": true },
-                { "fact": Step::TRACKED_FROM, "known": true },
+                { "fact": ProcessStep::TRACKED_FROM, "known": true },
             ] }),
         ]);
         let flag = clause.flag.clone().or_else(|| Code::new(FLAG).ok());
@@ -56,7 +56,7 @@ impl Expansion<'_> {
         let more = json!({
             "concerns": { "all": when },
             "if_unknown": "ignore",
-            "step": Step::Once,
+            "step": ProcessStep::Once,
             "message": clause.message.as_deref().unwrap_or(MESSAGE).trim(),
             "next_step": clause.next_step.as_deref().unwrap_or(NEXT_STEP),
             "book_as": if clause.book_as.is_empty() { &requests[..] } else { &clause.book_as[..] },

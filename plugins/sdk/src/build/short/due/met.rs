@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use permanence_core::facts::FactType;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use permanence_core::vocabulary::{Supplier, Vocabulary};
 use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
@@ -187,8 +187,9 @@ impl Expansion<'_> {
 
     /// Whether a fact shows the council's own work, and not the child's history or progress.
     pub(in crate::build::short) fn is_own_step(&self, name: &str) -> bool {
-        let is_own =
-            |it: &FactName| !self.is_imported(it.as_str()) && !Step::is_progress(it.as_str());
+        let is_own = |it: &FactName| {
+            !self.is_imported(it.as_str()) && !ProcessStep::is_progress(it.as_str())
+        };
         self.sources(name).iter().any(is_own)
     }
 

@@ -4,7 +4,7 @@ use permanence_core::FactName;
 use permanence_core::calendar::Offset;
 use permanence_core::contract::fact;
 use permanence_core::contract::hearings::Part;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook::ProcessStep;
 use serde_json::{Value, json};
 
 use super::{Due, Expansion, Hearings, Met, Per};
@@ -37,7 +37,7 @@ impl Expansion<'_> {
         }
         // A deadline from before the council recorded its steps would not be listed at all.
         let starts = self.own_hearings(first, Part::Unheard, None, source);
-        let tracked = json!({ "not": { "member": "date", "before": Step::TRACKED_FROM } });
+        let tracked = json!({ "not": { "member": "date", "before": ProcessStep::TRACKED_FROM } });
         let start =
             json!({ "first": "date", "of": starts, "where": [tracked], "if_unknown": "ignore" });
         anchors.push(json!({ "fact": self.step(start, source), "offset": within }));

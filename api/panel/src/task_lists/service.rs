@@ -1,0 +1,261 @@
+//! Lists follow-ups of all kinds, with the child of each.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_cases::store::case_list_by_ids;
+use permanence_core::Code;
+use permanence_service::pages::{one_more, whole_page};
+use permanence_service::rights::Role;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ALL_ROWS;
+use permanence_store::CaseScope;
+use permanence_store::StoreError;
+use permanence_store::ids::{CaseId, TaskId};
+
+use crate::due_work::catch_up_within;
+use crate::duties;
+use crate::tasks::of_council::PostHolder;
+use crate::tasks::owner::Owner;
+use crate::tasks::record::{
+    ABOUT_ACCESS, FollowUpKind, FollowUpStanding, OVERDUE, TASKS, Task, TaskFilter, is_apology_of,
+};
+use crate::tasks::siblings::once;
+use crate::tasks::stand_ins::{LetterActions, MinutesOf, letters_once, minutes_once, reviews_once};
+use crate::tasks::store::{task_list, task_list_of_kinds, task_list_within};
+
+/// Number of follow-ups read at a time, at least.
+const MIN_READ: u16 = 200;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct ListedTask {
+    pub follow_up: Task,
+    /// The child's case; `None` if the follow-up is about a sitting.
+    pub case: Option<Case>,
+}
+
+/// The filters that are applied to the tasks once they are read, with their cases.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Narrowing {
+    pub without_overdue_notices: bool,
+    pub social_worker: Vec<String>,
+    pub team: Vec<String>,
+    pub completed_from: Option<NaiveDate>,
+    pub asked_by: Option<String>,
+    pub dropped: bool,
+}
+
+impl Narrowing {
+    fn admits(&self, ListedTask { follow_up, case }: &ListedTask, hidden: &[CaseId]) -> bool {
+        // Those who manage access must not learn the worker or the team of a hidden child.
+        let case = case.as_ref().filter(|it| !hidden.contains(&it.id));
+        let has = |wanted: &[String], own: Option<&String>| {
+            wanted.is_empty() || own.is_some_and(|it| wanted.contains(it))
+        };
+        !(self.without_overdue_notices && follow_up.code == *OVERDUE)
+            && has(&self.social_worker, case.and_then(|it| it.social_worker.as_ref()))
+            && (self.asked_by.is_none() || self.asked_by == follow_up.details.asked_by)
+            && (!self.dropped || follow_up.details.cancelled_by.is_some())
+            && has(&self.team, case.and_then(|it| it.team.as_ref()))
+            && follow_up.completed_on.is_none_or(|day| Some(day) >= self.completed_from)
+    }
+}
+
+/// Position of the last task of a page.
+pub type TaskCursor = (NaiveDate, TaskId);
+
+/// Lists the open follow-ups within the caller's scope, earliest due date first. Also returns the cursor of the next
+/// page, if there is one.
+pub async fn list(
+    context: &CouncilContext,
+    filter: TaskFilter,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
+    catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
+    list_as_stored(context, filter, after, limit).await
+}
+
+/// The same for a request that has done their due work.
+pub async fn list_as_stored(
+    context: &CouncilContext,
+    filter: TaskFilter,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
+    let filter = TaskFilter { status: Vec::new(), ..filter };
+    selected(context, None, &Selection::new(None, &[], filter), after, limit).await
+}
+
+/// As [`list`], with the council's tasks of the `holder`; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
+/// means all kinds, and no status means open.
+pub(super) async fn list_of(
+    context: &CouncilContext,
+    (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
+    managed: Option<CaseScope>,
+    (kinds, narrowing): (&[FollowUpKind], Narrowing),
+    filter: TaskFilter,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
+    let scopes = managed.iter().chain([&context.caller.scope]).cloned().collect();
+    let today = context.services.today();
+    let mut all = context.policy(today)?.rulebook.duties.iter();
+    if holder.as_ref().is_some_and(|me| all.any(|it| me.holds(&it.responsible))) {
+        Box::pin(duties::actions::settle(context, today)).await?;
+    }
+    catch_up_within(context, &filter, scopes).await?;
+    let selection = Selection { holder, narrowing, ..Selection::new(managed, kinds, filter) };
+    selected(context, owner, &selection, after, limit).await
+}
+
+/// An open task about the access to a case that is hidden from the caller, as their list has it.
+pub(super) async fn about_access(
+    context: &CouncilContext,
+    managed: CaseScope,
+    id: TaskId,
+) -> Result<ListedTask, ServiceError> {
+    let code = ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
+    let filter = TaskFilter { code, today: context.services.today(), ..TaskFilter::default() };
+    let (selection, mut after) = (Selection::new(Some(managed), &[], filter), None);
+    loop {
+        let (tasks, next) = selected(context, None, &selection, after, MIN_READ).await?;
+        if let Some(task) = tasks.into_iter().find(|it| it.follow_up.id == id) {
+            return Ok(task);
+        }
+        after = Some(next.ok_or(ServiceError::NotFound)?);
+    }
+}
+
+async fn selected(
+    context: &CouncilContext,
+    owner: Option<&Owner<'_>>,
+    selection: &Selection,
+    mut after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
+    let mut tasks: Vec<ListedTask> = Vec::new();
+    loop {
+        let (found, next) =
+            next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
+        let is_own =
+            |it: &ListedTask| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
+        tasks.extend(
+            found
+                .into_iter()
+                .filter(|it| selection.narrowing.admits(it, &context.caller.scope.hidden))
+                .filter(is_own),
+        );
+        after = next;
+        if after.is_none() || tasks.len() > usize::from(limit) {
+            return Ok(whole_page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
+        }
+    }
+}
+
+/// The follow-ups that a list reads.
+#[derive(Clone)]
+struct Selection {
+    kinds: Vec<FollowUpKind>,
+    filter: TaskFilter,
+    /// Further actions, in the cases to which the caller can give access.
+    managed: Option<(CaseScope, TaskFilter)>,
+    /// Whether a task is left out if another stands for it.
+    merges: bool,
+    /// The caller, if they get the council's tasks only by their posts.
+    holder: Option<PostHolder>,
+    narrowing: Narrowing,
+}
+
+impl Selection {
+    fn new(managed: Option<CaseScope>, kinds: &[FollowUpKind], mut filter: TaskFilter) -> Self {
+        // With one of these filters, the letter that stands for an action may be missing from the list.
+        let merges = kinds.is_empty() && filter.code.is_empty() && filter.status.is_empty();
+        if filter.status.is_empty() {
+            filter.status.push(FollowUpStanding::Open);
+        }
+        let all = TASKS.into_iter().chain([FollowUpKind::Notice]);
+        let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
+        let managed =
+            managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
+        Self { kinds, filter, managed, merges, holder: None, narrowing: Narrowing::default() }
+    }
+}
+
+/// The filter, narrowed to the open tasks about access; `None` if it excludes them.
+fn giving_access(filter: &TaskFilter) -> Option<TaskFilter> {
+    // A request that names a hidden case or its record is logged as refused, so it must return nothing of that case.
+    if filter.case_id.is_some() || filter.booking_id.is_some() || filter.decision_id.is_some() {
+        return None;
+    }
+    let mut code: Vec<Code> =
+        ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
+    code.retain(|it| filter.code.is_empty() || filter.code.contains(it));
+    let mut status = filter.status.clone();
+    status.retain(|it| matches!(it, FollowUpStanding::Open | FollowUpStanding::Overdue));
+    let is_wanted = !status.is_empty() && !code.is_empty();
+    is_wanted.then(|| TaskFilter { code, status, ..filter.clone() })
+}
+
+/// The next follow-ups. Each piece of work is there once.
+async fn next_batch(
+    context: &CouncilContext,
+    Selection { kinds, filter, managed, merges, holder, narrowing }: Selection,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
+    let policy = context.policy(context.services.today())?;
+    let letters = if merges { LetterActions::of(policy) } else { LetterActions::default() };
+    let (work, chairing) = (
+        context.work(),
+        context.caller.access.chairing.clone().filter(|_| !context.caller.scope.all),
+    );
+    work.shown(async move |conn, caller, seal| {
+        let (council, scope) = (&caller.council, &caller.scope);
+        let rows = (after.as_ref(), one_more(limit));
+        let mut all = Vec::new();
+        for kinds in filter.read_together(&kinds) {
+            all.extend(task_list_of_kinds(conn, council, scope, kinds, &filter, rows).await?);
+            // The council's tasks are actions, and notices about them.
+            let holder = holder.as_ref().filter(|_| {
+                kinds.iter().any(|it| matches!(it, FollowUpKind::Action | FollowUpKind::Notice))
+            });
+            if chairing.is_some() || holder.is_some() {
+                let later = (after.as_ref(), ALL_ROWS);
+                let without_case =
+                    task_list_within(conn, council, None, kinds, &filter, later).await?;
+                all.extend(without_case.into_iter().filter(|it| {
+                    chairing.as_ref().is_some_and(|own| own.has(it.sitting_id))
+                        || holder.is_some_and(|me| me.has(it))
+                        || narrowing.asked_by.as_ref().is_some_and(|me| is_apology_of(it, me))
+                }));
+            }
+        }
+        if let Some((managed, filter)) = &managed {
+            all.extend(
+                task_list(conn, council, managed, FollowUpKind::Action, filter, rows).await?,
+            );
+        }
+        all.sort_by_key(|one| (one.due_key, one.id));
+        all.dedup_by_key(|one| one.id);
+        let (all, next) = seal.page(all, limit, |one: &Task| (one.due_key, one.id));
+        // A case system files the minutes of each child.
+        let is_by_child =
+            filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
+        let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };
+        let all = minutes_once(conn, (caller, chairing.as_deref()), all, shown).await?;
+        let all = if merges { reviews_once(conn, caller, all).await? } else { all };
+        let all = if filter.is_of_one_child() { all } else { once(conn, caller, all).await? };
+        let found = letters_once(conn, caller, all, &letters).await?;
+        let ids: Vec<CaseId> = found.iter().filter_map(|one| one.case_id).collect();
+        let cases = case_list_by_ids(conn, council, &ids).await?;
+        let cases: BTreeMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
+        let task = |follow_up: Task| ListedTask {
+            case: follow_up.case_id.and_then(|id| cases.get(&id).cloned()),
+            follow_up,
+        };
+        Ok::<_, StoreError>((found.into_iter().map(task).collect::<Vec<_>>(), next))
+    })
+    .await
+}

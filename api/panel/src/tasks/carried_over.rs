@@ -1,0 +1,183 @@
+//! What becomes of the tasks of a decision when a correction keeps its outcome.
+//!
+//! The stored tasks are not compared with what the policy asks for now, because the child's records and the tasks have changed since.
+//! The policy is asked about the earlier decision and the corrected one on the same records, and only the difference is applied.
+
+use permanence_store::ids::TaskId;
+
+use super::record::{Cause, FollowUpKind, Task, TaskDetails, TaskState};
+use super::service::Draft;
+use crate::decisions::record::REVIEW;
+
+#[derive(Debug, Default)]
+pub(crate) struct CarriedOver {
+    /// The tasks that pass to the corrected decision, with their changes.
+    pub(crate) kept: Vec<Task>,
+    /// Those that it no longer has. One that is done stays done.
+    pub(crate) dropped: Vec<Task>,
+    pub(crate) new: Vec<Draft>,
+    /// Whether an action was added, dropped or changed.
+    pub(crate) changes_actions: bool,
+}
+
+impl CarriedOver {
+    /// `before` are the policy's tasks for the earlier decision. `after` are all of the corrected one, and `continued` has the
+    /// stored action that each of the panel's own among them continues.
+    pub(crate) fn of(
+        mut stored: Vec<Task>,
+        before: Vec<Draft>,
+        after: Vec<Draft>,
+        continued: &[Option<TaskId>],
+    ) -> Self {
+        let mut all = Self::default();
+        let (actions, required): (Vec<Draft>, Vec<Draft>) =
+            after.into_iter().partition(|it| is_of_panel(it.code.as_str(), &it.details));
+        let own = stored.extract_if(.., |it| is_of_panel(it.code.as_str(), &it.details)).collect();
+        all.add_actions(own, actions, continued);
+        all.add_required(&mut stored, before, required);
+        all.changes_actions |= all.new.iter().any(|it| it.kind == FollowUpKind::Action)
+            || all.dropped.iter().any(|it| it.kind == FollowUpKind::Action);
+        // The others arose later, such as notices and the tasks that follow the approval of the minutes.
+        stored.retain(|it| !all.dropped.iter().any(|gone| it.cause() == Cause::Task(gone.id)));
+        all.kept.append(&mut stored);
+        all
+    }
+
+    fn add_actions(
+        &mut self,
+        mut stored: Vec<Task>,
+        sent: Vec<Draft>,
+        continued: &[Option<TaskId>],
+    ) {
+        let named: Vec<Option<Task>> =
+            continued.iter().map(|id| take(&mut stored, |it| Some(it.id) == *id)).collect();
+        for (draft, named) in sent.into_iter().zip(named) {
+            let is_named = named.is_some();
+            let is_alike = |it: &Task| {
+                it.code == draft.code && it.details.description == draft.details.description
+            };
+            let found = named
+                .or_else(|| {
+                    take(&mut stored, |it| {
+                        is_alike(it) && it.responsible_role == draft.responsible_role
+                    })
+                })
+                .or_else(|| take(&mut stored, is_alike));
+            let Some(old) = found else {
+                self.new.push(draft);
+                continue;
+            };
+            let mut task = old.clone();
+            // A client that sends the first request again does not know of a date that a user has set since.
+            if is_named || task.details.due_set_by.is_none() {
+                task.set_due_on(draft.due_on);
+            }
+            hand_to(&mut task, &draft);
+            task.code = draft.code;
+            task.details.description = draft.details.description;
+            task.details.assigned_to = draft.details.assigned_to;
+            task.details.show_null("description");
+            self.keep(&old, task);
+        }
+        // The form of a correction leaves out the cancelled ones, which can still be opened again.
+        let (cancelled, removed): (Vec<Task>, Vec<Task>) =
+            stored.into_iter().partition(|it| it.status == TaskState::Cancelled);
+        self.kept.extend(cancelled);
+        self.dropped.extend(removed);
+    }
+
+    fn add_required(
+        &mut self,
+        stored: &mut Vec<Task>,
+        mut before: Vec<Draft>,
+        mut after: Vec<Draft>,
+    ) {
+        // A rule can ask for several with one code, so those that have not changed find their tasks first.
+        after.retain(|draft| {
+            let is_same = take(&mut before, |it| it == draft).is_some();
+            self.kept.extend(is_same.then(|| take_task(stored, draft)).flatten());
+            !is_same
+        });
+        for draft in after {
+            let is_alike = |it: &Draft| (it.kind, &it.code) == (draft.kind, &draft.code);
+            let earlier = take(&mut before, |it| {
+                is_alike(it) && it.responsible_role == draft.responsible_role
+            })
+            .or_else(|| take(&mut before, is_alike));
+            match (take_task(stored, earlier.as_ref().unwrap_or(&draft)), earlier) {
+                (Some(old), Some(earlier)) => {
+                    self.keep(&old, changed(old.clone(), &earlier, &draft))
+                }
+                (Some(task), None) => self.kept.push(task),
+                (None, Some(_)) => {}
+                (None, None) => self.new.push(draft),
+            }
+        }
+        self.dropped.extend(before.iter().filter_map(|draft| take_task(stored, draft)));
+    }
+
+    fn keep(&mut self, old: &Task, task: Task) {
+        let minuted = |it: &Task| {
+            (
+                it.code.clone(),
+                it.details.description.clone(),
+                it.responsible_role.clone(),
+                it.due_on,
+            )
+        };
+        self.changes_actions |= task.kind == FollowUpKind::Action && minuted(old) != minuted(&task);
+        self.kept.push(task);
+    }
+}
+
+/// The review of a decision follows from its day, as the policy's tasks do.
+fn is_of_panel(code: &str, details: &TaskDetails) -> bool {
+    details.is_typed_at_panel() && code != REVIEW
+}
+
+/// A task with all in which the policy's second answer differs from its first.
+fn changed(mut task: Task, earlier: &Draft, draft: &Draft) -> Task {
+    if earlier.due_on != draft.due_on && (task.details.due_set_by.is_none() || task.code == *REVIEW)
+    {
+        task.set_due_on(draft.due_on);
+    }
+    if earlier.responsible_role != draft.responsible_role {
+        hand_to(&mut task, draft);
+    }
+    if earlier.clauses != draft.clauses {
+        task.clauses.clone_from(&draft.clauses);
+    }
+    let (before, mut members) = (earlier.details.members(), draft.details.members());
+    members.retain(|name, value| before.get(name) != Some(&*value));
+    // What was sent stays as it was recorded.
+    if task.is_open() {
+        task.details.replace_with(&members.into());
+    }
+    task
+}
+
+/// An open task for another post is no longer its assignee's.
+fn hand_to(task: &mut Task, draft: &Draft) {
+    if task.is_open() && task.responsible_role != draft.responsible_role {
+        (task.assignee_id, task.remind_on, task.details.follows_worker) = (None, None, None);
+    }
+    task.responsible_role.clone_from(&draft.responsible_role);
+}
+
+/// Takes the stored task for a draft: of those with its code, the one that is most like it.
+fn take_task(stored: &mut Vec<Task>, draft: &Draft) -> Option<Task> {
+    let likeness = |task: &Task| {
+        let members = draft.details.other.iter();
+        let same = members.filter(|(name, value)| task.details.other.get(*name) == Some(value));
+        (task.responsible_role == draft.responsible_role, same.count())
+    };
+    let alike = stored.iter().enumerate().filter(|(_, it)| {
+        (it.kind, &it.code) == (draft.kind, &draft.code) && it.details.follow_up_id.is_none()
+    });
+    let (place, _) = alike.rev().max_by_key(|(_, it)| likeness(it))?;
+    Some(stored.remove(place))
+}
+
+fn take<T>(all: &mut Vec<T>, is_it: impl Fn(&T) -> bool) -> Option<T> {
+    all.iter().position(is_it).map(|place| all.remove(place))
+}

@@ -1,0 +1,146 @@
+//! Checking follow-ups of a decision against the council's policy: whether one may be completed now, and which others arise
+//! from it.
+
+use chrono::NaiveDate;
+use permanence_core::contract::fact;
+use permanence_core::facts::FactValue;
+use permanence_core::{Answer, Capability, FactName, Facts};
+use permanence_service::ask::refuse_blocked;
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::TaskId;
+use permanence_store::of_cases::distinct;
+use permanence_store::{Conn, StoreError};
+
+use super::record::{FollowUpKind, Task};
+use super::service::{or_by_post, visible};
+use super::store::{task_list_of_decision, task_list_of_decisions};
+use crate::decisions::record::Decision;
+use crate::decisions::store::{decision_get, decision_list_by_ids};
+
+/// The decision that requires a follow-up, with what is known about it.
+pub(crate) struct Known {
+    pub(crate) decision: Decision,
+    /// All follow-ups of the decision.
+    pub(crate) follow_ups: Vec<Task>,
+    /// The facts of the decision, with those that its follow-ups record.
+    pub(crate) facts: Facts,
+}
+
+/// Loads a follow-up of any kind within the caller's scope, or one of the council's for their post.
+pub(crate) async fn load_any(context: &CouncilContext, id: TaskId) -> Result<Task, ServiceError> {
+    let read = async |conn: &mut Conn| visible(conn, &context.caller, id).await;
+    or_by_post(context, id, context.services.store.read(read).await).await
+}
+
+pub(crate) async fn load(
+    context: &CouncilContext,
+    (kind, id): (FollowUpKind, TaskId),
+) -> Result<Task, ServiceError> {
+    let found = load_any(context, id).await?;
+    if found.kind == kind { Ok(found) } else { Err(ServiceError::NotFound) }
+}
+
+/// Returns what is known about the decision that requires a follow-up; `None` if it belongs to no decision.
+pub(crate) async fn known(
+    context: &CouncilContext,
+    follow_up: &Task,
+) -> Result<Option<Known>, ServiceError> {
+    let Some(decision_id) = follow_up.decision_id else {
+        return Ok(None);
+    };
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| {
+        let decision = decision_get(conn, council, decision_id).await?;
+        let follow_ups = task_list_of_decision(conn, council, decision_id).await?;
+        Ok::<_, ServiceError>((decision, follow_ups))
+    };
+    let (decision, follow_ups) = context.services.store.read(read).await?;
+    let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
+    let facts = facts_of(context, &decision, &follow_ups)?;
+    Ok(Some(Known { decision, follow_ups, facts }))
+}
+
+pub(crate) fn facts_of(
+    context: &CouncilContext,
+    decision: &Decision,
+    follow_ups: &[Task],
+) -> Result<Facts, ServiceError> {
+    let dictionary = context.policy(decision.decided_on)?.dictionary();
+    let members = decision.facts.as_object().cloned().unwrap_or_default();
+    // The decision also stores what the server knows and this council's rules do not read.
+    let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
+    let mut own = follow_ups.iter().filter(|one| one.decision_id == Some(decision.id));
+    let approved = own.find_map(|one| one.details.approved_by_chair_on);
+    add_decided(&mut facts, decision.decided_on, approved);
+    Ok(facts)
+}
+
+/// Adds the facts that follow from any decision: it requires a letter, and its minutes await or have the chair's approval.
+pub(super) fn add_decided(facts: &mut Facts, on: NaiveDate, approved_on: Option<NaiveDate>) {
+    insert(facts, fact::LETTER_REQUESTED, FactValue::Boolean(true));
+    insert(facts, fact::DECISION_DATE, FactValue::Date(on));
+    insert(facts, fact::APPROVED_BY_CHAIR_ON, approved_on.map_or(FactValue::None, FactValue::Date));
+}
+
+pub(crate) fn insert(facts: &mut Facts, name: &str, value: FactValue) {
+    if let Ok(name) = FactName::new(name) {
+        facts.insert(name, value);
+    }
+}
+
+/// Keeps only the findings of the clauses that require a follow-up: the answer also covers all others.
+pub(crate) fn only_about(follow_up: &Task, answer: &mut Answer) {
+    let own = &follow_up.clauses;
+    answer.findings.retain(|finding| finding.clauses.iter().any(|id| own.contains(id)));
+}
+
+/// Returns an error with the clauses if the policy does not allow that a follow-up is completed on this day.
+pub(crate) async fn refuse_forbidden(
+    context: &CouncilContext,
+    follow_up: &Task,
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    forbidden(context, &[follow_up], on).await?.pop().map_or(Ok(()), |(_, error)| Err(error))
+}
+
+/// The same for several, with one question to the policy. Returns those that it does not allow.
+pub(crate) async fn forbidden(
+    context: &CouncilContext,
+    tasks: &[&Task],
+    on: NaiveDate,
+) -> Result<Vec<(TaskId, ServiceError)>, ServiceError> {
+    let ids = distinct(tasks.iter().filter_map(|it| it.decision_id));
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    let read = context.read(async |conn, council| {
+        Ok((
+            decision_list_by_ids(conn, council, &ids).await?,
+            task_list_of_decisions(conn, council, &ids).await?,
+        ))
+    });
+    let (decisions, follow_ups) = read.await?;
+    let tasks: Vec<&Task> = tasks.iter().copied().filter(|it| it.decision_id.is_some()).collect();
+    let mut questions = Vec::new();
+    for task in &tasks {
+        let decision = decisions.iter().find(|it| Some(it.id) == task.decision_id);
+        let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
+        let mut facts = facts_of(context, decision, &follow_ups)?;
+        if task.kind == FollowUpKind::Distribution {
+            insert(&mut facts, fact::DISTRIBUTED_ON, FactValue::Date(on));
+        }
+        questions.push(facts);
+    }
+    let answers = context.ask_each(Capability::FollowUp, on, questions).await?;
+    let refusal = |(task, mut answer): (&Task, Answer)| {
+        only_about(task, &mut answer);
+        Some((task.id, refuse_blocked([&answer], "/completedOn").err()?))
+    };
+    Ok(tasks.into_iter().zip(answers).filter_map(refusal).collect())
+}
+
+/// Whether the chair has approved a record.
+pub(crate) fn is_approved(record: &Task) -> bool {
+    record.details.approved_by_chair_on.is_some()
+}

@@ -1,0 +1,370 @@
+//! Decides whether a person owns a task. Listing one's own tasks, completing a task and the task to give access all ask here.
+
+use chrono::NaiveDate;
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_core::Code;
+use permanence_core::contract::code::{
+    PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
+};
+use permanence_core::rulebook::Policy;
+use permanence_service::access::chairs::{THE_CHAIR, means_the_chair};
+use permanence_service::access::store_chairs::{BusinessOf, chairs as business};
+use permanence_service::rights::{Right, Role, reach};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::ids::SittingId;
+use permanence_store::of_cases::distinct;
+
+use super::for_post::right_to_change;
+use super::minutes_steps::Step;
+use super::of_council::{PostHolder, is_of_council};
+use super::own::is_own;
+use super::record::{ABOUT_TASKS, FollowUpKind, Task};
+use super::staff::{Accounts, Staff};
+use super::store::{cases_with_personal_tasks, sittings_with_tasks_for};
+use crate::panel_file::record::{PanelFile, Part};
+use crate::people::store_users::{people_without_account, roles_used};
+use crate::posts::chair::Chair;
+use crate::posts::holders::{Candidate, Fit, Holders, Setting, cover_for, holders};
+
+/// The caller, with the records that decide on their tasks.
+pub(crate) struct Owner<'a> {
+    policy: &'a Policy,
+    today: NaiveDate,
+    me: Candidate,
+    file: PanelFile,
+    accounts: Accounts,
+}
+
+/// The to-do list of one person.
+pub(crate) struct List<'a> {
+    pub(crate) policy: &'a Policy,
+    pub(crate) staff: Staff<'a>,
+    pub(crate) me: &'a Candidate,
+}
+
+impl<'a> Owner<'a> {
+    /// For all open tasks of the council.
+    pub(crate) async fn of(context: &'a CouncilContext) -> Result<Self, ServiceError> {
+        let ids = context.read(cases_with_personal_tasks).await?;
+        let guards = Part::AllGuards(context.services.now());
+        Self::load(context, PanelFile::of_cases(ids), guards, None).await
+    }
+
+    /// Loads only what decides on these tasks.
+    pub(crate) async fn for_tasks(
+        context: &'a CouncilContext,
+        tasks: &[&Task],
+    ) -> Result<Self, ServiceError> {
+        let file = PanelFile::of_cases(tasks.iter().filter_map(|it| it.case_id));
+        let of_chair =
+            tasks.iter().filter(|task| posts_of(task).any(|it| means_the_chair(it.as_str())));
+        let sittings = of_chair.filter_map(|it| it.sitting_id).collect();
+        Self::load(context, file, Part::Guards(context.services.now()), Some(sittings)).await
+    }
+
+    /// Loads what decides on every recorded person's tasks about a case.
+    pub(super) async fn for_all_staff(
+        context: &'a CouncilContext,
+        case: &Case,
+        sitting: Option<SittingId>,
+    ) -> Result<Self, ServiceError> {
+        let (file, guards) = (PanelFile::of_cases([case.id]), Part::Guards(context.services.now()));
+        let owner = Self::without_accounts(context, file, guards).await?;
+        owner.with_accounts(context, Some(Vec::from_iter(sitting)), true).await
+    }
+
+    /// Whether one task is the caller's.
+    pub(crate) async fn is_of(
+        context: &'a CouncilContext,
+        task: &Task,
+        case: Option<&Case>,
+    ) -> Result<bool, ServiceError> {
+        Ok(Self::for_tasks(context, &[task]).await?.has(task, case))
+    }
+
+    /// Whether a task is on the caller's own list.
+    pub(crate) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
+        self.list().has(task, case)
+    }
+
+    pub(crate) fn as_holder(&self, context: &CouncilContext) -> Result<PostHolder, ServiceError> {
+        PostHolder::new(context, self.me.clone())
+    }
+
+    pub(super) fn list(&self) -> List<'_> {
+        let staff = Staff { file: &self.file, accounts: &self.accounts, today: self.today };
+        List { policy: self.policy, staff, me: &self.me }
+    }
+
+    pub(super) async fn without_accounts(
+        context: &'a CouncilContext,
+        file: PanelFile,
+        guards: Part,
+    ) -> Result<Self, ServiceError> {
+        let (today, claims) = (context.services.today(), context.services.today());
+        let file = file.read(context, [guards, Part::Claims(claims), Part::Staff, Part::Terms]);
+        let (file, policy) = (file.await?, context.policy(today)?);
+        let me = Candidate::calling(&file, &context.caller);
+        Ok(Self { policy, today, me, file, accounts: Accounts::default() })
+    }
+
+    /// `sittings` are those of the chair's tasks; `None` for all that have an open one.
+    async fn load(
+        context: &'a CouncilContext,
+        file: PanelFile,
+        guards: Part,
+        sittings: Option<Vec<SittingId>>,
+    ) -> Result<Self, ServiceError> {
+        let owner = Self::without_accounts(context, file, guards).await?;
+        let is_administrator = owner.list().is_administrator();
+        let may_chair =
+            context.caller.rights.has(Right::PanelDecide) || owner.list().holds(PANEL_CHAIR);
+        match is_administrator || may_chair {
+            true => owner.with_accounts(context, sittings, is_administrator).await,
+            false => Ok(owner),
+        }
+    }
+
+    /// Adds who chaired, and for an administrator who can sign in.
+    async fn with_accounts(
+        self,
+        context: &CouncilContext,
+        sittings: Option<Vec<SittingId>>,
+        is_administrator: bool,
+    ) -> Result<Self, ServiceError> {
+        let sittings = match sittings {
+            Some(own) => own,
+            None => {
+                let read = context.read(async |conn, council| {
+                    sittings_with_tasks_for(conn, council, &THE_CHAIR).await
+                });
+                read.await?
+            }
+        };
+        let file = self.file.for_sittings(sittings);
+        let file = file.read(context, [Part::Sittings, Part::Attendance, Part::Agendas]).await?;
+        let mut chairs = Vec::new();
+        for (id, sitting) in &file.sittings {
+            let id = *id;
+            chairs.extend(Chair::approving(self.policy, &file, sitting, self.today).successors);
+            for item in file.agenda(id).iter().map(|it| Some(it.id)).chain([None]) {
+                chairs.extend(Chair::in_file(self.policy, &file, Some(id), item).named);
+            }
+        }
+        let (posts, now) =
+            (context.services.chair_posts(&context.caller.council), context.services.now());
+        let cases = file.case_ids().to_vec();
+        let mut excluded = Vec::new();
+        for (id, guard) in
+            file.guards.iter().filter(|_| self.me.roles.contains(Role::HeadOfService.as_str()))
+        {
+            for person in guard.current().filter(|it| it.excluded).map(|it| &it.person) {
+                let record = file.person(person);
+                let is_recorded =
+                    record.is_some_and(|it| it.roles.iter().any(|it| *it == *PANEL_ADMINISTRATOR));
+                if !record.is_some_and(|it| it.has_left(self.today)) {
+                    excluded.push((*id, person.clone(), is_recorded));
+                }
+            }
+        }
+        let read = context.work().list(async move |conn, caller| {
+            let chaired =
+                business(conn, &caller.council, &posts, BusinessOf::Cases(&cases), now).await?;
+            let mut accounts = Accounts { business: chaired, ..Accounts::default() };
+            for person in distinct(chairs) {
+                let roles = roles_used(conn, &caller.council, &person).await?;
+                accounts.heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));
+                if roles.iter().any(|it| !reach(*it, Right::PanelDecide).is_none()) {
+                    accounts.chairs.insert(person);
+                }
+            }
+            for (id, person, is_recorded) in excluded {
+                if is_recorded
+                    || roles_used(conn, &caller.council, &person)
+                        .await?
+                        .contains(&Role::PanelAdministrator)
+                {
+                    accounts.without_administrator.insert(id);
+                }
+            }
+            if is_administrator {
+                accounts.missing = people_without_account(conn, &caller.council).await?;
+            }
+            Ok::<_, StoreError>(accounts)
+        });
+        let recorded = file.people.iter().filter_map(|it| it.reference.as_deref());
+        let people = recorded.filter(|_| is_administrator).map(|it| Candidate::in_file(&file, it));
+        Ok(Self { accounts: Accounts { people: people.collect(), ..read.await? }, file, ..self })
+    }
+}
+
+impl List<'_> {
+    pub(super) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
+        self.has_by_post(task, case)
+            || (self.is_administrator() && self.is_stranded(task, case))
+            || self.replaces_administrator(task)
+    }
+
+    /// The head of service has the administrator's tasks about a child from whom an administrator is excluded. No record shows
+    /// whether another one works today.
+    fn replaces_administrator(&self, task: &Task) -> bool {
+        let is_to_send =
+            task.kind == FollowUpKind::Notice && !ABOUT_TASKS.contains(&task.code.as_str());
+        task.case_id.is_some_and(|id| self.staff.accounts.without_administrator.contains(&id))
+            && self.me.roles.contains(Role::HeadOfService.as_str())
+            && task.assignee_id.is_none()
+            && (is_to_send || posts_of(task).any(|it| it == *PANEL_ADMINISTRATOR))
+    }
+
+    /// Whether a task is the person's by its assignment or its post.
+    pub(crate) fn has_by_post(&self, task: &Task, case: Option<&Case>) -> bool {
+        let me = self.staff.file.person(&self.me.reference).map(|person| person.id);
+        let covers = self.cover_of_assignee(task, case).is_some_and(|it| it == self.me.reference);
+        if covers || (task.assignee_id.is_some() && task.assignee_id == me) {
+            return true;
+        }
+        // Anyone can be given an action on its own, and only their token says whether they see its case.
+        if task.assignee_id.is_some() && !is_own(task) && !self.has_lost_assignee(task, case) {
+            return false;
+        }
+        // The role of a notice receives it, and the administrator sends it, unless it is about another task.
+        if task.kind == FollowUpKind::Notice && !ABOUT_TASKS.contains(&task.code.as_str()) {
+            return self.is_administrator();
+        }
+        // Every member of a panel may have lost the case with their seat.
+        let claims = case.map_or(&[][..], |it| self.staff.file.claims(it.id));
+        let seats = claims.iter().filter(|it| it.sitting_id.is_some());
+        let has_no_seat = seats.map(|it| it.holds_on(self.staff.today)).max() == Some(false);
+        let is_for_no_one = |role: &Code| *role == *Role::PanelMember.as_str() && has_no_seat;
+        let is_no_ones = task.responsible_role.as_ref().is_none_or(is_for_no_one)
+            || (is_own(task) && case.is_none());
+        (is_no_ones && self.is_administrator())
+            || posts_of(task).any(|post| self.acts_as(&post, task, case))
+    }
+
+    /// The people whom a case names in a post, or who chaired the item, have its tasks. Without any who can see it, all holders do, and the
+    /// administrator if no token has the post and no holder is known to see the task.
+    fn acts_as(&self, post: &Code, task: &Task, case: Option<&Case>) -> bool {
+        let Holders { named, found } = self.holders(post, task, case, [self.me]);
+        let can = |person: &String| match means_the_chair(post.as_str()) {
+            true => self.staff.can_chair(person, task, case),
+            false => self.staff.can_work(person, case),
+        };
+        let is_named = named.contains(&self.me.reference);
+        // No one but the administrator can approve minutes for the chair, so that task does not pass to other holders.
+        let approves = Step::of(task) == Some(Step::Approve) && means_the_chair(post.as_str());
+        let is_head = self.me.roles.contains(Role::HeadOfService.as_str());
+        if approves && !is_head && self.staff.lacks_closed_case(task) {
+            return false;
+        }
+        if is_named || (approves && !named.is_empty()) || named.iter().any(can) {
+            return is_named;
+        }
+        // A closed case gets no new social worker.
+        let is_vacant =
+            *post == *SOCIAL_WORKER && case.is_some_and(|it| it.status == CaseStatus::Closed);
+        let falls_back = is_vacant || Role::parse(post.as_str()).is_none();
+        !found.is_empty()
+            || (falls_back && self.is_administrator() && !self.has_known_owner(post, task, case))
+    }
+
+    /// Whether a recorded holder of a post is certain to have a task on their own list.
+    fn has_known_owner(&self, post: &Code, task: &Task, case: Option<&Case>) -> bool {
+        let (staff, Holders { found, .. }) =
+            (self.staff, self.holders(post, task, case, &self.staff.accounts.people));
+        let mut holders =
+            found.iter().filter(|it| it.fit == Fit::Holds).map(|it| &it.person.reference);
+        !means_the_chair(post.as_str())
+            && holders.any(|it| {
+                staff.can_work(it, case)
+                    && staff.is_user(it)
+                    && (is_of_council(task) || staff.surely_sees(it, case))
+                    && !staff.is_sealed_for(it, task)
+            })
+    }
+
+    /// Whether the records show that none of those who are responsible for a task can do it.
+    pub(super) fn is_stranded(&self, task: &Task, case: Option<&Case>) -> bool {
+        let staff = self.staff;
+        // An administrator cannot decide who has access.
+        if right_to_change(task) == Right::AccessManage {
+            return false;
+        }
+        let can_read = |person: &str| staff.is_user(person) && !staff.is_sealed_for(person, task);
+        let can = |person: &String| staff.can_work(person, case) && can_read(person);
+        if let Some(id) = task.assignee_id.filter(|_| !self.has_lost_assignee(task, case)) {
+            let mut assignee = staff.file.people.iter().filter(|it| it.id == id);
+            return !assignee.any(|it| it.reference.as_ref().is_some_and(can))
+                && !self.cover_of_assignee(task, case).as_ref().is_some_and(can);
+        }
+        posts_of(task).all(|post| {
+            let Holders { named, found } = self.holders(&post, task, case, &staff.accounts.people);
+            let known = found.iter().filter(|it| it.fit == Fit::Holds);
+            let mut known = known.map(|it| &it.person.reference).peekable();
+            match (named.is_empty() && post != *SOCIAL_WORKER, means_the_chair(post.as_str())) {
+                (true, true) if !staff.is_business(None, task) => true,
+                (false, true) => !named.iter().any(|it| staff.can_chair(it, task, case)),
+                (false, false) => !named.iter().any(can),
+                // Only tokens may have the post. That is enough, unless a restriction or the lack of a team keeps them out.
+                _ if known.peek().is_none() => {
+                    let lacks_team = |it: &Case| post == *TEAM_MANAGER && it.team.is_none();
+                    !found.is_empty() || case.is_some_and(|it| it.restricted || lacks_team(it))
+                }
+                (true, true) => !known.any(|it| staff.is_available(it, case) && can_read(it)),
+                (true, false) => !known.any(can),
+            }
+        })
+    }
+
+    fn has_lost_assignee(&self, task: &Task, case: Option<&Case>) -> bool {
+        task.assignee_id.zip(case).is_some_and(|(id, case)| self.staff.has_lost(id, case))
+    }
+
+    fn is_administrator(&self) -> bool {
+        self.holds(PANEL_ADMINISTRATOR)
+    }
+
+    fn holds(&self, post: &str) -> bool {
+        holders(post, self.setting(None, &Chair::default()), [self.me]).may_act()
+    }
+
+    fn holders<'p>(
+        &self,
+        post: &Code,
+        task: &Task,
+        case: Option<&Case>,
+        people: impl IntoIterator<Item = &'p Candidate>,
+    ) -> Holders<'p> {
+        let file = self.staff.file;
+        let sitting = task.sitting_id.and_then(|id| file.sittings.get(&id));
+        let chair = match sitting.filter(|_| means_the_chair(post.as_str())) {
+            Some(sitting) if Step::of(task) == Some(Step::Approve) => {
+                Chair::approving(self.policy, file, sitting, self.staff.today)
+            }
+            Some(sitting) => Chair::in_file(self.policy, file, Some(sitting.id), task.booking_id),
+            None => Chair::general(),
+        };
+        holders(post.as_str(), self.setting(case, &chair), people)
+    }
+
+    fn setting<'b>(&'b self, case: Option<&'b Case>, chair: &'b Chair) -> Setting<'b> {
+        let claims = case.map_or(&[][..], |it| self.staff.file.claims(it.id));
+        let covers = &self.staff.file.covers;
+        let loans = case.and_then(|it| self.staff.file.guards.get(&it.id));
+        Setting { policy: self.policy, on: self.staff.today, case, claims, covers, loans, chair }
+    }
+
+    /// The user id of the colleague who covers for the assignee of a task.
+    fn cover_of_assignee(&self, task: &Task, case: Option<&Case>) -> Option<String> {
+        let id = task.assignee_id?;
+        let assignee = self.staff.file.people.iter().find(|it| it.id == id)?;
+        let chair = Chair::default();
+        cover_for(assignee.reference.as_ref()?, self.setting(case, &chair)).map(str::to_owned)
+    }
+}
+
+/// The post that is responsible for a task, and the one that carries it out.
+pub(super) fn posts_of(task: &Task) -> impl Iterator<Item = Code> {
+    task.responsible_role.clone().into_iter().chain(task.details.assigned_to.clone())
+}
