@@ -24,7 +24,7 @@ use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
 use super::service::{Judged, admit, judged, load};
 use super::{terms, warnings};
-use crate::sittings::free::{WantedTask, rooms_after};
+use crate::sittings::free::{SittingSearch, rooms_after};
 use crate::sittings::places::{
     SittingPlace, as_slot_taken, check_return_in_txn, join_in_txn, load_for_place, place,
     retry_lost_place, take_place_in_txn,
@@ -121,7 +121,7 @@ pub(crate) async fn later_sittings(
     item: &Item,
 ) -> Result<Vec<(Sitting, bool)>, ServiceError> {
     let today = context.services.today();
-    let wanted = WantedTask {
+    let wanted = SittingSearch {
         request_type: item.booking.request_type.clone(),
         service: item.child.case.service.clone(),
         panel: Some(item.sitting.panel.clone()),

@@ -10,7 +10,7 @@ use serde_json::Map;
 
 use super::item::Item;
 use super::service::{NewBooking, SentWith, plan};
-use crate::sittings::free::{WantedTask, rooms_after};
+use crate::sittings::free::{SittingSearch, rooms_after};
 use crate::sittings::places::SittingPlace;
 use crate::sittings::record::Sitting;
 use crate::tasks::record::Task;
@@ -71,7 +71,7 @@ pub(super) async fn sitting_for(
     let (Some(panel), Ok(requested_by)) = (panel, Code::new(PANEL_ADMINISTRATOR)) else {
         return Ok(None);
     };
-    let wanted = WantedTask {
+    let wanted = SittingSearch {
         request_type: request_type.clone(),
         service: child.case.service.clone(),
         panel: Some(panel.code.clone()),

@@ -23,7 +23,7 @@ const MAX_SLOTS: usize = 100;
 
 /// What is to be booked.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Wanted {
+pub struct SittingSearch {
     pub request_type: Code,
     /// Service of the case, if sessions are divided by service.
     pub service: Option<String>,
@@ -43,7 +43,7 @@ pub struct FreeSitting {
     pub places_left: Option<u16>,
 }
 
-impl Wanted {
+impl SittingSearch {
     /// The panels that hear this type of request.
     pub(crate) fn panels<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Panel> {
         policy.rulebook.panels.iter().filter(|panel| {
@@ -78,7 +78,7 @@ impl Wanted {
 /// Returns the next scheduled sittings of a panel after a day, each with whether it has room for a booking.
 pub(crate) async fn rooms_after(
     context: &CouncilContext,
-    wanted: Wanted,
+    wanted: SittingSearch,
     day: NaiveDate,
 ) -> Result<Vec<(Sitting, bool)>, ServiceError> {
     let owner = context.council.clone();
@@ -101,7 +101,7 @@ pub(crate) async fn rooms_after(
 /// Returns the next scheduled sitting that has room for a booking, and whose papers are not yet late; `None` if there is none.
 pub async fn next_free(
     context: &CouncilContext,
-    wanted: Wanted,
+    wanted: SittingSearch,
 ) -> Result<Option<FreeSitting>, ServiceError> {
     let owner = context.council.clone();
     let work = context.work();

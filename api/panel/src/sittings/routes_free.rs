@@ -11,7 +11,7 @@ use permanence_http::filters::Filters;
 use permanence_http::problem::{FieldError, Problem, ProblemCode, RequestPart};
 use permanence_http::{Json, Query, Reply, Routes};
 
-use super::free::{FreeSitting, Wanted, next_free};
+use super::free::{FreeSitting, SittingSearch, next_free};
 use super::texts::SittingTexts;
 use super::views::SittingView;
 use crate::refusal::heard_by;
@@ -90,7 +90,7 @@ async fn get_next_free_sitting(
     named.check()?;
     let request_type = kind.ok_or_else(|| Problem::internal("a valid code was not read"))?;
     let wanted =
-        Wanted { request_type, service: query.service.as_ref().map(owned_id), panel, from };
+        SittingSearch { request_type, service: query.service.as_ref().map(owned_id), panel, from };
     if wanted.panels(context.policy(from)?).next().is_none() {
         return Err(not_heard(context.policy(from)?, &wanted.request_type));
     }
