@@ -16,7 +16,7 @@ pub struct Assessment {
 }
 
 impl Assessment {
-    /// Joins several answers to one question. A rule that serves two of them counts once.
+    /// Joins several answers to one question. A rule that is in two of the answers counts once.
     #[must_use]
     pub fn of(answers: &[&Answer]) -> Self {
         let mut by_clause = Map::new();

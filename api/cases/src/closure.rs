@@ -22,7 +22,8 @@ use crate::service::change;
 use crate::store::case_lock_in_txn;
 use crate::unusual::PREGNANCY;
 
-/// Closes a case. That answers the question about a child whom their source has dropped.
+/// Closes a case. If the child has disappeared from the files or the sync, this also ends the weekly list's question
+/// about that.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`] if the date is in the future;

@@ -1,4 +1,5 @@
-//! A manager ends a question by confirming that the unusual records behind it are right.
+//! Lets a manager confirm that a child's unusual records are right, which removes the question about them from the
+//! weekly list. `facts/confirmed.rs` decides how long a confirmation applies.
 
 use permanence_core::care::Doubt;
 use permanence_core::case::Confirmation;

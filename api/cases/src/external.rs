@@ -1,4 +1,4 @@
-//! Cases by their ids in other systems.
+//! Reads, creates and updates a case by its id in another system, such as the council's case system.
 
 use permanence_core::case::EXTERNAL_REFS;
 use permanence_core::identifier;
@@ -15,7 +15,8 @@ use crate::references::with_reference;
 use crate::service::{CaseChanges, NewCase, People, create, update};
 use crate::store::{case_list_by_index_keys, index_key};
 
-/// Members of the department's object for a child. They are also the systems of the external ids with which a council states them.
+/// The names of the Department for Education's ids for a child and an episode. A council supplies such an id as an
+/// external id, with this name as its system.
 pub const CHILD_ID: &str = "la_child_id";
 pub const EPISODE_ID: &str = "social_care_episode_id";
 
@@ -46,8 +47,9 @@ pub async fn get(
     super::service::get(services, caller, id.ok_or(ServiceError::NotFound)?).await
 }
 
-/// Creates a case with this id in another system, or updates the one that has it. Members that are `None` keep their value,
-/// unless `cleared` has their name in the API. A case without an id in that system gets it if it has the reference.
+/// Creates a case with this id in another system, or updates the case that has it. A case with the same reference and
+/// no id in that system gets the id. Members that are `None` keep their value, unless `cleared` has their name in the
+/// API.
 ///
 /// # Errors
 /// As for creating and updating a case; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
@@ -56,26 +58,27 @@ pub(super) async fn put(
     caller: &Caller,
     key: &ExternalRef,
     admits: Option<Admits>,
-    (new, people): (NewCase, People),
+    new: NewCase,
+    people: People,
     cleared: &[String],
 ) -> Result<Case, ServiceError> {
     let existing = async || existing(services, caller, key, &new).await;
     let update = async |id, admits| {
-        let changes = (changes(new.clone(), key, cleared), people.clone());
+        let changes = changes(new.clone(), key, cleared);
         let case = super::service::get(services, caller, id).await?;
         let own = key.read(&case.external_refs());
         let why = sent_for(&case, |it| it.external_refs.contains(&own));
-        update(services, caller, id, admits, changes, why).await
+        update(services, caller, id, admits, changes, people.clone(), why).await
     };
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
         let new = NewCase { external_refs, ..new.clone() };
-        create(services, caller, (new, people.clone()), once).await
+        create(services, caller, new, people.clone(), once).await
     };
     update_or_create(admits, existing, update, create).await
 }
 
-/// The case with this id, or else the one with this reference if it may get the id.
+/// The case with this external id, or else the case with this reference if it has no id in that system yet.
 async fn existing(
     services: &Services,
     caller: &Caller,

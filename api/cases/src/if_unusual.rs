@@ -4,7 +4,7 @@ use permanence_service::{Fault, ServiceError};
 
 use crate::views_warnings::RecordWarning;
 
-/// What a request with warnings does.
+/// Whether a request with warnings is stored or refused.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum IfUnusual {
     #[default]

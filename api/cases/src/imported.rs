@@ -1,7 +1,8 @@
-//! What imports note in the details of a case.
+//! The notes that imports and syncs keep in the details of a case, such as the values that each source last sent. The
+//! next import needs them, and so does the derivation of facts.
 //!
-//! The last day of each table is stored with the import, and a case notes only where it is behind. A day on every record would
-//! rewrite the whole council each week.
+//! The last day of each table is stored once with the import. A case has its own day only where its data is older,
+//! because a day on every record would rewrite the whole council each week.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,7 +60,7 @@ pub struct Imported {
     pub complete: BTreeSet<Table>,
     #[serde(skip_serializing_if = "LastSent::is_empty")]
     pub last_sent: LastSent,
-    /// Where the files' worker and team are from, by their names in the API.
+    /// The tables from which the case got its social worker and its team, by field name in the API.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     allocated_by: BTreeMap<String, Origin>,
     /// References that users replaced, oldest first. The sources may still use them.
@@ -83,10 +84,11 @@ pub struct Imported {
     /// earlier versions removes a wrong one.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub overridden: BTreeSet<String>,
-    /// The sources with a refused row that may take back the end of the child's care, each with the last day of its data.
+    /// The sources with a refused row that may contradict the end of the child's care, each with the last day of its
+    /// data.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub refused: BTreeMap<Teller, NaiveDate>,
-    /// The same without source and day, as version 1.1.0 wrote it.
+    /// Whether there is such a refused row. Version 1.1.0 wrote this instead of `refused`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_refused_row: bool,
     /// The values of a table of facts that a user overrides.
@@ -111,10 +113,11 @@ pub struct Imported {
     pub is_listed_as_restricted: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub open_rows: Option<OpenRows>,
-    /// The worker without a record who has taken the case from one who could see it.
+    /// A newly allocated worker who has no staff record, and has replaced a worker who could see the case.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unknown_successor: Option<String>,
-    /// The last names or numbers that matched no one and replaced no one. A new one shows a handover.
+    /// For each table, the last name or number of a worker that matched no user and was not applied. A different value
+    /// later shows a handover.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub unused_workers: BTreeMap<Table, UnusedWorker>,
     /// The team that the case took from its worker's record.
@@ -130,9 +133,10 @@ pub struct Imported {
 pub struct OpenRows {
     pub table: Table,
     pub since: NaiveDate,
-    /// The one who had the case on that day. If it has another now, a user has settled the question.
+    /// The worker who had the case on the day `since`. If it has another worker today, a user has resolved the
+    /// conflict.
     pub kept: String,
-    /// All of them, by user id if they have one.
+    /// The workers of all open rows, by user id if they have one.
     pub workers: BTreeSet<String>,
 }
 
@@ -155,10 +159,10 @@ pub struct Absence {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Synced {
-    /// Whether it sends the episodes, so that the status of the case follows them.
+    /// Whether the system sends the episodes, so that the status of the case follows them.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_episodes: bool,
-    /// The day as of which it closed the case.
+    /// The day as of which the system closed the case.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub closed_on: Option<NaiveDate>,
     /// The day of the last extract that changed events, if it had too many errors to count as the day of the sync.
@@ -169,16 +173,18 @@ pub struct Synced {
     /// The members of the case or of its events whose values could not be used.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub unread: BTreeSet<String>,
-    /// The first day of a time in care that its last extract lacked, if that had no day and may be an old one.
+    /// The first day of a time in care that the system's last extract lacked. It is set only if that extract had no
+    /// date, and so may be an old one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub takes_back_care: Option<NaiveDate>,
-    /// Whether it last sent the case as restricted.
+    /// Whether the system last sent the case as restricted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub restricts: bool,
-    /// Whether files or another system have gone on without it.
+    /// Whether files or another system have replaced this sync.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_stopped: bool,
-    /// The day of the next review that it has sent ahead. A sync of other children's changes does not show whether that was held.
+    /// The date of the next review, if the system has sent it in advance. A sync of other children's changes does not
+    /// show whether that review was held.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub review_booked_on: Option<NaiveDate>,
 }
@@ -193,7 +199,7 @@ impl Imported {
         self.synced.iter().filter(|(_, sent)| !sent.has_stopped)
     }
 
-    /// The last day of the system that sends the episodes.
+    /// The day on which the system that sends the episodes last synced the case.
     pub(crate) fn sync_day(&self, days: &SyncDays) -> Option<NaiveDate> {
         let systems = self.synced.iter().filter(|(_, it)| it.has_episodes);
         systems.filter_map(|(system, _)| days.get(system).copied()).max()
@@ -210,7 +216,8 @@ impl Imported {
         self.running_syncs().any(|(_, it)| it.has_episodes)
     }
 
-    /// Whether the server gave the case this team, or none, because of its worker. That is no user's edit.
+    /// Whether the server derived this team, or the lack of a team, from the case's worker. Such a change is not a
+    /// user's edit.
     pub fn is_team_of_worker(&self, team: Option<&String>) -> bool {
         team.map_or(self.team_unknown_since.is_some(), |it| {
             self.team_of_worker.as_ref() == Some(it)
@@ -267,7 +274,7 @@ pub struct Unsettled {
 }
 
 impl Unsettled {
-    /// `None` if there are none, or the case is closed.
+    /// The open questions of a case; `None` if there are none, or the case is closed.
     pub fn of(case: &Case) -> Option<Self> {
         let marks = case.details.get("imported").filter(|_| case.status == CaseStatus::Open)?;
         let (marks, worker) = (Imported::deserialize(marks).ok()?, case.social_worker.as_ref());
@@ -280,12 +287,12 @@ impl Unsettled {
     }
 }
 
-/// What a manager has said about a doubt. The records may have changed since.
+/// A manager's confirmation of a doubt. The records may have changed since, so it may not apply any more.
 pub fn confirmation(case: &Case, doubt: Doubt) -> Option<Confirmation> {
     details_of(case).ok()?.confirmations.into_iter().find(|it| it.code == doubt.code())
 }
 
-/// The same for the end of care of a closed case, with the day of that end.
+/// A manager's confirmation of the end of care of a closed case, with the day of that end.
 pub fn confirmed_end(case: &Case) -> Option<(Confirmation, NaiveDate)> {
     let details = case.closed_on.and_then(|_| details_of(case).ok())?;
     details.confirmations.into_iter().find_map(|it| it.left_on.map(|on| (it, on)))

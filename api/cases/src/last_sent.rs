@@ -1,4 +1,5 @@
-//! What each source last said about the fields of a case. If the case has another value, a user set it.
+//! Remembers the values that each import or sync last sent for the fields of a case. If the case has another value, a
+//! user has edited it.
 
 use std::collections::BTreeMap;
 
@@ -64,8 +65,8 @@ impl LastSent {
     }
 }
 
-/// The details of a case in today's form, if version 1.0.0 or an earlier one wrote them. Those kept each source's values in its own
-/// place. The audit log has such details for ever.
+/// Converts the details of a case from the format of version 1.0.0 and earlier; `None` if they are current. Those
+/// versions kept each source's values in a different place, and the audit log has such details for ever.
 pub fn upgraded(details: &Value) -> Option<Value> {
     let old = details.get("imported")?.as_object()?;
     let mut systems = old.get("synced").and_then(Value::as_object).into_iter().flatten();

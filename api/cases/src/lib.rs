@@ -1,4 +1,8 @@
 //! Cases of children: the case record, care events, facts and access.
+//!
+//! The files at this level hold the case itself. `care_events` and `care_history` have the events of a child's care,
+//! `facts` derives what rules read from them, and `protections` and `retention` decide who sees a case and for how long
+//! it is kept.
 
 pub mod assessment;
 pub mod care_events;

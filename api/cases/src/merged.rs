@@ -27,7 +27,7 @@ pub const MERGED_FROM: &str = "mergedFrom";
 #[serde(rename_all = "camelCase")]
 pub struct Duplicate {
     pub id: CaseId,
-    /// Its former references, then its own.
+    /// The duplicate's former references, followed by its last reference.
     pub references: Vec<String>,
     pub external_refs: Vec<ExternalRef>,
     pub date_of_birth: Option<NaiveDate>,
@@ -71,7 +71,8 @@ pub fn refuse_merged(case: &Case) -> Result<(), ServiceError> {
     }
 }
 
-/// The case for a new or changed record. It cannot be merged until the end of the transaction.
+/// Loads the case for a new or changed record, and refuses a merged duplicate. The case cannot be merged until the
+/// transaction ends.
 pub async fn unmerged_in_txn(unit: &mut Unit<'_>, id: CaseId) -> Result<Case, ServiceError> {
     case_lock_in_txn(unit.tx, unit.council, id).await?;
     let case = case_of(unit.tx, unit.caller, id).await?;

@@ -7,14 +7,14 @@ use unicode_normalization::char::is_combining_mark;
 #[derive(Debug, Clone)]
 pub(crate) struct NameSearch {
     /// Words of either name.
-    any: Option<Typed>,
-    given: Option<Typed>,
-    family: Option<Typed>,
+    any: Option<SearchedName>,
+    given: Option<SearchedName>,
+    family: Option<SearchedName>,
 }
 
 /// A typed name: its parts between spaces, each with its words.
 #[derive(Debug, Clone)]
-struct Typed(Vec<Vec<String>>);
+struct SearchedName(Vec<Vec<String>>);
 
 impl NameSearch {
     /// `None` if no name is given.
@@ -24,7 +24,7 @@ impl NameSearch {
         family: Option<&str>,
     ) -> Option<Self> {
         any.or(given).or(family)?;
-        let [any, given, family] = [any, given, family].map(|it| it.map(Typed::new));
+        let [any, given, family] = [any, given, family].map(|it| it.map(SearchedName::new));
         Some(Self { any, given, family })
     }
 
@@ -36,7 +36,7 @@ impl NameSearch {
     }
 }
 
-impl Typed {
+impl SearchedName {
     fn new(text: &str) -> Self {
         Self(text.split_whitespace().map(words).filter(|it| !it.is_empty()).collect())
     }

@@ -1,4 +1,5 @@
-//! The checks of a case's offers that depend on the caller's roles and posts, or on the policy.
+//! Decides whether a case's response offers certain operations to the caller, such as an urgent decision. These checks
+//! depend on the caller's roles and posts, or on the policy, and not only on permissions.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Mutex, PoisonError};
@@ -19,8 +20,8 @@ use crate::posts::{NO_POST, held_by_others, records_for_others, roles_in_post};
 use crate::record::Case;
 use crate::store_posts::posts_of_person;
 
-/// The caller as the checks of an operation with another permission would see them: one role can read the whole council,
-/// while another changes only some cases. It is not for queries.
+/// The caller with the scope that they have under another permission: one role may read the whole council, while
+/// another changes only some cases. Use it to check an offer, never for a query.
 #[must_use]
 pub fn acting_with(mut caller: Caller, right: Right) -> Caller {
     if caller.rights.has(right) {
@@ -33,20 +34,20 @@ fn roles(rights: Rights) -> impl Iterator<Item = Role> {
     Role::ALL.iter().copied().filter(move |role| rights.has_role(*role))
 }
 
-/// A post, with the only panel for whose requests the caller holds it.
-type Held = (String, Option<String>);
+/// A post, with the panel to which the caller's appointment is limited, if any.
+type HeldPost = (String, Option<String>);
 
-/// Whether each post may decide outside panel, with the day on which the policy said so.
+/// A cache of whether each post may decide outside panel, with the day for which the policy was asked.
 #[derive(Default)]
-struct UrgentDeciders(Mutex<HashMap<Held, (NaiveDate, bool)>>);
+struct UrgentDeciders(Mutex<HashMap<HeldPost, (NaiveDate, bool)>>);
 
 impl UrgentDeciders {
-    fn get(&self, held: &Held, today: NaiveDate) -> Option<bool> {
+    fn get(&self, held: &HeldPost, today: NaiveDate) -> Option<bool> {
         let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         known.get(held).filter(|it| it.0 == today).map(|it| it.1)
     }
 
-    fn set(&self, held: Held, today: NaiveDate, decides: bool) {
+    fn set(&self, held: HeldPost, today: NaiveDate, decides: bool) {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         known.insert(held, (today, decides));
     }
@@ -102,7 +103,7 @@ pub(crate) async fn decides_urgently(
     decides.then_some(()).ok_or_else(|| ServiceError::Conflict(reason.into()))
 }
 
-/// Adds the posts that the rulebook gives to the holders of these.
+/// Adds to `own` the posts that the rulebook gives to their holders.
 fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<&'a str> {
     let holds = |post: &&str| roles_in_post(policy, post).any(|role| own.contains(role));
     let held: Vec<&str> = held_by_others(policy).filter(holds).collect();
@@ -114,7 +115,8 @@ fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<
     own
 }
 
-/// Whether the rules name a post for some type of request, or else accept the head of service. The caller can supply what else they ask for.
+/// Whether the policy lets a post decide some type of request outside panel: its rules name the post, or they do not
+/// refuse it and it is the head of service. Other conditions are ignored, because the caller can still meet them.
 async fn accepts(
     context: &CouncilContext,
     post: &str,
@@ -131,9 +133,10 @@ async fn accepts(
             _ => false,
         })
     };
-    let refuses = |it: &Finding| {
-        it.effect == Effect::Block
-            && (it.code.as_str() == "decision_maker_not_authorised" || is_of_list(&it.code))
+    let refuses = |finding: &Finding| {
+        finding.effect == Effect::Block
+            && (finding.code.as_str() == "decision_maker_not_authorised"
+                || is_of_list(&finding.code))
     };
     let list =
         Code::new("request_types").ok().and_then(|it| policy.dictionary().vocabulary().list(&it));
@@ -172,7 +175,7 @@ async fn accepts(
     Ok(false)
 }
 
-/// Whether the caller is the child's reviewing officer, who may ask for an action without the permission for actions.
+/// Whether the caller is the child's reviewing officer, who may create a task without the permission for tasks.
 #[must_use]
 pub fn asks_as_officer(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
     let role = Role::IndependentReviewingOfficer;

@@ -26,34 +26,36 @@ use crate::protections::holds::record::Hold;
 use crate::record::Case;
 use crate::store::case_remaining;
 
-/// Begins the reason of a change that a source made in a merged case. The id of the case that it named follows.
+/// The start of the reason that is logged when an import or a sync changes a merged case. The id of the case that the
+/// source named follows.
 const SENT_FOR: &str = "Sent for case ";
 const BY_SOURCES: [&str; 3] = [IMPORTED, "syncCases", "putExternalCase"];
 
 /// The members by which a copy of a fact or a list is recognised.
 const CONTENT: [&str; 7] = ["name", "value", "note", "list", "file", "line", "recordedAt"];
 
-/// A record as one event left it.
+/// One version of a record from the audit log, with the children whom it is about.
 #[derive(Debug, Clone)]
 pub struct Version {
     pub event: AuditEvent,
     pub document: Value,
     /// The case that a source named when it wrote this into a merged case.
     pub sent_for: Option<CaseId>,
-    /// Several for a merged case itself, and none for a child who has been disposed of.
+    /// The cases whose data it has: several for the record of a merged case itself, and none if the child's case was
+    /// disposed of.
     pub owners: Vec<CaseId>,
 }
 
-/// The changes of some cases and of all with which they were ever merged, oldest first.
+/// The logged versions of the records of some cases, and of all cases with which they were ever merged, oldest first.
 #[derive(Debug, Clone, Default)]
 pub struct Owners {
     pub versions: Vec<Version>,
 }
 
-/// What an undone merge has left of other children in the log and the tables of one child.
+/// The data of other children that remains in one child's audit log and records after a merge was undone.
 #[derive(Debug, Clone, Default)]
 pub struct Foreign {
-    /// The positions of their events.
+    /// The positions of the other children's events in the audit log.
     pub events: BTreeSet<i64>,
     /// The versions of the child's case that also have details of another child.
     pub mixed: BTreeSet<i64>,
@@ -67,7 +69,7 @@ pub fn sent_for(case: &Case, is_named: impl Fn(&Duplicate) -> bool) -> Option<St
     (!all.is_empty()).then(|| format!("{SENT_FOR}{id}"))
 }
 
-/// The case that such a reason names.
+/// The case that an import or a sync named, read from a reason that [`sent_for`] wrote.
 #[must_use]
 pub fn named_by_source(event: &AuditEvent) -> Option<CaseId> {
     let why = event.why.as_ref().filter(|_| BY_SOURCES.contains(&event.operation.as_str()))?;
@@ -97,7 +99,7 @@ impl Foreign {
         Ok(found)
     }
 
-    /// The number of rows to read so that this many remain.
+    /// The number of rows to read so that `wanted` remain after the other children's are removed.
     #[must_use]
     pub fn rows_for(&self, wanted: i64) -> i64 {
         wanted + i64::try_from(self.events.len()).unwrap_or_default()
@@ -149,7 +151,8 @@ impl Owners {
         Ok(all)
     }
 
-    /// The same, but empty unless a merge of one of these cases was undone: until then each log is its child's own.
+    /// Like [`Owners::load`], but empty unless a merge of one of these cases was undone. Until then, each log has only
+    /// its own child's data.
     pub async fn after_undo(
         conn: &mut Conn,
         council: &CouncilCode,
@@ -171,7 +174,8 @@ impl Owners {
         self.versions.iter().filter(move |it| it.event.subject_id == Some(id))
     }
 
-    /// A hold in force that was placed on another case while this child was merged into it, and of which they have no copy.
+    /// A hold in force that was placed on another case while this child was merged into it, and that the child's own
+    /// case has no copy of.
     #[must_use]
     pub fn shared_hold(&self, child: &[CaseId], today: NaiveDate) -> Option<HoldId> {
         let placed = self
@@ -192,7 +196,8 @@ impl Owners {
         })
     }
 
-    /// The child's cases, and those that a user edited while they were merged with them. A removal changes those versions too.
+    /// The child's cases, and the cases that a user edited while the child was merged with them. A redaction has to
+    /// change those versions too.
     #[must_use]
     pub fn with_mixed_edits(&self, child: &[CaseId]) -> Vec<CaseId> {
         let edits =
@@ -220,10 +225,11 @@ impl Owners {
         own.or_else(|| is_copy.then(|| same.next().map(|it| it.owners.clone()).unwrap_or_default()))
     }
 
-    /// An undo also settles whose the earlier versions of a record were.
+    /// Appends a version. If it is from the undo of a merge, it also decides who owns the record's earlier versions.
     fn add(&mut self, mut new: Version, is_merge_unknown: bool) {
         if new.event.operation == UNDO_MERGE {
-            // Releases withdrew what was synced for the duplicate. After its disposal, only this shows that it was.
+            // The undo of earlier releases withdrew the events that were synced for the duplicate. Once the duplicate
+            // is disposed of, only this withdrawal shows that an event was not this child's.
             let is_left_over = is_merge_unknown
                 && new.event.subject_kind == CARE_EVENT.name
                 && new.text("withdrawnOn").is_some()
@@ -253,7 +259,8 @@ fn synced_for(event: &Value, duplicates: &[Duplicate]) -> Option<CaseId> {
     duplicates.iter().find(is_its).map(|it| it.id)
 }
 
-/// Turns the log of one case into every change of the records that it has now, also while they belonged to another case.
+/// Takes the log of one case, and returns every change of the records that the case has today, including changes made
+/// while they belonged to another case.
 pub async fn changes_of_own_records(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,10 +1,11 @@
-//! Which roles hold the posts of a policy.
+//! Maps the posts that a policy names, such as `minute_taker`, to the roles of the API that hold them.
 
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
 use permanence_service::rights::{Rights, Role};
 
-/// A role that decides nothing. Rules that refuse it as the decision maker name those who may decide.
+/// A role that never decides anything, used to probe a policy: a rule that refuses it must have a list of decision
+/// makers.
 pub const NO_POST: &str = "foster_carer";
 
 /// Posts of the shared vocabulary that are a role of the API under another name.
@@ -28,7 +29,7 @@ pub fn held_by_others(policy: &Policy) -> impl Iterator<Item = &str> {
     policy.rulebook.holders.keys().map(Code::as_str).chain(OF_EVERY_COUNCIL.map(|(post, _)| post))
 }
 
-/// The roles that hold a post, beginning with that of the same name.
+/// The roles that hold a post, beginning with the role that has the post's name.
 pub fn roles_in_post<'a>(policy: &'a Policy, post: &'a str) -> impl Iterator<Item = &'a str> {
     let stated = policy.rulebook.holders.get(post).into_iter().flatten().map(Code::as_str);
     let usual = OF_EVERY_COUNCIL.into_iter().filter(move |(own, _)| *own == post);

@@ -82,7 +82,8 @@ pub fn folded(name: Option<&str>) -> String {
     name.map(|name| name.trim().to_lowercase()).unwrap_or_default()
 }
 
-/// The ids of a record after a request by `key`: those in the request replace those of their systems, and the others stay.
+/// The external ids of a record after a request that addressed it by `key`. The `sent` ids replace the stored ids of
+/// the same systems, and the other stored ids stay.
 #[must_use]
 pub fn with_others(
     mut stored: Vec<ExternalRef>,

@@ -9,7 +9,8 @@ use crate::record::Case;
 use crate::store::case_find_by_reference;
 use crate::store_other_reference::case_ids_by_other_reference;
 
-/// Gives the error for a reference that is in use the other case's id, if the caller may see that case.
+/// If `outcome` is the error that the reference is in use, adds the id of the other case, provided that the caller may
+/// see it.
 pub(super) async fn name_duplicate<T>(
     services: &Services,
     caller: &Caller,

@@ -259,8 +259,7 @@ async fn list_cases(
         );
     }
     let (cases, next) =
-        service::list(who.services(), &caller, (question, Vec::new()), None, Details::Shown)
-            .await?;
+        service::list(who.services(), &caller, question, Vec::new(), None, Details::Shown).await?;
     listing.complete(who.sees_all()).page(
         cases.iter().map(|it| CaseView::new(it, None, &caller.access.seal).checked(it, &offers)),
         next,
@@ -303,8 +302,8 @@ async fn create_case(
         Ok(Created::with_tag(view, location, &tag(case, &kept)))
     };
     let (once, created) = once(&key, &caller, answer);
-    let made = service::create(who.services(), &caller, (new, people), once).await;
-    created(made.map_err(|error| with_the_first(error, &caller))?)
+    let made = service::create(who.services(), &caller, new, people, once).await;
+    created(made.map_err(|error| with_location_of_duplicate(error, &caller))?)
 }
 
 /// Update a case
@@ -335,15 +334,15 @@ async fn update_case(
     let people = views_people::read(&who, body.people.as_deref(), changes.social_worker.clone())?;
     let warnings = Box::pin(unusual::of_change(&who.context()?, id, &changes, &people)).await?;
     ask.check(&warnings)?;
-    let case = service::update(who.services(), &caller, id, admits, (changes, people), why).await;
-    let case = case.map_err(|error| with_the_first(error, &caller))?;
+    let case = service::update(who.services(), &caller, id, admits, changes, people, why).await;
+    let case = case.map_err(|error| with_location_of_duplicate(error, &caller))?;
     let mut view = CaseView::tagged(who.services(), &caller, &case).await?;
     view.body.warnings = RecordWarning::joined(None, warnings);
     Ok(view)
 }
 
 /// Converts an error; if another case has the reference, adds that case's address as `Location`.
-pub(super) fn with_the_first(error: ServiceError, caller: &Caller) -> Problem {
+pub(super) fn with_location_of_duplicate(error: ServiceError, caller: &Caller) -> Problem {
     let first = if let ServiceError::AlreadyExists(id) = error { id } else { None };
     naming_duplicate(error, "/reference", "Another case has this reference.")
         .naming(caller, "cases", first)

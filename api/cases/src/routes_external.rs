@@ -7,7 +7,7 @@ use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 use crate::external::{self, CHILD_ID, EPISODE_ID, only_ids};
 use crate::protections::causes::open_for_export;
-use crate::routes::{CaseCreate, with_the_first};
+use crate::routes::{CaseCreate, with_location_of_duplicate};
 use crate::service::NewCase;
 use crate::views::CaseView;
 
@@ -55,10 +55,9 @@ async fn put_external_case(
     };
     let worker = body.social_worker.clone().map(Some);
     let people = crate::views_people::read(&who, body.people.as_deref(), worker)?;
-    let (cleared, new, admits) =
-        (body.cleared()?, (NewCase::from(body.0), people), version.admits());
-    let case = external::put(who.services(), &caller, &key, admits, new, &cleared).await;
-    let case = case.map_err(|error| with_the_first(error, &caller))?;
+    let (cleared, new, admits) = (body.cleared()?, NewCase::from(body.0), version.admits());
+    let case = external::put(who.services(), &caller, &key, admits, new, people, &cleared).await;
+    let case = case.map_err(|error| with_location_of_duplicate(error, &caller))?;
     let case = if sealed.contains(&case.id) { only_ids(case) } else { case };
     CaseView::tagged(who.services(), &caller, &case).await
 }

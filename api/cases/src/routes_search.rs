@@ -93,7 +93,7 @@ async fn search_cases(
         body.family_name.as_deref(),
     );
     let (cases, next) =
-        service::list(who.services(), &caller, (question, aliases), names, Details::Shown).await?;
+        service::list(who.services(), &caller, question, aliases, names, Details::Shown).await?;
     let offers = CaseOffers::of_list(who.services(), &caller);
     listing.complete(who.sees_all()).page(
         cases.iter().map(|it| CaseView::new(it, None, &caller.access.seal).checked(it, &offers)),

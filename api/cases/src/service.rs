@@ -23,13 +23,13 @@ use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
 use crate::name_search::NameSearch;
-use crate::protections::returned::named_in_txn;
+use crate::protections::returned::restore_protections_in_txn;
 use crate::protections::service::logged;
 use crate::record::{Case, CaseKind, CaseStatus, with_others};
 use crate::references::name_duplicate;
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
-    case_list_by_ids, case_list_with,
+    case_list_by_ids, case_list_for_search,
 };
 use crate::store_names::case_ids_by_name;
 use crate::store_users::staff_get;
@@ -82,13 +82,14 @@ pub struct CaseQuestion {
     pub limit: u16,
 }
 
-/// How many of the cases that have a name are tried against the other filters in one statement.
+/// How many cases that match a name search are checked against the other filters in one statement.
 const NAMED_AT_ONCE: usize = 1_000;
 
 /// The people that a request names; `None` if it has no list.
 pub(crate) type People = Option<Vec<CasePerson>>;
 
-/// The posts that a request gives to its own sender, who has no such role and does not manage the panel.
+/// The posts that a request gives to its own sender, although the sender lacks the matching role and does not manage
+/// the panel.
 fn claimed_posts(caller: &Caller, people: &People) -> Vec<CasePerson> {
     let manages = caller.rights.has(Right::PanelManage) && !caller.rights.manages_only_as_chair();
     if manages {
@@ -101,7 +102,8 @@ fn claimed_posts(caller: &Caller, people: &People) -> Vec<CasePerson> {
     own.filter(|it| it.role != *SOCIAL_WORKER && !has_role(it)).cloned().collect()
 }
 
-/// Refuses such a post unless the case already has it, because its holder can sign for it.
+/// Refuses a post that the sender gives themselves, unless the case already has it. They could otherwise sign for that
+/// post.
 fn refuse_new(claimed: &[CasePerson], case: &Case) -> Result<(), ServiceError> {
     let is_new = |one: &CasePerson| {
         !case_people::of(case).iter().any(|it| it.role == one.role && it.person == one.person)
@@ -114,14 +116,14 @@ fn refuse_new(claimed: &[CasePerson], case: &Case) -> Result<(), ServiceError> {
     Ok(())
 }
 
-/// Replaces the people of a case. An entry without a day keeps the one that it had, or begins today.
+/// Replaces the people of a case. An entry without a first day keeps its stored day, or begins today.
 fn name_people(case: &mut Case, people: People, today: NaiveDate) {
     let Some(mut people) = people else { return };
     let before = case_people::of(case);
     for one in people.iter_mut().filter(|one| one.from.is_none()) {
-        let same = before.iter().find(|it| {
-            let person = it.person.as_ref().map(owned_id);
-            CasePerson { person, from: None, is_change: false, ..(*it).clone() } == *one
+        let same = before.iter().find(|stored| {
+            let person = stored.person.as_ref().map(owned_id);
+            CasePerson { person, from: None, is_change: false, ..(*stored).clone() } == *one
         });
         one.from = same.map_or(Some(today), |it| it.from);
     }
@@ -144,7 +146,8 @@ fn name_people(case: &mut Case, people: People, today: NaiveDate) {
 pub(crate) async fn create(
     services: &Services,
     caller: &Caller,
-    (new, people): (NewCase, People),
+    new: NewCase,
+    people: People,
     once: Idempotent<Case>,
 ) -> Result<Creation<Case>, ServiceError> {
     let work = services.work(caller);
@@ -182,7 +185,7 @@ pub(crate) async fn create(
             case.team = staff_get(unit.tx, unit.council, worker).await?.and_then(|it| it.team);
         }
         if !is_in_scope(unit.scope, &case) {
-            return Err(not_the_callers());
+            return Err(out_of_scope_error());
         }
         unit.create(&case, None).await?;
         let refs = case.external_refs();
@@ -190,7 +193,7 @@ pub(crate) async fn create(
             let of = (ReferredKind::Case, case.id.untyped());
             claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
         }
-        named_in_txn(unit, case, true).await
+        restore_protections_in_txn(unit, case, true).await
     });
     name_duplicate(services, caller, &new.reference, made.await).await
 }
@@ -223,7 +226,8 @@ pub async fn visible(
 pub(crate) async fn list(
     services: &Services,
     caller: &Caller,
-    (question, aliases): (CaseQuestion, Vec<CaseId>),
+    question: CaseQuestion,
+    aliases: Vec<CaseId>,
     names: Option<NameSearch>,
     details: Details,
 ) -> Result<(Vec<Case>, Option<CaseCursor>), ServiceError> {
@@ -237,12 +241,13 @@ pub(crate) async fn list(
         let page = CasePage { sort, descending, after: after.as_ref(), limit: one_more(limit) };
         let (council, scope) = (&caller.council, &caller.scope);
         let Some(names) = &names else {
-            return case_list_with(conn, council, scope, (&filter, &aliases), page, details).await;
+            return case_list_for_search(conn, council, scope, &filter, &aliases, page, details)
+                .await;
         };
         let mut found = Vec::new();
         for ids in case_ids_by_name(conn, council, scope, names).await?.chunks(NAMED_AT_ONCE) {
             filter.ids = Some(ids.to_vec());
-            let more = case_list_with(conn, council, scope, (&filter, &aliases), page, details);
+            let more = case_list_for_search(conn, council, scope, &filter, &aliases, page, details);
             found.extend(more.await?);
             if found.len() > usize::from(limit) {
                 break;
@@ -263,7 +268,8 @@ pub(crate) async fn update(
     caller: &Caller,
     id: CaseId,
     admits: Admits,
-    (changes, mut people): (CaseChanges, People),
+    changes: CaseChanges,
+    mut people: People,
     why: Option<String>,
 ) -> Result<Case, ServiceError> {
     let (reference, today) = (changes.reference.clone().unwrap_or_default(), services.today());
@@ -322,7 +328,7 @@ pub(super) async fn change(
             keep_reference(&mut case, &before.reference)?;
         }
         if !is_in_scope(unit.scope, &case) {
-            return Err(not_the_callers());
+            return Err(out_of_scope_error());
         }
         let case = unit.update(case, why).await?;
         let refs = case.external_refs();
@@ -333,7 +339,7 @@ pub(super) async fn change(
             Ok(case)
         } else {
             let is_new = !is_same_reference(&case.reference, &before.reference);
-            named_in_txn(unit, case, is_new).await
+            restore_protections_in_txn(unit, case, is_new).await
         }
     });
     changed.await
@@ -365,12 +371,13 @@ impl CaseChanges {
                 *member = value;
             }
         }
-        // Another system may still send the reference of a duplicate, which keeps it.
+        // Ignore the reference of a merged duplicate, which another system may still send.
         let is_stale = |it: &String| self.external_key.is_some() && is_of_duplicate(case, it);
-        // An earlier release may have stored it with padding, and another case without. Only a user's change removes that.
-        let is_repeated = |it: &String| match self.external_key {
-            Some(_) => is_same_reference(it, &case.reference),
-            None => *it == case.reference,
+        // Ignore another system's reference if it differs only in padding: an earlier release may have stored it
+        // padded here, and unpadded on another case. Only a user can remove the padding.
+        let is_repeated = |sent: &String| match self.external_key {
+            Some(_) => is_same_reference(sent, &case.reference),
+            None => *sent == case.reference,
         };
         let reference = self.reference.filter(|it| !is_stale(it) && !is_repeated(it));
         let read = |change: Option<Option<String>>| change.map(|it| it.map(owned_id));
@@ -392,7 +399,7 @@ impl CaseChanges {
     }
 }
 
-fn not_the_callers() -> ServiceError {
+fn out_of_scope_error() -> ServiceError {
     ServiceError::invalid(
         "/socialWorker",
         "out_of_scope",

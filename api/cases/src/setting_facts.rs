@@ -1,4 +1,5 @@
-//! Setting facts on a case by name.
+//! Lets staff set a fact directly on a case, by its name in the council's dictionary, or withdraw it. Such a fact
+//! overrides what the child's records show (see `facts/user_facts.rs`).
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::contract::fact::ADOPTION_ORDER_ON;

@@ -1,4 +1,4 @@
-//! Reads one case together with the caller's access to it.
+//! Reads one case, its retention and the caller's access to it in one statement, for `getCase`.
 
 use permanence_core::CouncilCode;
 use permanence_service::access::is_in_scope;
@@ -13,14 +13,16 @@ use crate::retention::record::Retention;
 use crate::retention::service::of_case;
 use crate::store_single::case_get_with_access;
 
-/// A case that is given out only to a caller whose scope has it.
+/// A case that was read before the caller's scope is known. [`Unchecked::for_caller`] checks the scope and releases
+/// it.
 pub struct Unchecked {
     case: Option<Case>,
     signs: Signs,
 }
 
 impl Unchecked {
-    /// Also returns the part of the person's access list that decides. For a merged duplicate, that of another case does.
+    /// Reads a case, and the part of the person's access list that concerns it. That part is `None` for a merged
+    /// duplicate, because access to the remaining case decides.
     pub async fn read(
         services: &Services,
         council: &CouncilCode,

@@ -185,15 +185,17 @@ pub async fn case_list(
     filter: &CaseFilter,
     page: CasePage<'_>,
 ) -> Result<Vec<Case>, StoreError> {
-    case_list_with(conn, council, scope, (filter, &[]), page, Details::All).await
+    case_list_for_search(conn, council, scope, filter, &[], page, Details::All).await
 }
 
-/// `aliases` are the cases that count as having the filter's reference.
-pub(crate) async fn case_list_with(
+/// Like [`case_list`], with a choice of `details`. `aliases` are further cases that count as having the filter's
+/// reference.
+pub(crate) async fn case_list_for_search(
     conn: &mut Conn,
     council: &CouncilCode,
     scope: &CaseScope,
-    (filter, aliases): (&CaseFilter, &[CaseId]),
+    filter: &CaseFilter,
+    aliases: &[CaseId],
     page: CasePage<'_>,
     details: Details,
 ) -> Result<Vec<Case>, StoreError> {

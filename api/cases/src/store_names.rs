@@ -10,7 +10,7 @@ use permanence_store::{CaseScope, Conn, StoreError, load, within_scope};
 use crate::name_search::NameSearch;
 use crate::record::folded;
 
-/// What a second record of one child would have in common with the first.
+/// The names and date of birth by which a second case for the same child is recognised.
 #[derive(Debug, Clone)]
 pub struct Particulars {
     pub given_name: String,

@@ -15,7 +15,8 @@ use permanence_store::{Conn, Prepared, Row as _, StoreError, load_together};
 use crate::record::Case;
 use crate::store::CaseRow;
 
-/// The access list and the signs are only those of this case.
+/// Reads a case, with the person's access to it and the records on which its retention depends. Merged duplicates are
+/// not included.
 pub(crate) async fn case_get_with_access(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,5 @@
-//! Which of a council's syncs have gone quiet: for single children, for many, or altogether.
+//! Detects syncs that have gone quiet: a case system that has not sent some children lately, or has stopped
+//! altogether. The weekly list and the tasks use this to report either single children or the whole sync.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,7 @@ use crate::store_synced::{open_case_count, open_sync_days};
 /// The number of days without data after which a source is quiet.
 pub const QUIET_AFTER: i64 = 14;
 
-/// The syncs of a council on one day. Those of a feed that has ended are not among the failed ones.
+/// The state of a council's syncs on one day. A sync whose feed the council has ended does not count as failed.
 #[derive(Debug, Default)]
 pub struct Syncs {
     pub systems: BTreeMap<String, SyncState>,
@@ -29,11 +30,11 @@ pub struct Syncs {
 pub struct SyncState {
     pub last_day: NaiveDate,
     pub has_stopped: bool,
-    /// Number of cases that it has ever sent.
+    /// The number of cases that the system has ever sent.
     pub cases: usize,
-    /// Those of them that no system has sent lately.
+    /// How many of those cases no system has sent lately.
     unsent: usize,
-    /// Those of them whose episodes it still keeps, and has not sent lately.
+    /// How many of those cases the system has not sent lately, although it is still the source of their episodes.
     pub left_out: usize,
 }
 
@@ -87,8 +88,8 @@ impl Syncs {
         self.systems.values().any(|it| !it.has_stopped)
     }
 
-    /// Whether it means something that this system, or else any, has not sent a child. Otherwise one task covers all such
-    /// children, or no sync is expected to send them.
+    /// Whether a child's absence from this system's sync (with `None`, from all syncs) is significant. It is not if
+    /// the sync has failed, which has one task for all its children, or if no sync is expected to send the child.
     pub(crate) fn is_reliable(&self, system: Option<&str>) -> bool {
         system.map_or(self.sends_most, |system| {
             self.systems.get(system).is_some_and(|it| !it.has_stopped && !it.has_failed())
@@ -97,7 +98,8 @@ impl Syncs {
 }
 
 impl SyncState {
-    /// Whether it has stopped without a successor, or leaves out several children and over a quarter of all.
+    /// Whether the sync has stopped without a successor, or leaves out several children who are over a quarter of its
+    /// cases.
     pub const fn has_failed(&self) -> bool {
         if self.has_stopped {
             self.unsent > 0

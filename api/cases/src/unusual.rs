@@ -1,4 +1,5 @@
-//! What is unusual about the details of a case, but can be meant: a new team or worker, a doubtful birthday, a child who has a case.
+//! Warns about details of a case that are unusual but may be right: an unknown team or worker, a doubtful date of
+//! birth, or a child who seems to have a case already.
 
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
@@ -11,7 +12,7 @@ use permanence_store::{Conn, StoreError};
 use crate::facts::child::child_of;
 use crate::record::{Case, CaseFilter, folded};
 use crate::service::{CaseChanges, NewCase, People, get};
-use crate::store::{CasePage, CaseSort, Details, case_list_with};
+use crate::store::{CasePage, CaseSort, Details, case_list_for_search};
 use crate::store_users::{has_staff, has_worked, staff_get, teams_without};
 use crate::users::PERSON_UNKNOWN;
 use crate::views_warnings::RecordWarning;
@@ -80,7 +81,8 @@ pub(crate) async fn of_new_case(
     Ok(warnings)
 }
 
-/// Only about values that change, so that a stored one never hinders a correction.
+/// The warnings about a change to a case. Only changed values are checked, so that an unusual stored value never
+/// blocks a correction.
 pub(crate) async fn of_change(
     context: &CouncilContext,
     id: CaseId,
@@ -134,7 +136,8 @@ async fn of_allocation(
     context.services.store.read(read).await
 }
 
-/// In a council that records no staff, a new user id says nothing.
+/// A warning about a named person who has left or is unknown. If the council records no staff, an unknown user id gets
+/// no warning.
 async fn of_person(
     conn: &mut Conn,
     Caller { council, actor, .. }: &Caller,
@@ -182,7 +185,7 @@ async fn against_care(
     Ok(Some(RecordWarning::new("day_unusual", message, "Check the year.")))
 }
 
-/// Only the cases that the caller can see are compared.
+/// A warning if another case that the caller can see has the same names and date of birth.
 async fn second_case(
     context: &CouncilContext,
     new: &NewCase,
@@ -199,12 +202,12 @@ async fn second_case(
     };
     let scope = &context.caller.scope;
     let found = context.read(async |conn, council| {
-        case_list_with(conn, council, scope, (&filter, &[]), page, Details::Shown).await
+        case_list_for_search(conn, council, scope, &filter, &[], page, Details::Shown).await
     });
-    let is_same = |it: &Case| {
-        folded(it.given_name.as_deref()) == folded(new.given_name.as_deref())
-            && folded(it.family_name.as_deref()) == folded(new.family_name.as_deref())
-            && !is_same_reference(&it.reference, &new.reference)
+    let is_same = |other: &Case| {
+        folded(other.given_name.as_deref()) == folded(new.given_name.as_deref())
+            && folded(other.family_name.as_deref()) == folded(new.family_name.as_deref())
+            && !is_same_reference(&other.reference, &new.reference)
     };
     let (message, next_step) = (
         "Another case has this name and date of birth.",

@@ -14,7 +14,7 @@ use crate::store_users::{User, has_worked, users};
 /// The code of a warning or an error about a text that names no user.
 pub const PERSON_UNKNOWN: &str = "person_unknown";
 
-/// The words of a name in any order, so that `Ashdown, Rowan` is Rowan Ashdown.
+/// A key for comparing names that ignores the order of their words, so that `Ashdown, Rowan` equals `Rowan Ashdown`.
 #[must_use]
 pub fn name_key(name: &str) -> String {
     let name: String = name.replace(',', " ").replace('’', "'").to_lowercase().nfc().collect();
@@ -40,7 +40,7 @@ pub async fn user_id(
     Ok(found.into_iter().exactly_one().ok().map(|it| it.id))
 }
 
-/// The same for each of these texts.
+/// The result of [`user_id`] for each of these texts.
 pub(crate) async fn find_all(
     services: &Services,
     caller: &Caller,

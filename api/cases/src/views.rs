@@ -153,7 +153,7 @@ impl CaseView {
         Self { retention, people, ..Self::from(case) }
     }
 
-    /// Takes back the offers that the caller's posts or the policy do not allow.
+    /// Removes the offered operations that the caller's posts or the policy do not allow.
     #[must_use]
     pub fn checked(mut self, case: &Case, offers: &CaseOffers) -> Self {
         if let Err(error) = refuse_only_named(&offers.writer, case, offers.today) {
@@ -163,7 +163,7 @@ impl CaseView {
         if offers.writer.rights.has_role(Role::IndependentReviewingOfficer)
             && merged_into(case).is_none()
         {
-            // The officer may record a review of every case that they can read.
+            // A reviewing officer may record a review on every case that they can read.
             self.operations.add("createCareEvent", Right::CasesRead);
             if asks_as_officer(&offers.writer, case, offers.today) {
                 self.operations.add("createAction", Right::FormsWrite);
@@ -189,7 +189,7 @@ impl CaseView {
         ))
     }
 
-    /// The same with the warnings about the child's records.
+    /// Like [`CaseView::tagged`], with the warnings about the child's records.
     pub(crate) async fn warned(context: &CouncilContext, case: &Case) -> Reply<Tagged<Self>> {
         let mut view = Self::tagged(&context.services, &context.caller, case).await?;
         view.body.warnings = RecordWarning::list(warnings::of_case(context, case.id).await);
@@ -197,7 +197,7 @@ impl CaseView {
     }
 }
 
-/// What the checks on the cases of one response need to know.
+/// The data for checking which operations the cases of one response offer to the caller.
 #[derive(Debug, Clone)]
 pub struct CaseOffers {
     writer: Caller,

@@ -36,7 +36,7 @@ impl RecordWarning {
         if more.is_empty() { first } else { Some([first.unwrap_or_default(), more].concat()) }
     }
 
-    /// The same for a record whose warnings are findings.
+    /// The warning as a finding, for a record whose warnings have that form.
     pub fn finding(&self) -> Option<Finding> {
         let finding =
             Finding::new(Code::new(self.code.as_str()).ok()?, Effect::Flag, self.message.clone());

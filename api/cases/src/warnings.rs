@@ -1,4 +1,5 @@
-//! The doubts about a child's records that a change returns. The weekly list has the same ones under questions.
+//! Finds the contradictions ("doubts") in a child's records, which the response to a change returns as warnings. The
+//! weekly list shows the same doubts as questions.
 
 use permanence_core::care::Doubt;
 use permanence_service::{CouncilContext, ServiceError};
@@ -10,12 +11,14 @@ use crate::care_history::record::CareEvent;
 use crate::closure::put_event;
 use crate::facts::child::{Child, child_as_stored, split_withdrawn};
 
-/// The doubts about the stored records. `None` if they cannot be read: what happened to a child is recorded in any case.
+/// The doubts about the stored records. `None` if they cannot be read, which must not keep a change from being
+/// recorded.
 pub async fn of_case(context: &CouncilContext, id: CaseId) -> Option<Vec<Doubt>> {
     doubts(context, load(context, id).await.ok()?).ok()
 }
 
-/// The doubts once the records have this event. `None` also if its kind cannot cause one.
+/// The doubts that the records would have with this event. `None` if they cannot be read, or this kind of event cannot
+/// cause a doubt.
 pub(crate) fn with_event(
     context: &CouncilContext,
     child: &Child,

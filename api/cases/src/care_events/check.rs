@@ -11,13 +11,13 @@ use crate::facts::child::child_of;
 
 /// The problems that the rules on plans and routes find once the child's records have this event.
 ///
-/// `None` for the events of the care history, which the rules on overdue children read, and if the rules cannot be asked: what
-/// happened to a child is recorded in any case.
+/// `None` unless the event is a plan, a planning meeting or an assessment. Also `None` if the rules cannot be
+/// evaluated, because the event must be recorded in any case.
 pub(super) async fn findings(context: &CouncilContext, event: &CareEvent) -> Option<Vec<Finding>> {
     if is_about_plan(event) { ask(context, event).await.ok() } else { None }
 }
 
-/// The value of an event that changes nothing.
+/// A remark if one of the event's values will have no effect on any rule.
 pub(super) async fn without_effect(context: &CouncilContext, event: &CareEvent) -> Option<Remark> {
     let kind = CareEventKind::parse(&event.kind).filter(|_| event.withdrawn_on.is_none())?;
     let others = match kind {

@@ -1,5 +1,5 @@
-//! The days on which an event that staff record cannot have happened. Imports and syncs do not ask here, because they must not lose
-//! a child.
+//! Refuses a care event from staff that is dated in the future or before the child's birth. Imports and syncs skip
+//! this check, because refusing a record there could lose a child.
 
 use chrono::NaiveDate;
 use permanence_core::contract::record::day;
@@ -13,11 +13,13 @@ use super::record::CareEvent;
 use super::values::MATCHED_ON;
 use crate::record::Case;
 
-/// What is only planned would count once its day has passed, and so hide that it was missed. A day that the event had `before`
-/// stays, so that the rest can be corrected.
+/// Refuses an impossible date. A planned event would otherwise count as done once its date has passed, and hide that
+/// it was missed. A date that the event already had `before` is not checked, so that its other values can be
+/// corrected.
 pub(super) fn refuse_impossible_day(
     case: &Case,
-    (before, event): (Option<&CareEvent>, &CareEvent),
+    before: Option<&CareEvent>,
+    event: &CareEvent,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
     let Some(kind) = CareEventKind::parse(&event.kind).filter(|_| event.withdrawn_on.is_none())

@@ -6,16 +6,13 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, Right, Role, Scope, scope};
-use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, once};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{
-    Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
-    Reply, Routes, Tagged,
+    Changes, Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
 use permanence_service::CouncilContext;
 use permanence_service::external::record::{ExternalRef, read_refs};
-use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::kinds::CareEventKind;
@@ -23,6 +20,7 @@ use super::origin::add_refs;
 use super::record::CareEvent;
 use super::service::{CareEventChange, Edit, NewCareEvent};
 use super::views::{CareEventView, warnings_of};
+pub use super::views_details::CareEventUpdate;
 use super::views_details::{CareEventDetails, members, merge, refuse_unread};
 use super::{check, service, unusual, values};
 use crate::if_unusual::IfUnusual;
@@ -79,42 +77,6 @@ pub struct CareEventCreate {
     /// and each error has the code `unusual`. Default: false.
     #[schema(example = false)]
     pub refuse_if_unusual: Option<bool>,
-}
-
-/// Changes to a care event.
-#[dto(input)]
-#[schema(example = json!({"withdrawnOn": "2026-03-02", "why": "Entered for the wrong child."}))]
-pub struct CareEventUpdate {
-    /// Date of the event, or its first day.
-    pub started_on: Patch<NaiveDate>,
-    /// Last day.
-    pub ended_on: Patch<NaiveDate>,
-    /// Date on which the event was found to be incorrect. A withdrawn event stays in the history but no longer counts.
-    /// Null reverses the withdrawal.
-    pub withdrawn_on: Patch<NaiveDate>,
-    /// Changes to the details: absent fields keep their value, null clears a field.
-    #[schema(value_type = Option<CareEventDetails>, required = false)]
-    pub details: Option<Map<String, Value>>,
-    /// Reason for the change, recorded in the history.
-    #[rule(len(1, 2000))]
-    #[schema(example = "Entered for the wrong child.")]
-    pub why: Option<String>,
-    /// Names of the fields to clear, such as `endedOn` or `details/note`; a boolean becomes false.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(null))]
-    pub clear: Option<Vec<String>>,
-    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
-    /// and each error has the code `unusual`. Default: false.
-    #[schema(example = false)]
-    pub refuse_if_unusual: Option<bool>,
-}
-
-impl Clearable for CareEventUpdate {
-    const MEMBERS: Members = Members {
-        clearable: &["/startedOn", "/endedOn", "/withdrawnOn", "/details/*"],
-        booleans: &["/details/byFormerFosterCarer", "/details/livesWithChild"],
-        ..Members::NONE
-    };
 }
 
 /// List a case's care events
@@ -197,7 +159,7 @@ async fn create_care_event(
     };
     let draft = new.clone().event(case_id, services.now());
     let findings = check::findings(&context, &draft).await;
-    let (unusual, doubts, asked) = Box::pin(unusual::check(&context, &draft, ask)).await;
+    let (unusual, doubts, refusal) = Box::pin(unusual::check(&context, &draft, ask)).await;
     remarks.extend(check::without_effect(&context, &draft).await);
     let warnings = RecordWarning::joined(warnings_of(doubts, &remarks), unusual);
     let council = caller.council.clone();
@@ -209,7 +171,7 @@ async fn create_care_event(
         Ok(Created::new(view, location, event.version))
     };
     let (once, created) = once(&key, caller, answer);
-    created(service::add_event(services, caller, case_id, (new, asked), once).await?)
+    created(service::add_event(services, caller, case_id, new, refusal, once).await?)
 }
 
 /// Get a care event
@@ -249,13 +211,14 @@ async fn update_care_event(
     let (why, mut sent) = (body.why.clone(), body.details.clone().unwrap_or_default());
     let own = vocabulary.clone();
     let edit: Edit = Arc::new(move |event| merge(event, body.clone(), &own));
-    // The transaction reports an invalid change, after it has checked the version.
+    // An invalid change is not refused here: the transaction reports it, after it has checked the version.
     let given = draft.uncorrected().unwrap_or_else(|| draft.clone());
-    let (unusual, doubts, asked) = match edit(&mut draft).map(|()| draft.note_uncorrected(&given)) {
+    let (unusual, doubts, refusal) = match edit(&mut draft).map(|()| draft.note_uncorrected(&given))
+    {
         Ok(()) => Box::pin(unusual::check(&context, &draft, ask)).await,
         Err(_) => (Vec::new(), None, Ok(())),
     };
-    let change = CareEventChange { edit, why, asked };
+    let change = CareEventChange { edit, why, refusal };
     let event =
         service::update_event(who.services(), &who.caller(), case_id, id, admits(version), change)
             .await?;

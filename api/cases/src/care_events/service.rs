@@ -64,8 +64,9 @@ impl NewCareEvent {
     }
 }
 
-/// The question for the caller, if there is one. Refusals and the reply to a repeated request come first.
-pub type Asked = Result<(), ServiceError>;
+/// An error if the event has unusual values and the request asked to refuse those. It is returned only after all other
+/// checks, and not for a repeated request.
+pub type UnusualRefusal = Result<(), ServiceError>;
 
 /// Changes an event in place.
 pub type Edit = Arc<dyn Fn(&mut CareEvent) -> Result<(), ServiceError> + Send + Sync>;
@@ -74,14 +75,15 @@ pub type Edit = Arc<dyn Fn(&mut CareEvent) -> Result<(), ServiceError> + Send + 
 pub struct CareEventChange {
     pub edit: Edit,
     pub why: Option<String>,
-    pub asked: Asked,
+    pub refusal: UnusualRefusal,
 }
 
 pub async fn add_event(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
-    (new, asked): (NewCareEvent, Asked),
+    new: NewCareEvent,
+    refusal: UnusualRefusal,
     once: Idempotent<CareEvent>,
 ) -> Result<Creation<CareEvent>, ServiceError> {
     let faults = faults(new.kind, new.started_on, new.ended_on, &new.details);
@@ -94,11 +96,11 @@ pub async fn add_event(
     let created = work.create(once, async move |unit| {
         let case = unmerged_in_txn(unit, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
-        refuse_impossible_day(&case, (None, &event), local_day(unit.now))?;
+        refuse_impossible_day(&case, None, &event, local_day(unit.now))?;
         refuse_used_id(unit, &event).await?;
         check_post(unit, &case, &event)?;
         refuse_care_of_carer(&case, &event)?;
-        asked?;
+        refusal?;
         reopen_for_return(unit, case, &event).await?;
         care_event_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&event)).await?;
         unit.audit(&event, None)?;
@@ -119,7 +121,8 @@ fn ends_in_adoption(event: &CareEvent) -> bool {
     event.kind == CareEventKind::Episode.as_str() && end.is_some_and(EndReason::is_adoption)
 }
 
-/// Episodes decide whether the child is in care, and when the post of the carers' staff ends.
+/// Refuses a change of episodes by a caller whose only link to the case is a post on it. Episodes decide whether the
+/// child is in care, and when the posts of the carers' staff end.
 fn check_post(unit: &Unit<'_>, case: &Case, event: &CareEvent) -> Result<(), ServiceError> {
     match event.kind == CareEventKind::Episode.as_str() {
         true => refuse_only_named(unit.caller, case, local_day(unit.now)),
@@ -143,7 +146,8 @@ async fn refuse_used_id(unit: &mut Unit<'_>, event: &CareEvent) -> Result<(), Se
     })
 }
 
-/// An event of a case, also after a merge or its undo has moved it: followers of the feed have its former address.
+/// Reads an event of a case. It is also found under a case from which a merge or its undo has moved it, because
+/// readers of the change feed have that address.
 pub async fn get_event(
     services: &Services,
     caller: &Caller,
@@ -235,14 +239,14 @@ pub async fn update_event(
         if !faults.is_empty() {
             return Err(ServiceError::Invalid(faults));
         }
-        refuse_impossible_day(&case, (Some(&before), &event), local_day(unit.now))?;
+        refuse_impossible_day(&case, Some(&before), &event, local_day(unit.now))?;
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
         check_post(unit, &case, &event)?;
         refuse_care_of_carer(&case, &event)?;
-        change.asked?;
+        change.refusal?;
         reopen_for_return(unit, case, &event).await?;
         let event = unit.update(event, change.why).await?;
-        // It can end in an adoption now, or no longer be a return to care.
+        // The change can require a seal: the episode may end in an adoption, or have ceased to be a return to care.
         let is_sealed = kind == CareEventKind::Episode && seal_changed(unit, case_id).await?;
         Ok((event, is_sealed))
     });

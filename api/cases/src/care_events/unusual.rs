@@ -1,4 +1,5 @@
-//! What is unusual about an event that staff record, but can be meant.
+//! Warns about values of a care event that are unusual but may be right, such as a future date or a second entry for
+//! the same day. A request can ask to be refused instead (see `if_unusual.rs`).
 
 use chrono::NaiveDate;
 use permanence_core::care::Doubt;
@@ -8,7 +9,7 @@ use permanence_service::access::sealed::Seal;
 
 use super::kinds::CareEventKind::{self, Assessment, ConnectedPerson, Episode, Sibling};
 use super::record::CareEvent;
-use super::service::Asked;
+use super::service::UnusualRefusal;
 use super::values::MATCHED_ON;
 use crate::facts::child::Child;
 use crate::if_unusual::IfUnusual;
@@ -19,13 +20,14 @@ use crate::warnings;
 /// The members in which two events of one kind and day can differ without being the same event.
 const DISTINCT_BY: [&str; 5] = ["option", "assessment", "person", "legalStatus", "placement"];
 
-/// The warnings about the values of an event that is not stored yet, all doubts once the records have it, and the question for the
-/// caller. What happened to a child is recorded even if the other records cannot be read.
+/// Checks an event before it is stored. Returns the warnings about its values, the doubts that the child's records
+/// would then have, and the refusal if the request asked for one. If the other records cannot be read, the event
+/// passes.
 pub(super) async fn check(
     context: &CouncilContext,
     event: &CareEvent,
     ask: IfUnusual,
-) -> (Vec<RecordWarning>, Option<Vec<Doubt>>, Asked) {
+) -> (Vec<RecordWarning>, Option<Vec<Doubt>>, UnusualRefusal) {
     let Ok(child) = warnings::load(context, event.case_id).await else {
         return (Vec::new(), None, Ok(()));
     };
@@ -37,8 +39,8 @@ pub(super) async fn check(
         news.retain(|it| !known.contains(it));
     }
     let news: Vec<RecordWarning> = news.into_iter().map(RecordWarning::from).collect();
-    let asked = ask.check(own.iter().chain(&news));
-    (own, doubts, asked)
+    let refusal = ask.check(own.iter().chain(&news));
+    (own, doubts, refusal)
 }
 
 fn of_values(
@@ -63,7 +65,8 @@ fn of_values(
     all.into_iter().flatten().collect()
 }
 
-/// The other kinds are refused, or can last until a day that is known ahead.
+/// A warning about a future date. The other kinds of event either refuse such a date, or may have an end that is known
+/// ahead.
 fn ahead(event: &CareEvent, today: NaiveDate) -> Option<RecordWarning> {
     let last = match CareEventKind::parse(&event.kind)? {
         Episode | Assessment => event.started_on.max(event.ended_on),
@@ -81,11 +84,11 @@ fn matched_early(event: &CareEvent) -> Option<RecordWarning> {
 }
 
 fn repeated(child: &Child, event: &CareEvent, seal: &Seal) -> Option<RecordWarning> {
-    let is_same = |it: &CareEvent| {
-        it.id != event.id
-            && !seal.hides(it.id.untyped())
-            && (&it.kind, it.started_on) == (&event.kind, event.started_on)
-            && DISTINCT_BY.iter().all(|name| it.details.get(name) == event.details.get(name))
+    let is_same = |other: &CareEvent| {
+        other.id != event.id
+            && !seal.hides(other.id.untyped())
+            && (&other.kind, other.started_on) == (&event.kind, event.started_on)
+            && DISTINCT_BY.iter().all(|name| other.details.get(name) == event.details.get(name))
     };
     let (message, next_step) = (
         "The child has such a record for this day already.",

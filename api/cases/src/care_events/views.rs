@@ -71,7 +71,7 @@ pub struct CareEventView {
 }
 
 impl CareEventView {
-    /// The views of some events, of which those with these ids count.
+    /// The views of some events. `counting` has the ids of the events from which the child's facts are derived.
     pub fn list(events: &[CareEvent], counting: &[CareEventId]) -> Result<Vec<Self>, Problem> {
         events
             .iter()

@@ -3,8 +3,9 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::vocabulary::Vocabulary;
-use permanence_http::field_errors;
+use permanence_http::clearing::Members;
 use permanence_http::problem::{Problem, RequestPart};
+use permanence_http::{Clearable, Patch, field_errors};
 use permanence_service::{Fault, ServiceError};
 use serde_json::{Map, Value};
 use validator::Validate as _;
@@ -13,7 +14,6 @@ use super::kinds::{CareEventKind, member_pointer};
 use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::remarks::{Cause, Remark};
-use super::routes::CareEventUpdate;
 use super::values;
 
 /// A date whose day, or day and month, may be unknown.
@@ -171,6 +171,42 @@ pub struct CareEventDetails {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "R-5120")]
     pub referral: Option<String>,
+}
+
+/// Changes to a care event.
+#[dto(input)]
+#[schema(example = json!({"withdrawnOn": "2026-03-02", "why": "Entered for the wrong child."}))]
+pub struct CareEventUpdate {
+    /// Date of the event, or its first day.
+    pub started_on: Patch<NaiveDate>,
+    /// Last day.
+    pub ended_on: Patch<NaiveDate>,
+    /// Date on which the event was found to be incorrect. A withdrawn event stays in the history but no longer counts.
+    /// Null reverses the withdrawal.
+    pub withdrawn_on: Patch<NaiveDate>,
+    /// Changes to the details: absent fields keep their value, null clears a field.
+    #[schema(value_type = Option<CareEventDetails>, required = false)]
+    pub details: Option<Map<String, Value>>,
+    /// Reason for the change, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Entered for the wrong child.")]
+    pub why: Option<String>,
+    /// Names of the fields to clear, such as `endedOn` or `details/note`; a boolean becomes false.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(null))]
+    pub clear: Option<Vec<String>>,
+    /// Whether to refuse the request if it would have warnings, so that you can ask the user first. The response is then 422,
+    /// and each error has the code `unusual`. Default: false.
+    #[schema(example = false)]
+    pub refuse_if_unusual: Option<bool>,
+}
+
+impl Clearable for CareEventUpdate {
+    const MEMBERS: Members = Members {
+        clearable: &["/startedOn", "/endedOn", "/withdrawnOn", "/details/*"],
+        booleans: &["/details/byFormerFosterCarer", "/details/livesWithChild"],
+        ..Members::NONE
+    };
 }
 
 /// The details in the form in which they are stored, and the remarks on their values.

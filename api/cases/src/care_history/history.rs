@@ -62,7 +62,7 @@ pub const KINDS: [&str; 9] = [
 pub fn drafts(history: &CareHistory, origin: &str) -> Vec<EventDraft> {
     let mut drafts = Vec::new();
     let mut add = |kind, started_on: Option<NaiveDate>, ended_on, key: String, record: Value| {
-        // With its id in the key, a record can move to the day of another one.
+        // The key includes the source's id, so that a record can move to the date of another record without a clash.
         let id = record.pointer("/source/id").and_then(Value::as_str);
         let key = id.map(|id| format!("{id}:{key}")).unwrap_or(key);
         drafts.push(EventDraft {
@@ -139,7 +139,8 @@ fn add_event(history: &mut CareHistory, event: &CareEvent) -> bool {
     match event.kind.as_str() {
         EPISODE => {
             let is_read = push(&mut history.episodes, event, "startedOn", "endedOn");
-            // A sync's key is the id of the episode in its source. It tells the episode from those that users entered.
+            // For a synced episode, `source_key` is its id in the case system. That id distinguishes it from episodes
+            // that users entered.
             let is_synced = is_read && Teller::of(&event.source) == Teller::Api;
             if let Some(episode) = history.episodes.last_mut().filter(|_| is_synced) {
                 episode.source.id.clone_from(&event.source_key);

@@ -16,7 +16,7 @@ use super::record::CareEvent;
 
 /// The member of the details that says where an imported event is from.
 pub const SOURCE: &str = "source";
-/// Members of that source; the first three are those of [`permanence_core::care::Source`].
+/// Members of the `source` object. The first three are the fields of [`permanence_core::care::Source`].
 const YEARS: &str = "years";
 const KNOWN_ON: &str = "knownOn";
 const ID: &str = "id";
@@ -50,12 +50,12 @@ pub fn sync_key(child: &ExternalRef) -> String {
 }
 
 impl CareEvent {
-    /// Whether a sync has sent it under this id of a child.
+    /// Whether a sync sent this event under this external id of a child.
     pub fn is_synced_under(&self, child: &ExternalRef) -> bool {
         self.source_key.as_ref().is_some_and(|key| key.starts_with(&sync_key(child)))
     }
 
-    /// Its ids in other systems. The system of an imported row's id is the kind of import.
+    /// The event's ids in other systems. For an imported row, the kind of import serves as the system's name.
     pub fn external_refs(&self) -> Vec<ExternalRef> {
         let mut refs = self.details.get(SOURCE).map(refs_in).unwrap_or_default();
         let imported = self.of_source(ID).and_then(Value::as_str);
@@ -63,7 +63,7 @@ impl CareEvent {
         refs
     }
 
-    /// The id that a client gave it for this system, without padding.
+    /// The event's id in another system, without padding.
     pub fn id_in(&self, system: &str) -> Option<&str> {
         let mut refs = self.of_source(EXTERNAL_REFS)?.as_array()?.iter();
         refs.find(|it| it.get("system").is_some_and(|it| it == system))?
@@ -87,7 +87,8 @@ impl CareEvent {
         self.of_source(KNOWN_ON)?.as_str()?.parse().ok()
     }
 
-    /// The last day of the first data that had the record.
+    /// The date of the first return or extract that had the record, or the day on which it was stored if that is
+    /// earlier.
     pub(crate) fn first_seen_on(&self) -> NaiveDate {
         let year =
             self.of_source(YEARS).and_then(|it| CollectionYear::deserialize(it.get(0)?).ok());
@@ -100,14 +101,15 @@ impl CareEvent {
         self.of_source(YEARS).and_then(Value::as_array).is_some_and(|it| it.contains(&json!(year)))
     }
 
-    /// Replaces that date, if the event has one.
+    /// Replaces the date of the extract that contained the record, if the event has such a date.
     pub(crate) fn set_known_on(&mut self, day: NaiveDate) {
         if let Some(known_on) = self.details.get_mut(SOURCE).and_then(|it| it.get_mut(KNOWN_ON)) {
             *known_on = json!(day);
         }
     }
 
-    /// Whether it has another key, other ids or other collection years than the stored event, or comes from an earlier extract.
+    /// Whether the event's source metadata differs from that of `stored`: it has another key, other ids or other
+    /// collection years, or comes from an earlier extract.
     pub fn has_moved_from(&self, stored: &Self) -> bool {
         let [day, stored_day] = [self, stored].map(|it| it.of_source(KNOWN_ON)?.as_str());
         [YEARS, EXTERNAL_REFS, NOTE].iter().any(|it| self.of_source(it) != stored.of_source(it))
@@ -123,7 +125,7 @@ impl CareEvent {
         Some(Self { started_on, ended_on, withdrawn_on, details: details.into(), ..self.clone() })
     }
 
-    /// Notes what the source gave, if this is an imported event and differs from it.
+    /// Keeps the source's original values, `given`, in an imported event that differs from them.
     pub fn note_uncorrected(&mut self, given: &Self) {
         let (given, own) = (given.content(), self.content());
         let Some(Value::Object(source)) = self.details.get_mut(SOURCE) else { return };
@@ -134,7 +136,7 @@ impl CareEvent {
         }
     }
 
-    /// Whether both have the same note of what the source gave.
+    /// Whether both events keep the same original values of their source.
     pub fn has_same_uncorrected(&self, other: &Self) -> bool {
         self.of_source(UNCORRECTED) == other.of_source(UNCORRECTED)
     }

@@ -1,4 +1,5 @@
-//! What the sender of a care event must know about a value that is not an error. No remark repeats the value.
+//! Remarks for the sender of a care event, about values that were not understood or have no effect. A remark never
+//! repeats the value, which could be personal data.
 
 use chrono::NaiveDate;
 use permanence_core::care::{CodedValue as _, EndReason};
@@ -30,7 +31,7 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// Its code, its message and the next step.
+    /// The remark's code, message and next step.
     pub const fn words(self) -> (&'static str, &'static str, &'static str) {
         const SEND_CODE: &str = "Send the code.";
         match self {
@@ -88,7 +89,8 @@ impl Cause {
     }
 }
 
-/// The values of an event that change nothing. `adopted_on` is the last day on which an episode of the child ended with an adoption.
+/// A remark if a value of an event has no effect on any rule. `adopted_on` is the last day on which an episode of the
+/// child ended with an adoption.
 pub fn without_effect(
     kind: CareEventKind,
     (started_on, ended_on): (Option<NaiveDate>, Option<NaiveDate>),

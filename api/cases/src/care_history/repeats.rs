@@ -1,4 +1,5 @@
-//! Leaves out the events that repeat others, so that a review that is sent twice is not taken for the next one.
+//! Removes duplicate care events when a child is loaded. The same event can arrive from a return, a sync and a user,
+//! and a review that is stored twice must not be taken for the next review.
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -13,15 +14,15 @@ use super::history::{EPISODE, KINDS, PLACED_FOR_ADOPTION, REVIEW};
 use super::record::CareEvent;
 use crate::imported::Imported;
 
-/// The kinds of which a child has one on a day.
+/// The kinds of event that a child cannot have twice on one day.
 const ONCE_A_DAY: [&str; 4] = [EPISODE, REVIEW, PLACED_FOR_ADOPTION, "planning_meeting"];
 
 pub(crate) const START: &str = "start";
 
-/// Two sources that date an event at most this many days apart mean the same one.
+/// Events from two sources count as the same event if their dates are at most this many days apart.
 const SAME_WITHIN_DAYS: i64 = 7;
 
-/// Whether an event is the one that another source has with this kind, day and details.
+/// Whether `event` is the same as another source's event with this kind, day and details.
 pub fn is_near(event: &CareEvent, kind: &str, day: Option<NaiveDate>, details: &Value) -> bool {
     let days = event.started_on.zip(day);
     let is_same = |name: &str| event.details.get(name) == details.get(name);
@@ -33,7 +34,7 @@ pub fn is_near(event: &CareEvent, kind: &str, day: Option<NaiveDate>, details: &
         && (is_admission(event) || (is_same("legalStatus") && is_same("placement")))
 }
 
-/// Whether a user's open episode began within one that a source has ended since.
+/// Whether `event` is a user's open episode that began during an imported or synced episode which has since ended.
 pub fn is_outdated(event: &CareEvent, all: &[CareEvent]) -> bool {
     let has_ended_it = |other: &CareEvent| {
         other.kind == EPISODE
@@ -50,7 +51,8 @@ pub fn is_outdated(event: &CareEvent, all: &[CareEvent]) -> bool {
         && all.iter().any(has_ended_it)
 }
 
-/// Whether an open episode says that the end of care in another is wrong. It does not if a source has sent that end since.
+/// Whether the `open` episode revokes the end of care in `ended`. It does if both have the same source, or if a user
+/// entered it after that end was last sent.
 fn takes_back_end(open: &CareEvent, ended: &CareEvent) -> bool {
     let is_entered_later = open.created_at > ended.updated_at
         || (open.created_at == ended.updated_at && ended.version == 1 && open.id > ended.id);
@@ -63,7 +65,7 @@ fn takes_back_end(open: &CareEvent, ended: &CareEvent) -> bool {
         && (is_same_source || (open.source_key.is_none() && is_entered_later))
 }
 
-/// Whether a source sent an event, and its name.
+/// Whether an import or a sync sent the event, and the name of its source.
 fn origin(event: &CareEvent) -> (bool, &str) {
     (event.source_key.is_some(), &event.source)
 }
@@ -83,7 +85,7 @@ pub(crate) fn synced_from(events: &[CareEvent], imported: &Imported) -> Option<N
     episodes.filter_map(|episode| episode.started_on).min()
 }
 
-/// The day on which the return has the child back in care after the last of these episodes has ended.
+/// The day on which the statutory return shows the child back in care, after the last of the `own` episodes has ended.
 pub fn later_admission<'a>(
     own: impl IntoIterator<Item = &'a CareEvent>,
     all: &[CareEvent],
@@ -97,7 +99,7 @@ pub fn later_admission<'a>(
     later.filter_map(|it| it.started_on).min()
 }
 
-/// Whether the return still has an episode open after a user has entered a copy that ends care.
+/// Whether a newer statutory return still has an episode `open`, although a user has entered a copy that `ended` care.
 fn outlasts(open: &CareEvent, ended: &CareEvent, returned_to: Option<NaiveDate>) -> bool {
     let known_on = ended.ended_on.map(|on| on.max(local_day(ended.updated_at)));
     open.kind == EPISODE
@@ -113,9 +115,10 @@ fn is_change(episode: &CareEvent) -> bool {
     episode.details.get("end").is_some_and(|it| it == EndReason::NextEpisode.code())
 }
 
-/// Keeps one event of each kind and day among those of the return and the API, which form one history. Where a system syncs
-/// the history, the return and a sync that has stopped are older copies of it, and count only for the time before. A later time
-/// in care in the return counts too. `returned_to` is the last day of the return.
+/// Removes duplicates among the events of the statutory return and the API, which form one history.
+///
+/// If a system syncs the history, the return and any stopped sync count only for the time before the sync's first
+/// episode, and the return also for a later time in care. `returned_to` is the last day of the return.
 pub(crate) fn drop_repeats(
     events: &mut Vec<CareEvent>,
     imported: &Imported,
@@ -171,7 +174,8 @@ pub(crate) fn drop_repeats(
     events.retain(|event| !repeats.contains(&event.id));
 }
 
-/// The events of several histories as one. A history of a later rank adds only earlier episodes, and the events that are missing.
+/// Merges the events of several histories without duplicates. A history with a higher `rank` adds only earlier
+/// episodes, and the events that the others lack.
 pub(crate) fn once_each<R: Ord>(
     events: &[CareEvent],
     rank: impl Fn(&CareEvent) -> R,
@@ -203,7 +207,7 @@ fn is_synced(event: &CareEvent, imported: &Imported) -> bool {
 }
 
 impl Imported {
-    /// Whether an event is from a sync that has stopped, and of a kind that its successor has.
+    /// Whether an event is an episode or review from a sync that has stopped and been replaced by another source.
     pub fn is_overtaken(&self, event: &CareEvent) -> bool {
         [EPISODE, REVIEW].contains(&event.kind.as_str())
             && self.has_stopped(event)

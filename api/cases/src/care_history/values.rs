@@ -1,4 +1,5 @@
-//! Reads the details of a care event with the code that reads the cells of a file, for a sync and for a single request alike.
+//! Normalises the details of a care event from a request or a sync: descriptions become codes, and placeholders become
+//! null. It uses the parsers for the cells of imported files, so all sources are read alike.
 
 use permanence_core::Code;
 use permanence_core::contract::fact;
@@ -24,7 +25,7 @@ const OPTIONS: &str = "options";
 const ORDERS: &str = "orders";
 /// The members of the details that are sentences. All other texts are ids or codes.
 const SENTENCES: [&str; 2] = ["note", "timescale"];
-/// The ids that files have too.
+/// The members that are ids, and that imported files also have.
 const IDS: [&str; 3] = ["provision", "home", "referral"];
 
 /// Replaces descriptions with their codes, and placeholders with null. Reading the result again changes nothing.
@@ -45,7 +46,8 @@ pub fn read(
         match value {
             Value::String(text) => {
                 *text = owned_id(&*text);
-                // Requests with a placeholder for these were always accepted.
+                // Keep a placeholder in a required member of other kinds than episodes, or the request would be
+                // refused.
                 let stays = kind != CareEventKind::Episode && required.contains(&name.as_str());
                 if !stays && is_placeholder(kind, name, text) {
                     *value = Value::Null;
@@ -66,7 +68,8 @@ pub fn read(
     remarks
 }
 
-/// What a stored option says, if it stands for a plan without one option, or for no plan.
+/// The meaning of a stored option that stands for a plan without a single option, or for no plan; `None` for a real
+/// option.
 pub(crate) fn without_option(option: &str, vocabulary: &Vocabulary) -> Option<PlanReading> {
     let reading = match option {
         ORDER_FOR_CARERS => PlanReading::OrderForCarers,
@@ -100,8 +103,8 @@ fn code_set(kind: CareEventKind, name: &str) -> Option<&'static str> {
     })
 }
 
-/// A word such as `none` can be a council's own outcome, so it is a placeholder only where a file has the field, or where the kind
-/// of event does not.
+/// Whether a text only stands for a missing value. A word such as `none` can be a council's own outcome, so it is a
+/// placeholder only in a member that imported files have, or that this kind of event does not have.
 fn is_placeholder(kind: CareEventKind, name: &str, text: &str) -> bool {
     let is_blank = plain::cell(text).is_empty();
     match name {
@@ -144,7 +147,8 @@ fn read_text(
     }
 }
 
-/// The council's own codes come before the wordings of plans.
+/// Replaces the text of a plan's option with its code. The council's own codes are tried before the known wordings of
+/// plans.
 fn read_option(text: &mut String, vocabulary: &Vocabulary) -> Option<Cause> {
     if let Some(code) = listed(OPTIONS, text, vocabulary) {
         *text = code;
@@ -193,7 +197,7 @@ fn read_item(name: &str, text: &mut String, vocabulary: &Vocabulary) -> Option<C
     }
 }
 
-/// The code in one of the council's lists that a text is, also with capitals or spaces.
+/// The code in a council's list that matches a text, ignoring capitals and reading spaces as underscores.
 fn listed(list: &str, text: &str, vocabulary: &Vocabulary) -> Option<String> {
     let codes = &vocabulary.list(&Code::new(list).ok()?)?.codes;
     let spellings = [text.to_owned(), text.to_lowercase().replace(' ', "_")];

@@ -1,5 +1,5 @@
-//! Recognises a child whose case was disposed of. Each disposal keeps a fingerprint: keyed digests of the child's
-//! references.
+//! Recognises a child whose case was destroyed at the end of its retention period, so that an import does not bring
+//! the child back. Each disposal keeps a fingerprint: keyed digests of the child's references.
 
 pub mod redacted;
 mod store;
@@ -20,14 +20,14 @@ use crate::imported::details_of;
 use crate::last_sent::Sender;
 use crate::record::Case;
 
-/// The most spaces around a reference by which the digest of an earlier release is still found.
+/// The most spaces around a reference that are tried when looking for a digest from an earlier release.
 const MAX_PADDING: usize = 50;
 
 /// The disposed children of a council.
 #[derive(Debug, Clone, Default)]
 pub struct Disposed {
     key: Vec<u8>,
-    /// The marks of the dates of birth, by the digest of the reference.
+    /// Short digests of the dates of birth, by the digest of the reference.
     births: HashMap<String, Vec<String>>,
 }
 
@@ -85,7 +85,7 @@ pub(crate) fn digests_of(key: &[u8], case: &Case) -> Result<Vec<String>, StoreEr
     Ok(names(case)?.iter().map(|it| digests(key, &reference_key(it), None).0).collect())
 }
 
-/// The same, and those that an earlier release may have kept for the child.
+/// The digests of [`digests_of`], plus those of the spellings that an earlier release may have stored.
 pub(crate) fn digests_to_find(key: &[u8], case: &Case) -> Result<Vec<String>, StoreError> {
     Ok(names(case)?
         .iter()
@@ -94,7 +94,8 @@ pub(crate) fn digests_to_find(key: &[u8], case: &Case) -> Result<Vec<String>, St
         .collect())
 }
 
-/// The key of a reference, and those of earlier releases, which included its padding. A digest cannot be trimmed.
+/// The spellings under which the digest of a reference may be stored. Earlier releases included the padding, and a
+/// digest cannot be trimmed, so each padding is tried.
 fn spellings(reference: &str) -> impl Iterator<Item = String> + use<> {
     let read = identifier::reference(reference).to_ascii_uppercase();
     let usual = [reference_key(reference), reference.to_ascii_uppercase(), format!("{read}.0")];
@@ -122,7 +123,8 @@ fn references(case: &Case) -> Result<Vec<String>, StoreError> {
     Ok(references.chain([&case.reference]).cloned().collect())
 }
 
-/// A secret that every backup has, and the destruction log has not: the council's first event.
+/// The key of the digests, taken from the council's first audit event. Every backup has it, and the destruction log
+/// does not.
 pub(crate) async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8>, StoreError> {
     let first = audit_list(conn, council, &AuditFilter::default(), None, false, 1).await?.pop();
     Ok(first
@@ -130,7 +132,8 @@ pub(crate) async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8
         .unwrap_or_default())
 }
 
-/// The mark of a date of birth is one byte: enough to tell children apart, and too little to find the date.
+/// The digests of a reference and of a date of birth. The second is cut to one byte: enough to tell children apart,
+/// and too little to find the date.
 fn digests(key: &[u8], spelling: &str, born_on: Option<NaiveDate>) -> (String, String) {
     let digest = Sha256::new().chain_update(key).chain_update(spelling);
     let birth =

@@ -1,4 +1,7 @@
 //! Recognises the records and texts that a redaction has removed from a case, when a source sends them again.
+//!
+//! A redaction stores only keyed digests of *marks*: short texts that identify what was removed. An incoming record is
+//! compared by computing the same marks.
 
 use std::collections::HashMap;
 
@@ -19,7 +22,7 @@ use crate::imported::SOURCE_FACTS;
 use crate::merged::with_duplicates;
 use crate::record::Case;
 
-/// Marks a care event apart from its id.
+/// The mark of a care event's kind and first day.
 fn kind_and_day(event: &Value) -> String {
     format!("{}\n{}", text_at(event, "/kind"), text_at(event, "/startedOn"))
 }
@@ -28,8 +31,8 @@ fn text_at<'a>(record: &'a Value, pointer: &str) -> &'a str {
     record.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
-/// Says that the content of the event with this key has a mark. Earlier versions made none, and nor does an episode, which
-/// changes when it ends.
+/// A mark which shows that the event with this key also has a mark of its [`content`]. Redactions of earlier versions
+/// have none, and nor do episodes, whose content changes when they end.
 fn has_content(event: &Value) -> String {
     format!("{}\ncontent", text_at(event, "/sourceKey"))
 }
@@ -44,13 +47,15 @@ fn content(event: &Value) -> String {
     )
 }
 
-/// What another source would also say about the event. Sources differ in the details of a review, and in the end of an episode.
+/// The mark of the values on which all sources agree. Sources differ in the details of a review, and in the end of an
+/// episode.
 fn essence(event: &Value) -> String {
     let codes = ["/details/legalStatus", "/details/placement", "/details/option"];
     format!("{}\nessence\n{}", kind_and_day(event), codes.map(|it| text_at(event, it)).join("\n"))
 }
 
-/// What a child's row of a list says, without what moves with the list's day or was kept from earlier lists.
+/// The mark of a child's row in an imported list, without the values that change with the list's date or come from
+/// earlier lists.
 fn listed(row: &Value) -> Option<String> {
     let mut facts = Vec::<SourceFact>::deserialize(row.get("facts")?).ok()?;
     facts.retain(|it| !it.is_history() && !it.is_day_of_list() && it.known_on.is_none());
@@ -58,7 +63,8 @@ fn listed(row: &Value) -> Option<String> {
     (!facts.is_empty()).then(|| format!("{SOURCE_FACTS}\n{}\n{said}", text_at(row, "/list")))
 }
 
-/// What recognises a record of this kind, in the form of the audit log, when a source sends it again. Empty if none can.
+/// The marks by which a record is recognised when a source sends it again; empty if it cannot be. `record` is in the
+/// JSON form of the audit log.
 #[must_use]
 pub fn marks(kind: &str, record: &Value) -> Vec<String> {
     let of = |pointers: &[&str]| {
@@ -128,7 +134,7 @@ impl Redacted {
         }
         let is_same = || match has(text_at(record, "/sourceKey")) {
             true => !has(&has_content(record)) || has(&content(record)),
-            // A note of its own shows that it is another record.
+            // An event with its own note is taken to be another record.
             false => has(&essence(record)) && text_at(record, "/details/note").is_empty(),
         };
         let has_text = || {
@@ -152,7 +158,7 @@ impl Redacted {
         had_any
     }
 
-    /// The same for the details of a care event.
+    /// Takes the removed texts out of the details of a care event. Returns whether they had any.
     pub fn remove_from_details(&self, case: &Case, details: &mut Value) -> bool {
         let mut had_any = false;
         for (field, value) in details.as_object_mut().into_iter().flatten() {

@@ -1,4 +1,5 @@
-//! Finds and replaces a text. Distinguishes free text from the codes, dates and ids that a record needs.
+//! Finds and replaces a text for a redaction. Only free text may be edited, so this file also distinguishes it from
+//! the codes, dates and ids that a record needs.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use sha2::{Digest as _, Sha256};
@@ -85,8 +86,8 @@ fn is_among(path: &[String], names: &[&str]) -> bool {
     path.last().is_some_and(|last| names.contains(&last.as_str()))
 }
 
-/// Whether a request for a text reaches it. In forms and facts one word can be free text or a code; a wrong code there counts as
-/// unknown.
+/// Whether a redaction searches this value for the text to remove. In forms and facts, a single word may be free text
+/// or a code. It is searched, because a damaged code there only makes a fact unknown.
 pub fn is_searched(path: &[String], text: &str) -> bool {
     let is_open = path.iter().any(|name| name == "content" || name == "facts");
     is_free(path, text) || (is_open && is_code(text) && !is_among(path, CODED) && !is_fixed(path))
@@ -96,7 +97,7 @@ pub fn is_name(path: &[String]) -> bool {
     path.last().is_some_and(|name| name.ends_with("Name") || name.ends_with("Names"))
 }
 
-/// Such as `adoption_review` or `E11`.
+/// Whether a text looks like a code, such as `adoption_review` or `E11`.
 fn is_code(text: &str) -> bool {
     text.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'_')
         || (text.len() <= 5
@@ -136,7 +137,7 @@ pub fn has(text: &str, part: &str) -> bool {
     places(text, part).next().is_some()
 }
 
-/// Returns whether the text had the part.
+/// Replaces each occurrence of `part` as whole words with [`REMOVED`]. Returns whether there were any.
 pub fn remove(text: &mut String, part: &str) -> bool {
     let found: Vec<usize> = places(text, part).collect();
     for at in found.iter().rev() {

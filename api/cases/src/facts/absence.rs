@@ -1,7 +1,8 @@
-//! A child in care whom their source has dropped. Whatever the source, that is one question, which ends when the source has the
-//! child again or a person closes the case.
+//! Detects a child in care who has disappeared from the council's files or sync, without an end of care.
 //!
-//! A complete file shows it at once. One request of a sync has only some children, so there it takes a quiet fortnight.
+//! The weekly list then shows one question about the child, until the data has the child again or a person closes the
+//! case. A complete file shows the absence at once. A sync request has only some children, so there a child counts as
+//! absent after a fortnight without data.
 
 use chrono::NaiveDate;
 use permanence_core::Facts;
@@ -16,10 +17,10 @@ use super::sheet::Sheet;
 use crate::imported::{Absence, IN_CARE};
 use crate::syncs::{Syncs, is_quiet};
 
-/// A child whom their source no longer has.
+/// A child in care who is missing from the newest files or sync.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Absent {
-    /// The last day on which it had them.
+    /// The last day on which the source had the child.
     pub last_seen: NaiveDate,
     pub from: AbsentFrom,
 }
@@ -33,10 +34,11 @@ pub enum AbsentFrom {
 }
 
 impl Absent {
-    /// Whether the child gets a question. Otherwise the source has stopped or lacks many, and one warning covers them all.
+    /// Whether the weekly list shows a question about this child. It does not if the whole sync has stopped or lacks
+    /// many children, because one warning then covers them all.
     pub fn is_question(&self, syncs: &Syncs) -> bool {
         match &self.from {
-            // The import has judged that already.
+            // The import has already checked that the files do not lack too many children.
             AbsentFrom::Files => true,
             AbsentFrom::Sync(system) => syncs.is_reliable(system.as_deref()),
         }
@@ -44,7 +46,7 @@ impl Absent {
 }
 
 impl Sheet<'_> {
-    /// Whether the source of the child's episodes has dropped them by a day. `facts` are those of this sheet.
+    /// The absence, if the source of the child's episodes has stopped sending the child by `day`. `facts` are this sheet's.
     pub fn absent(&self, facts: &Facts, day: NaiveDate) -> Option<Absent> {
         let (Current { source, to }, child) = (self.complete.episodes, self.child);
         let involvement = Involvement::of(facts, self.as_of);
@@ -69,13 +71,14 @@ impl Sheet<'_> {
 }
 
 impl Child {
-    /// What imports have noted about the child's absence, unless those files were held back.
+    /// The absence that an import noted on the case, unless the files of that import were held back.
     pub(super) fn absence(&self) -> Option<Absence> {
         let accepted_to = self.coverage.tables.get(IN_CARE)?.to;
         self.imported().absence.filter(|it| it.since <= accepted_to)
     }
 
-    /// False if the case is closed, a sync has sent the child lately, or only staff and yearly returns have them.
+    /// Whether the source may have stopped sending the child. False if the case is closed, a sync has sent the child
+    /// lately, or the child's records come only from staff and yearly returns.
     pub fn may_be_quiet(&self, day: NaiveDate) -> bool {
         let is_extracted = || {
             let mut sources = self.events.iter().map(|it| Teller::of(&it.source));
@@ -87,7 +90,7 @@ impl Child {
     }
 }
 
-/// The child's last day in their source, if they have this question today.
+/// The last day on which the source had the child, if the weekly list reports the child as absent today.
 pub(crate) async fn dropped_after(
     context: &CouncilContext,
     id: CaseId,

@@ -1,4 +1,5 @@
-//! The care history and the facts that each source reports about a child.
+//! Builds a care history and an `Account` (the facts that one source reports) for each source of a child's records.
+//! `sheet.rs` then chooses between the accounts.
 //!
 //! Records of the statutory return and of the API form one history. Records of every other import form a separate
 //! history: a review dated one day apart in two systems would otherwise count twice.
@@ -34,15 +35,15 @@ use crate::imported::{Imported, details_of};
 /// The sources whose records form a history of their own.
 const SEPARATE_SOURCES: [Teller; 3] = [Teller::Ssd, Teller::CscApi, Teller::AnnexA];
 
-/// What the sources of care events and lists say about a child.
+/// The histories and facts of one child, from all sources.
 pub(super) struct Sources {
     pub accounts: Vec<Account>,
-    /// The history whose episodes reach furthest.
+    /// The history with the most recent episodes.
     pub furthest: CareHistory,
-    /// The last day of its data, if it is an import.
+    /// The last day that the data of `furthest` covers, if it was imported.
     pub episodes_to: Option<NaiveDate>,
     pub others: Vec<CareHistory>,
-    /// Whether each has the child in care, in the order of [`Teller`].
+    /// For each source, whether it shows the child in care.
     pub states: Vec<SourceState>,
     /// What imports and syncs have noted on the case, if a system syncs the history.
     pub synced: Option<Imported>,
@@ -62,7 +63,7 @@ impl Child {
     ) -> Result<CareHistory, ServiceError> {
         let mut history = self.returned_history(overtaken, imported)?;
         if let Some(from) = synced_from(&self.events, imported) {
-            // The system would have sent such a record, so a missing one did not happen.
+            // A sync that is complete for a kind of event sends every such event, so a missing event did not happen.
             let years = |kind| {
                 let all =
                     successors(Some(CollectionYear::holding(as_of)), |it| Some(it.previous()));
@@ -76,12 +77,14 @@ impl Child {
         Ok(history)
     }
 
-    /// What imports and syncs have noted on the case; nothing if that cannot be read. The child's care is then in doubt.
+    /// The notes of imports and syncs on the case. They are empty if the details cannot be read; `care_with` then
+    /// reports the child's care as in doubt.
     pub(super) fn imported(&self) -> Imported {
         details_of(&self.case).unwrap_or_default().imported
     }
 
-    /// The events of a sync that has stopped. They give the timeline what is before the files, and no fact.
+    /// The events of a sync that has stopped and been replaced. They fill the timeline for the time before the files
+    /// begin, but no fact is derived from them.
     fn overtaken(&self, imported: &Imported) -> Vec<&CareEvent> {
         let was_synced = self.synced_on().is_some();
         self.events.iter().filter(|it| was_synced && imported.is_overtaken(it)).collect()
@@ -92,7 +95,8 @@ impl Child {
         self.events.iter().filter(|it| !overtaken.contains(it)).map(|it| it.id).collect()
     }
 
-    /// Each event once, however many sources have it. As in the timeline, the history that reaches furthest comes first.
+    /// The child's events, each once even if several sources have it. The history with the most recent episodes takes
+    /// precedence, as in the timeline.
     pub fn distinct_events(&self) -> Result<Vec<&CareEvent>, ServiceError> {
         let imported = self.imported();
         let overtaken = self.overtaken(&imported);
@@ -121,7 +125,7 @@ impl Child {
             _ => Coverage::default(),
         };
         let mut history = self.history(events, coverage)?;
-        // Nor do the later ones that lack a child whose episodes a user has continued.
+        // If a user has continued the episodes, later returns that lack the child say nothing about the child either.
         let seen = history.episodes.iter().filter_map(|it| it.source.years.last().copied()).max();
         if let Some(seen) = seen
             && history.episodes.last().is_some_and(|it| it.source.years.is_empty())
@@ -149,7 +153,8 @@ impl Child {
         }
     }
 
-    /// The source whose episodes reach further than those of the return and the API, and the last day of the furthest.
+    /// The separate source whose episodes are more recent than the history `returned`, if there is one. Also returns
+    /// the last day of the data of whichever is most recent.
     fn furthest(&self, returned: &CareHistory) -> (Option<Teller>, Option<NaiveDate>) {
         let coverage = &returned.coverage;
         let known_to = coverage.last_run(&coverage.episodes, NaiveDate::MAX).map(|run| run.to);
@@ -166,7 +171,8 @@ impl Child {
         }
     }
 
-    /// The statutory return if it has the child and no system syncs the history, otherwise the API.
+    /// The source to which the joint history is attributed: the statutory return if it has the child and no system
+    /// syncs the history, otherwise the API.
     fn kept_by(&self, imported: &Imported) -> Teller {
         let is_returned = self.events_from(Teller::Ssda903).any(|it| it.withdrawn_on.is_none());
         let is_synced = synced_from(&self.events, imported).is_some();
@@ -187,8 +193,10 @@ impl Child {
         Ok(history)
     }
 
-    /// What each source reports as of a day, without the mistakes that users corrected in another, and without what lists say
-    /// about the spans that have ended in `timeline`.
+    /// The histories and facts of each source as of a day.
+    ///
+    /// A mistake that a user corrected in one source is removed from the others. Listed facts are left out if their
+    /// time in care or placement has ended in `timeline`.
     pub(super) fn sources(
         &self,
         as_of: NaiveDate,
@@ -224,7 +232,7 @@ impl Child {
         let returned = care_facts(&furthest, as_of);
         let known_on = known_to(&returned).unwrap_or(as_of);
         let mut accounts = Account::of_history(self.kept_by(&imported), &returned, known_on);
-        let mut states = vec![self.state_of(&furthest, &imported, (as_of, known_on))];
+        let mut states = vec![self.state_of(&furthest, &imported, as_of, known_on)];
         let last = furthest.episodes.last().filter(|_| !is_synced);
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
         for by in SEPARATE_SOURCES {
@@ -234,7 +242,8 @@ impl Child {
             let known_on = last_known_on(episodes).or_else(|| last_known_on(events.clone()));
             if let Some(known_on) = known_on {
                 let coverage = self.coverage_of(by, known_on, as_of);
-                // Without episodes of their own, reviews that users recorded count in the time in care of the extract.
+                // If users have recorded reviews but no episodes, those reviews are added to the history of the SSD
+                // extract.
                 let is_only =
                     by == Teller::Ssd && returned.get(fact::BECAME_LOOKED_AFTER_ON).is_none();
                 let recorded =
@@ -242,7 +251,7 @@ impl Child {
                 let mut history = self.history(events.clone().chain(recorded), coverage)?;
                 let facts = care_facts(&history, as_of);
                 let known_on = known_to(&facts).unwrap_or(known_on);
-                states.push(self.state_of(&history, &imported, (as_of, known_on)));
+                states.push(self.state_of(&history, &imported, as_of, known_on));
                 if further == Some(by) {
                     std::mem::swap(&mut history, &mut furthest);
                 }
@@ -257,11 +266,12 @@ impl Child {
             accounts.extend(self.listed_by(by, as_of, timeline));
             states.extend(self.states_listed_by(by, as_of));
         }
-        // The files take over from a sync that has stopped, but cannot take back in silence a time in care that they never had.
+        // Files replace a sync that has stopped. But if the sync has a time in care that began after the files' end of
+        // care, its state is kept, so that the contradiction is reported.
         let left_on = states.iter().filter_map(|it| it.state.left_on()).max();
         states.extend(stopped.filter(|it| left_on.is_some() && left_on < it.since));
-        if let Some(ended) = ended {
-            end_own_account(&mut accounts, ended);
+        if let Some((started_on, ended_on)) = ended {
+            drop_outdated_api_facts(&mut accounts, started_on, ended_on);
         }
         let synced = is_synced.then_some(imported);
         Ok(Sources { accounts, furthest, episodes_to, others, states, synced })
@@ -310,8 +320,9 @@ impl Child {
     }
 }
 
-/// What users recorded comes first, but not if an import has a time in care that began after their last episode.
-fn end_own_account(accounts: &mut [Account], (started_on, ended_on): (NaiveDate, NaiveDate)) {
+/// Keeps only the facts about the child as a person in the API's account, if an import has a time in care that began
+/// after the API's last episode. That episode lasted from `started_on` to `ended_on`.
+fn drop_outdated_api_facts(accounts: &mut [Account], started_on: NaiveDate, ended_on: NaiveDate) {
     let imported = accounts.iter().filter(|it| it.by.is_import());
     let mut starts =
         imported.filter_map(|it| day(&it.facts.get(fact::BECAME_LOOKED_AFTER_ON)?.value));
@@ -323,7 +334,7 @@ fn end_own_account(accounts: &mut [Account], (started_on, ended_on): (NaiveDate,
     }
 }
 
-/// Whether a list reports a step of an earlier time in care, or of an adoptive placement that has ended.
+/// Whether a listed fact belongs to an earlier time in care, or to an adoptive placement that has ended.
 fn is_outdated(listed: &SourceFact, timeline: &Timeline) -> bool {
     let on =
         listed.holds_from.filter(|_| !matches!(listed.value, Value::Null | Value::Bool(false)));
@@ -331,7 +342,7 @@ fn is_outdated(listed: &SourceFact, timeline: &Timeline) -> bool {
     on.is_some_and(|on| match Vocabulary::shared().scope(Scoped::Facts, &listed.name) {
         Some(Scope::Child) => false,
         Some(scope @ Scope::AdoptivePlacement) => !timeline.counts(scope, on),
-        // Of the child's state, the latest source decides.
+        // Facts on the state of care and the placement are kept: the latest source decides them.
         _ if [care, placement].concat().contains(&listed.name.as_ref()) => false,
         _ => timeline.is_before_latest_care(on),
     })

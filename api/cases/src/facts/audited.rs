@@ -1,4 +1,4 @@
-//! The names of facts in the audit log.
+//! Tells the audit log how to identify a stored fact, and the facts of an imported list.
 
 use permanence_service::{Audited, Subject};
 use permanence_store::ids::CaseId;

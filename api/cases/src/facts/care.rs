@@ -1,4 +1,6 @@
-//! Collects what a child's sources and case say about their care, for [`Evidence::state`], and finds the other doubts.
+//! Decides whether a child is in care, and finds the contradictions ("doubts") in the child's records.
+//!
+//! This file collects the evidence from the sources and the case; [`Evidence::state`] in `core` weighs it.
 
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
@@ -13,8 +15,8 @@ use serde_json::Value;
 use super::child::Child;
 use super::complete::Source;
 use super::record::ListedFacts;
-use super::said::entered_on;
 use super::sheet::Sheet;
+use super::user_facts::entered_on;
 use crate::care_history::history::{PLACED_FOR_ADOPTION, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
@@ -30,13 +32,13 @@ impl Sheet<'_> {
         self.care_with(&self.facts(), today)
     }
 
-    /// The same for a caller who has the facts of this sheet.
+    /// Whether the child is in care, for a caller that has already computed this sheet's `facts`.
     pub fn care_with(&self, facts: &Facts, today: NaiveDate) -> CareState {
         let Child { case, events, impossible, listed, .. } = self.child;
         if merged_into(case).is_some() || case.closed_reason.as_deref() == Some(IMPORT_UNDONE) {
             return CareState::NoRecord;
         }
-        // They can hold the only sign that the child is still in care.
+        // Unreadable details may hold the only sign that the child is still in care.
         let Ok(details) = details_of(case) else {
             return CareState::InDoubt(Doubt::InCareElsewhere);
         };
@@ -55,7 +57,7 @@ impl Sheet<'_> {
         evidence.date_of_birth = case.date_of_birth;
         evidence.closed_on = case.closed_on;
         evidence.reopened_on = details.reopened.map(|it| it.on);
-        let stated = self.said_today().find(|it| it.name == fact::LOOKED_AFTER);
+        let stated = self.user_facts_in_force().find(|it| it.name == fact::LOOKED_AFTER);
         evidence.stated = stated.and_then(|it| Some((it.value.as_bool()?, entered_on(it))));
         evidence.stated_start = self.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
         evidence.in_facts = Some(Involvement::of(facts, self.as_of));
@@ -78,19 +80,21 @@ impl Sheet<'_> {
             doubts.extend(found);
             doubts.extend(self.lacks_decision_for_adoption().then_some(Doubt::AdoptionNotDecided));
             doubts.extend(self.has_outdated_episode().then_some(Doubt::EpisodeOutOfDate));
-            doubts.extend(self.child.doubts_of_days(&self.timeline, self.as_of));
+            doubts.extend(self.child.doubts_of_impossible_dates(&self.timeline, self.as_of));
         }
         doubts
     }
 
-    /// Only a later extract can show that the tables agree, so the question ends when another source takes over.
+    /// Whether another table of an SSD extract shows a change that the open episode lacks. Only a later extract can
+    /// clear this, so it applies only while the extracts are the current source.
     fn has_outdated_episode(&self) -> bool {
         self.complete.is_fed
             && self.complete.episodes.source == Source::Files
             && self.child.imported().ahead_of_episode.values().any(|since| *since <= self.as_of)
     }
 
-    /// A placement with adopters ends the duty to plan, so a mistyped code must not pass in silence.
+    /// Whether the child is placed with adopters although no record shows a plan, decision or order for adoption. Such
+    /// a placement ends the duty to plan, so a mistyped placement code must be reported.
     fn lacks_decision_for_adoption(&self) -> bool {
         let is = |name: &str, codes: &[&str]| {
             self.value(name).and_then(Value::as_str).is_some_and(|it| codes.contains(&it))
@@ -135,7 +139,7 @@ pub fn doubts_of_records(timeline: &Timeline, events: &[CareEvent]) -> Vec<Doubt
     dated_doubts(timeline, events).into_iter().map(|(_, doubt)| doubt).sorted().dedup().collect()
 }
 
-/// The same, each with the day of its record.
+/// The doubts of [`doubts_of_records`], each with the date of the record that causes it.
 pub(super) fn dated_doubts(timeline: &Timeline, events: &[CareEvent]) -> Vec<(NaiveDate, Doubt)> {
     let Some(first) = timeline.in_care().and(timeline.times_in_care().first()) else {
         return Vec::new();
@@ -148,7 +152,7 @@ pub(super) fn dated_doubts(timeline: &Timeline, events: &[CareEvent]) -> Vec<(Na
         let is_comparable = Teller::of(&event.source) == Teller::Api
             || on > first.started_on
             || event.is_in_return_of(CollectionYear::holding(on));
-        // A plan may prepare an admission, but not if it is entered after a later one.
+        // A plan may be dated before an admission, unless it was entered after a plan with a later date.
         let is_replaced = |other: &CareEvent| {
             other.kind == plan
                 && other.source_key.is_none()

@@ -1,6 +1,7 @@
-//! The records about a child: the case, care events, facts set on the case, and facts from imported lists.
+//! Loads a [`Child`]: the case with its care events, the facts that staff set, the facts from imported lists, and the
+//! records of panels.
 //!
-//! Every policy question about a child takes its facts from here, for example on drift, bookings and decisions.
+//! Every policy question about a child starts from these records; `sheet.rs` derives the facts from them.
 
 use std::sync::Arc;
 
@@ -30,9 +31,9 @@ pub struct Child {
     pub events: Vec<CareEvent>,
     /// Imported care events that a user withdrew.
     pub withdrawn: Vec<CareEvent>,
-    /// Imported care events with a day that cannot be true, as they are stored. `events` has the part of each that counts.
+    /// Imported care events with an impossible date, as they are stored. `events` has the usable part of each.
     pub impossible: Vec<CareEvent>,
-    /// Facts set on the case by name.
+    /// Facts that staff set directly on the case, by their names.
     pub said: Vec<CaseFact>,
     /// Facts from imported lists of other sources.
     pub listed: Vec<ListedFacts>,
@@ -54,7 +55,7 @@ pub async fn child_load(
     Ok(child_as_stored(conn, council, scope, id).await?.map(Child::dated))
 }
 
-/// The same without [`Child::dated`].
+/// Loads the records of a child within the scope exactly as stored, without the adjustments of [`Child::dated`].
 pub(crate) async fn child_as_stored(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -64,7 +65,7 @@ pub(crate) async fn child_as_stored(
     let mut records = match child_records(conn, council, &[id], Some(id)).await {
         Ok(records) => records,
         Err(fault @ (StoreError::Busy(_) | StoreError::Unavailable(_))) => return Err(fault),
-        // A damaged record must not tell that a hidden case exists.
+        // The error for a damaged record must not reveal that a hidden case exists.
         Err(fault) => {
             return case_get(conn, council, scope, id).await?.map_or(Ok(None), |_| Err(fault));
         }
@@ -81,7 +82,7 @@ pub async fn child_of(context: &CouncilContext, case_id: CaseId) -> Result<Child
     found.await?.ok_or(ServiceError::NotFound)
 }
 
-/// The same without sealed events, for a page that shows the history. Rules need the whole.
+/// Loads the child of a case for display, without sealed events. Rules need all events, and use [`child_of`].
 pub async fn child_to_show(
     context: &CouncilContext,
     case_id: CaseId,
@@ -116,7 +117,8 @@ pub async fn children_load(
     Ok(children_as_stored(conn, council, cases).await?.into_iter().map(Child::dated).collect())
 }
 
-/// The same without [`Child::dated`], for callers that need the last days of earlier imports.
+/// Loads the records of many cases without the adjustments of [`Child::dated`], for callers that apply the coverage of
+/// an earlier day.
 pub async fn children_as_stored(
     conn: &mut Conn,
     council: &CouncilCode,

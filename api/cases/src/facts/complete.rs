@@ -1,9 +1,11 @@
-//! The current source of each kind of a child's records, and its last day. After that day a missing record proves nothing.
+//! Finds out who keeps a child's episodes, reviews and plans up to date (staff, a sync or files), and up to which day.
+//! After that day a missing record proves nothing.
 //!
-//! Other sources still add history and facts, but never make the records older or newer.
+//! Other sources still add history and facts, but do not change that day.
 //!
-//! SSD extracts and syncs are a feed. If it stops, it may only be broken, so staff take over when the council says that it has
-//! ended. A return or a list may be a single import, so from those staff take over by entering a later episode or review.
+//! SSD extracts and syncs arrive regularly, and are called the *feed*. A feed that stops may only be broken, so staff
+//! become the source only when the council declares that it has ended. A return or a list may be a one-off import, so
+//! there staff become the source by entering a later episode or review.
 
 use std::collections::BTreeMap;
 
@@ -36,11 +38,11 @@ pub enum Source {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Current {
     pub source: Source,
-    /// Its last day; `None` if it is always up to date.
+    /// The last day that the source covers; `None` if it is always up to date.
     pub to: Option<NaiveDate>,
 }
 
-/// A kind is `None` if no source has all of its records.
+/// The current source of a child's episodes, reviews and plans. A field is `None` if no source has all such records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Completeness {
     pub episodes: Current,
@@ -50,7 +52,7 @@ pub struct Completeness {
     pub is_fed: bool,
     /// The last day of the files or the sync from which staff have taken over.
     pub(super) delivered_to: Option<NaiveDate>,
-    /// Whether the reviews of that source reach that day.
+    /// Whether the imported or synced reviews are complete up to `delivered_to`.
     pub(super) has_delivered_reviews: bool,
 }
 
@@ -82,7 +84,7 @@ impl Completeness {
 }
 
 impl Child {
-    /// A running sync comes before files.
+    /// Works out the current sources. A running sync takes precedence over files.
     pub(super) fn completeness(
         &self,
         sources: &Sources,
@@ -95,7 +97,8 @@ impl Child {
         if let Some(imported) = &sources.synced {
             return self.completeness_of_sync(imported, &sources.accounts, listed_plans, as_of);
         }
-        // A history that staff left at `X1` has a last day too, but the child is still theirs.
+        // Staff remain the source even if their last episode ends with `X1` (a new episode follows), which also sets
+        // this fact.
         let Some(import) = settled.get(fact::RECORDS_KNOWN_TO).filter(|it| it.by.is_import())
         else {
             return Completeness::of_staff(None, true);
@@ -108,12 +111,13 @@ impl Child {
         let is_of_ssd =
             ssd_to.is_some_and(|on| import.by == Teller::Ssd || on.checked_add_days(AS_NEW) >= to);
         let is_fed = is_of_ssd && !self.has_feed_ended(ssd_to);
-        // The time of a change does not count: a correction or a merge also changes an imported event.
+        // Use `created_at`, because a correction or a merge also changes the `updated_at` of an imported event.
         let lists = self.listed.iter().filter(|it| it.source == import.by).map(|it| it.recorded_at);
         let brought_at = self.events_from(import.by).map(|it| it.created_at).chain(lists).max();
-        // A child whom the feed had dropped may not be in care, so only an entry of staff takes them over.
+        // A child who had disappeared from the feed may have left care, so staff become the source only by entering a
+        // record.
         if (is_of_ssd && self.has_feed_ended(to) && self.absence().is_none())
-            || (!is_fed && is_taken_over(self.events_from(Teller::Api), (to, brought_at), as_of))
+            || (!is_fed && is_taken_over(self.events_from(Teller::Api), to, brought_at, as_of))
         {
             return Completeness::of_staff(to, reviews_to >= to);
         }
@@ -126,12 +130,13 @@ impl Child {
         }
     }
 
-    /// Whether the council has ended its feed, and data of this day is not from after that.
+    /// Whether the council has ended its feed on or after `known_to`, the last day of some data.
     fn has_feed_ended(&self, known_to: Option<NaiveDate>) -> bool {
         known_to.is_some() && known_to <= self.coverage.feed_ends_on
     }
 
-    /// A sync is current only for the kinds that it declares complete.
+    /// The current sources of a synced child. The sync is the source only of the kinds of event that it declares
+    /// complete.
     fn completeness_of_sync(
         &self,
         imported: &Imported,
@@ -150,7 +155,7 @@ impl Child {
         let days = self.synced_on().zip(self.coverage.feed_ends_on);
         let was_dropped = days.is_some_and(|(last, end)| is_quiet(last, end));
         if self.has_feed_ended(self.synced_on())
-            && (!was_dropped || is_taken_over(entered.clone(), (self.synced_on(), None), as_of))
+            && (!was_dropped || is_taken_over(entered.clone(), self.synced_on(), None, as_of))
         {
             return Completeness::of_staff(to, imported.is_complete(REVIEW));
         }
@@ -184,15 +189,17 @@ impl Child {
     }
 }
 
-/// Whether list 8 or an SSD extract gave this answer to whether the child has a plan, and it is no.
+/// Whether `answer`, a value of `has_permanence_plan`, is a "no" from Annex A list 8 or an SSD extract.
 pub(super) fn is_listed_without_plan(answer: &Settled) -> bool {
     [Teller::AnnexA, Teller::Ssd].contains(&answer.by) && answer.told.value == false
 }
 
-/// Whether one of these episodes and reviews is dated after the last day of a source, and was stored after its records.
+/// Whether staff have taken over from an import: one of `events` is an episode or review dated after the import's last
+/// day `to`, and was stored no earlier than the import (`brought_at`).
 fn is_taken_over<'a>(
     mut events: impl Iterator<Item = &'a CareEvent>,
-    (to, brought_at): (Option<NaiveDate>, Option<DateTime<Utc>>),
+    to: Option<NaiveDate>,
+    brought_at: Option<DateTime<Utc>>,
     as_of: NaiveDate,
 ) -> bool {
     events.any(|event| {

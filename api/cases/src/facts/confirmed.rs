@@ -1,4 +1,7 @@
-//! Whether a manager's confirmation still covers the records behind a doubt. It ends when one of them changes, or one is added.
+//! Checks whether a manager's confirmation of unusual records still applies.
+//!
+//! A manager can confirm that the records behind a doubt, such as overlapping episodes, are right. The confirmation
+//! stores digests of those records, and lapses when one of them changes or another is added.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +19,7 @@ use super::sheet::Sheet;
 const CLOSE_REVIEWS: i64 = 7;
 
 impl Sheet<'_> {
-    /// What a manager confirms on the day of the sheet.
+    /// A new confirmation of a doubt, covering the records as they are on the day of the sheet.
     pub(crate) fn confirmation_of(&self, doubt: Doubt) -> Confirmation {
         let mut confirmation = Confirmation::default();
         doubt.code().clone_into(&mut confirmation.code);
@@ -32,7 +35,8 @@ impl Sheet<'_> {
             && now.is_some_and(|it| !it.is_empty() && it.is_subset(&confirmation.digests))
     }
 
-    /// The records are named by their values, because a sync or an import can give them new ids.
+    /// The digests of the records behind a doubt. They are computed from values, because a sync or an import can
+    /// change the ids.
     fn digests(&self, doubt: Doubt) -> BTreeSet<String> {
         let dated = dated_doubts(&self.timeline, &self.child.events).into_iter();
         let records: Vec<Value> = match doubt.is_about_recorded_end() {
@@ -49,16 +53,17 @@ impl Sheet<'_> {
         records.iter().map(digest).collect()
     }
 
-    /// The records that contradict each other on a day. The end of the later episode is not in question.
+    /// The values of the records that contradict each other on a day. The end of the later episode is left out,
+    /// because it is not part of the doubt.
     fn around(&self, doubt: Doubt, day: NaiveDate) -> Vec<Value> {
         match doubt {
             Doubt::Overlap | Doubt::EndBeforeChange => {
                 let all = self.history.episodes.iter();
                 let then =
                     all.filter(|it| it.started_on <= day && it.ended_on.is_none_or(|on| on >= day));
-                then.map(|it| match it.started_on == day {
-                    true => json!([day, it.start]),
-                    false => json!([it.started_on, it.ended_on, it.end]),
+                then.map(|episode| match episode.started_on == day {
+                    true => json!([day, episode.start]),
+                    false => json!([episode.started_on, episode.ended_on, episode.end]),
                 })
                 .collect()
             }
@@ -72,7 +77,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// The end of care with the last episode, and the later records that need a child in care.
+    /// The values behind a doubt about the end of care: that end, the last episode, and the dates of later records
+    /// that only a child in care can have.
     fn around_end(&self) -> Vec<Value> {
         let Some(left_on) = self.recorded_end() else { return Vec::new() };
         let last = self.history.episodes.last().filter(|it| it.ended_on == Some(left_on));

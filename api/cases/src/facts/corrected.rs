@@ -7,7 +7,8 @@ use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use serde_json::Value;
 
-/// Removes from the other imports what they share with `wrong`, which is the account of one source before its corrections.
+/// Removes a corrected mistake from the accounts of the other imports. `wrong` is the account of the corrected source
+/// as it was before the correction.
 pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
     let Some(right) = accounts.iter().find(|it| it.by == wrong.by).cloned() else { return };
     let is_other = |it: &&mut Account| it.by != wrong.by && it.by != Teller::Api;

@@ -1,4 +1,7 @@
-//! How new a child's imported records are, and which of them are complete.
+//! Works out up to which day a child's imported records are known, and for which years they are complete.
+//!
+//! An import stores the last day of each table once for the whole council. [`Child::dated`] applies it to the records
+//! of one child when they are loaded.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,9 +22,9 @@ use crate::imported::{IN_CARE, Imported, LAST_SYNC};
 const FIRST_REVIEW: Days = Days::new(31);
 
 impl Child {
-    /// Gives the stored records the last day on which their source still had them, and limits the council's coverage to
-    /// the days and the complete tables of this child. Imports do not rewrite a record only to change this day. Repeated
-    /// events and impossible days are left out.
+    /// Prepares stored records for use. Each imported record gets the last day on which its source still had it,
+    /// because imports do not rewrite a record only to change that day. The council's coverage is limited to what is
+    /// known for this child. Repeated events and impossible dates are left out.
     #[must_use]
     pub fn dated(mut self) -> Self {
         let imported = self.imported();
@@ -88,9 +91,10 @@ impl Child {
         Some(self.coverage.tables.get(kind.in_source(source)?.name())?.to)
     }
 
-    /// The years in which a record that is missing from an extract does not exist. `known_on` is the day of its episodes.
+    /// The years for which an extract has all of the child's reviews and adoption decisions. `known_on` is the last
+    /// day of its episodes.
     ///
-    /// They reach to `as_of`, because the facts of an extract carry its last day themselves.
+    /// The years run up to `as_of`, because the facts of an extract carry their own last day.
     pub(crate) fn coverage_of(
         &self,
         source: Teller,
@@ -103,13 +107,14 @@ impl Child {
                 .filter_map(|it| it.started_on)
         };
         let year = |day| CollectionYear::holding(day).first_year();
-        // An extract lacks the early reviews of a long time in care, unless the first one shows that they are stored.
+        // For a long time in care, an extract may lack the early reviews. They count as complete if it has the first
+        // review.
         let first_year = days(kind::EPISODE).min().map(|start| {
             let (from, soon) = (ssd_complete_from(known_on), start.checked_add_days(FIRST_REVIEW));
             let is_whole = start >= from || days(kind::REVIEW).any(|on| Some(on) <= soon);
             if is_whole { year(start) } else { year(from) + 1 }
         });
-        // If the child's records are behind, some may be missing before a later one.
+        // A table counts as complete only if it reaches `last`; otherwise records may be missing before that day.
         let years = |table: Table, last: Option<NaiveDate>| {
             let is_complete = self.complete_to(source, table).is_some_and(|to| Some(to) >= last);
             let first = first_year.filter(|_| is_complete);

@@ -1,5 +1,5 @@
-//! The days to which a court cannot have extended the proceedings. A mistyped one would end the check on their length, or show a
-//! breach of years.
+//! Checks the date to which a court has extended care proceedings. A mistyped date would switch off the check on their
+//! length, or show a breach of years.
 
 use chrono::{Months, NaiveDate, TimeDelta};
 use permanence_core::contract::record::day;
@@ -16,7 +16,7 @@ pub const USUAL_REACH: TimeDelta = TimeDelta::weeks(34);
 
 const MAX_REACH: Months = Months::new(24);
 
-/// Why an extension that is entered on a day cannot reach so far.
+/// The error message if `to` is too far after the day on which the extension is entered.
 pub fn too_far(to: NaiveDate, entered_on: NaiveDate) -> Option<&'static str> {
     (Some(to) > entered_on.checked_add_months(MAX_REACH)).then_some(
         "A court extends proceedings by eight weeks at a time, and this day is over two years away. Check the year.",
@@ -24,7 +24,8 @@ pub fn too_far(to: NaiveDate, entered_on: NaiveDate) -> Option<&'static str> {
 }
 
 impl Sheet<'_> {
-    /// Why the child's proceedings cannot have been extended to this day.
+    /// The error if the child's proceedings cannot have been extended to `to`: it is too far ahead, or before they
+    /// began.
     pub fn fault_of_extension(&self, to: NaiveDate, entered_on: NaiveDate) -> Option<Fault> {
         if let Some(message) = too_far(to, entered_on) {
             return Some(Fault::new("/value", "in_the_future", message));

@@ -1,4 +1,5 @@
-//! What a child's current sources have left out, and how old they are.
+//! Finds what a child's present episode lacks (legal status, placement), and how old the child's data is. The weekly
+//! list reports both.
 
 use chrono::NaiveDate;
 use permanence_core::care::{ADULT_AGE, Involvement};
@@ -11,7 +12,7 @@ use super::sheet::Sheet;
 
 pub(super) const LEGAL_STATUS: &str = "legal_status";
 
-/// From this age the place of a short break matters for no duty.
+/// From this age, no legal duty depends on the type of placement of a short break.
 const UNREGISTERED_FROM_AGE: u32 = 16;
 
 impl Sheet<'_> {
@@ -35,11 +36,11 @@ impl Sheet<'_> {
     fn gaps_in_care(&self) -> Vec<&'static str> {
         let present = self.timeline.in_care().and_then(|time| time.episodes.last());
         let is_unknown = |name: &str, is_in_episode: bool| {
-            // Another source may fill the gap, but not with what it knew before the episode began.
+            // Another source may supply the value, but only from data that is not older than the episode.
             let known_on = self.settled.get(name).map(|it| it.told.known_on);
             let is_earlier = !is_in_episode && known_on < present.map(|it| it.started_on);
             self.value(name).is_none_or(Value::is_null)
-                || (is_earlier && self.said_today().all(|it| it.name != name))
+                || (is_earlier && self.user_facts_in_force().all(|it| it.name != name))
         };
         let all = [
             (LEGAL_STATUS, present.is_some_and(|it| it.legal_status.is_some())),
@@ -48,8 +49,8 @@ impl Sheet<'_> {
         all.into_iter().filter(|(name, has)| is_unknown(name, *has)).map(|(name, _)| name).collect()
     }
 
-    /// The last day up to which the child's care, reviews, plan and match are all known; `None` if staff keep the records.
-    /// Of files, the newest counts for each of these, so an old one does not matter once another has replaced it.
+    /// The last day up to which the child's care, reviews, plan and match are all known; `None` if staff keep the
+    /// records. For each of these the newest file counts, so an old file does not matter once another has replaced it.
     pub fn all_known_to(&self) -> Option<NaiveDate> {
         let complete = self.complete;
         if complete.episodes.source != Source::Files {

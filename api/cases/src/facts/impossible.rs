@@ -1,8 +1,9 @@
-//! Keeps the days that cannot be true from counting. An import or a sync stores them, because it must not lose a child.
+//! Keeps care events with impossible dates out of a child's facts. Imports and syncs store such events, because
+//! refusing them could lose a child.
 //!
-//! A plan that arrived before its day was only intended. It would hide a delay once that day has passed, so it counts only after a
-//! later change of its record. An episode that began before the birth keeps the child in care, from the first day that another
-//! record shows.
+//! A plan that was stored before its own date was only intended. It would hide a delay once that date has passed, so
+//! it counts only after its record changes again. An episode that began before the birth still keeps the child in
+//! care, from the first day that another record shows.
 
 use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
@@ -19,11 +20,11 @@ use crate::care_history::record::CareEvent;
 use crate::care_history::repeats::{START, is_admission};
 use crate::care_history::values::MATCHED_ON;
 
-/// Care that begins this shortly before the birth began with it: one of the two days is an estimate.
+/// If care begins at most this long before the birth, it counts from the birth: one of the two dates is an estimate.
 const AT_BIRTH: Days = Days::new(31);
 
 impl Child {
-    /// Moves each event with such a day to [`Child::impossible`], and leaves in its place what can be true of it.
+    /// Moves each event with an impossible date to [`Child::impossible`], and leaves its usable part in `events`.
     pub(super) fn set_impossible_days_aside(&mut self) {
         let born = self.case.date_of_birth.filter(|born| self.has_one_day_before(*born));
         let is_early = |event: &CareEvent| {
@@ -37,7 +38,7 @@ impl Child {
             return;
         }
         let rest = impossible.iter().filter_map(|event| match born.filter(|_| is_early(event)) {
-            Some(born) => Some(from_first_sign(event, born, &self.events)),
+            Some(born) => Some(with_first_certain_day(event, born, &self.events)),
             None => without_match(event),
         });
         let rest: Vec<CareEvent> = rest.collect();
@@ -46,15 +47,20 @@ impl Child {
         self.impossible.extend(impossible);
     }
 
-    /// If several days are before the birth, they agree with each other, and the date of birth is the value in doubt.
+    /// Whether exactly one date of an episode or review is before the birth. If several are, the date of birth is more
+    /// likely to be wrong.
     fn has_one_day_before(&self, born: NaiveDate) -> bool {
         let of_care = self.events.iter().filter(|it| [EPISODE, REVIEW].contains(&it.kind.as_str()));
         let days = of_care.flat_map(|it| [it.started_on, it.ended_on]).flatten();
         days.filter(|on| *on < born).all_equal_value().is_ok()
     }
 
-    /// The doubts about such days, for a child who may be in care.
-    pub(super) fn doubts_of_days(&self, timeline: &Timeline, as_of: NaiveDate) -> Vec<Doubt> {
+    /// The doubts that impossible dates cause for a child who may be in care.
+    pub(super) fn doubts_of_impossible_dates(
+        &self,
+        timeline: &Timeline,
+        as_of: NaiveDate,
+    ) -> Vec<Doubt> {
         let is_early = timeline.in_care().is_some_and(|time| {
             let mut episodes = self.impossible.iter().filter(|it| it.kind == EPISODE);
             Some(time.started_on) < self.case.date_of_birth
@@ -68,7 +74,8 @@ impl Child {
     }
 }
 
-/// Whether a plan, a decision or its match is still to come on a day, and was so when it was last stored.
+/// Whether a plan, an adoption decision or its match is dated after `as_of`, and after the day on which it was last
+/// stored.
 pub fn is_plan_ahead(event: &CareEvent, as_of: NaiveDate) -> bool {
     let kinds = [CareEventKind::PermanencePlan.as_str(), PLACED_FOR_ADOPTION];
     event.withdrawn_on.is_none()
@@ -77,7 +84,8 @@ pub fn is_plan_ahead(event: &CareEvent, as_of: NaiveDate) -> bool {
             > Some(as_of.max(local_day(event.updated_at)))
 }
 
-/// The same for the row of a table. Each extract sends the row again, so it counts once its day has come.
+/// Whether an imported list has a plan, decision or match with a future date. Each extract sends the row again, so it
+/// counts once that date has come.
 fn has_plan_ahead(list: &ListedFacts, as_of: NaiveDate) -> bool {
     let names = [fact::HAS_PERMANENCE_PLAN, fact::SHOBPA_DECISION_ON, fact::MATCHED_ON];
     let today = as_of.max(list.known_on).max(local_day(list.recorded_at));
@@ -85,24 +93,24 @@ fn has_plan_ahead(list: &ListedFacts, as_of: NaiveDate) -> bool {
     ahead.any(|it| names.contains(&it.name.as_ref()) && (it.value == true || it.value.is_string()))
 }
 
-/// The decision for adoption, if only its match is ahead.
+/// The decision for adoption without its match, if only the match has a future date.
 fn without_match(event: &CareEvent) -> Option<CareEvent> {
     let mut decision = event.clone();
     decision.details.as_object_mut()?.shift_remove(MATCHED_ON);
     (!is_plan_ahead(&decision, NaiveDate::MIN)).then_some(decision)
 }
 
-/// The episode from the first day on which it had certainly begun. Unless that is its true start, it has no reason for beginning,
-/// and so the time in care may have begun earlier.
-fn from_first_sign(episode: &CareEvent, born: NaiveDate, others: &[CareEvent]) -> CareEvent {
+/// Repairs an episode that begins before the birth: it then begins on the first day on which it had certainly begun.
+/// If that day is a guess, the reason for its start is removed, which marks the time in care as possibly longer.
+fn with_first_certain_day(episode: &CareEvent, born: NaiveDate, others: &[CareEvent]) -> CareEvent {
     let from = |day: NaiveDate| CareEvent { started_on: Some(day), ..episode.clone() };
     if episode.started_on >= born.checked_sub_days(AT_BIRTH) {
         return from(born);
     }
-    let earlier = others.iter().filter(|it| {
-        it.kind == EPISODE
-            && it.source == episode.source
-            && episode.ended_on.is_none_or(|end| it.started_on < Some(end))
+    let earlier = others.iter().filter(|other| {
+        other.kind == EPISODE
+            && other.source == episode.source
+            && episode.ended_on.is_none_or(|end| other.started_on < Some(end))
     });
     let previous_end = earlier.filter_map(|it| it.ended_on).max();
     if let Some(day) = previous_end.filter(|_| !is_admission(episode)) {

@@ -1,4 +1,7 @@
-//! Whether a case is a child's or a carer's. A carer's case is on no list of children, so any record of a child overrides its `kind`.
+//! Decides whether a case is about a child or an adult carer, and refuses changes that would confuse the two.
+//!
+//! A carer's case is on no list of children. So that no child is lost that way, any record of a child in care
+//! overrides the case's `kind`.
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
@@ -26,9 +29,9 @@ impl Child {
     }
 
     fn shows_child(&self) -> bool {
-        let says_in_care = |it: &CaseFact| {
-            (it.name == fact::LOOKED_AFTER && it.value == true)
-                || (it.name == fact::BECAME_LOOKED_AFTER_ON && !it.value.is_null())
+        let says_in_care = |set: &CaseFact| {
+            (set.name == fact::LOOKED_AFTER && set.value == true)
+                || (set.name == fact::BECAME_LOOKED_AFTER_ON && !set.value.is_null())
         };
         began_as_minor(&self.case)
             || self.events.iter().any(is_of_care)
@@ -61,7 +64,7 @@ pub fn began_as_minor(case: &Case) -> bool {
     is_minor(case, local_day(entered_at(case)))
 }
 
-/// Whether only a child can have this event. Files have no one else.
+/// Whether only a child can have this event: it is an episode, or imported. Imported files contain only children.
 #[must_use]
 pub fn is_of_care(event: &CareEvent) -> bool {
     event.withdrawn_on.is_none()

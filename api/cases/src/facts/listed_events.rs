@@ -1,4 +1,5 @@
-//! Gives rules the assessments and the siblings of SSD tables, as they get those of a sync.
+//! Converts the assessments and siblings in imported SSD tables to care event records, so that rules read them in the
+//! same way as events from a sync.
 
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind};
@@ -10,14 +11,14 @@ use super::record::ListedFacts;
 use crate::care_history::kinds::CareEventKind;
 
 impl Child {
-    /// The periods of the two tables as care events.
+    /// The rows of the SSD's tables of assessments and of family members, as care event records.
     pub(super) fn listed_event_records(&self) -> impl Iterator<Item = Record> {
         let records = |list: Option<&ListedFacts>, kind: CareEventKind| {
             let periods = list.map(|it| SsdPeriod::all_of(&it.facts)).unwrap_or_default();
-            periods.into_iter().map(move |it| {
-                Record::new(RecordKind::CareEvent, it.started_on)
+            periods.into_iter().map(move |period| {
+                Record::new(RecordKind::CareEvent, period.started_on)
                     .with("kind", kind.as_str())
-                    .with("ended_on", it.ended_on)
+                    .with("ended_on", period.ended_on)
             })
         };
         let list = |table: Table| self.listed.iter().find(|it| it.list == table.name());
@@ -28,7 +29,7 @@ impl Child {
             .chain(siblings.map(|it| it.with("lives_with_child", true)))
     }
 
-    /// Whether staff have taken the child out of the table's family.
+    /// Whether staff have given the child another sibling group than the imported table has.
     fn has_other_family(&self, list: &ListedFacts) -> bool {
         let listed = list.facts.iter().find(|it| it.name == fact::SIBLING_GROUP_ID);
         let said = self.said.iter().find(|it| it.name == fact::SIBLING_GROUP_ID);

@@ -1,5 +1,8 @@
-//! Gives rules and the timeline the plans of files that have a day, as they get the plans of a sync. That day is from one SSD
-//! extract after another, or staff have set it by name.
+//! Converts the permanence plans in imported lists to timeline entries and care event records, so that rules read them
+//! in the same way as plans from a sync.
+//!
+//! Files often do not say when a plan was agreed. A plan has a date if it appeared between two SSD extracts, or if
+//! staff have set the fact `option_chosen_on`.
 
 use chrono::{Days, Months, NaiveDate};
 use permanence_core::care::{EarlierSpan, PlanEntry, PlanSource, Teller, Timeline, is_same_plan};
@@ -11,27 +14,27 @@ use serde_json::{Map, Value};
 
 use super::child::Child;
 use super::record::ListedFacts;
-use super::said::entered_on;
+use super::user_facts::entered_on;
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
 
-/// A care event is the same record as a plan of the tables if it is dated from this long before it ...
-const TYPED_BEFORE: Months = Months::new(3);
-/// ... to this long after it. A later one is a new version.
-const TYPED_AFTER: Days = Days::new(7);
+/// A care event that is dated up to this long before an imported plan is taken to be the same plan.
+const SAME_PLAN_BEFORE: Months = Months::new(3);
+/// A care event that is dated up to this long after an imported plan is the same plan. A later event is a new version.
+const SAME_PLAN_AFTER: Days = Days::new(7);
 
-/// A plan of the SSD's tables.
-struct Tabled<'a> {
-    /// It has the earlier of the two days.
+/// A plan from the tables of an SSD extract.
+struct ExtractPlan<'a> {
+    /// The plan, with the earlier of its own date and that of the care event.
     entry: PlanEntry,
     /// The same plan as a care event.
-    typed: Option<&'a CareEvent>,
+    same_event: Option<&'a CareEvent>,
 }
 
 impl Child {
-    /// The plans of a list in order. Without one that has a day, it is only the present plan.
+    /// The plans of an imported list, oldest first. If no plan has a date, only the present plan is returned.
     pub(super) fn entries_of_list(&self, list: &ListedFacts) -> Vec<PlanEntry> {
-        match self.tabled(list) {
+        match self.extract_plans(list) {
             all if all.is_empty() => Vec::from_iter(present_entry(list)),
             all => all.into_iter().map(|it| it.entry).collect(),
         }
@@ -41,11 +44,12 @@ impl Child {
         self.listed.iter().any(|list| SsdPlan::all_of(&list.facts).iter().any(|it| it.is_dated))
     }
 
-    /// The undated plan that the files had when staff set the day of its option, with that day.
+    /// The imported plan without a date for which staff have set `option_chosen_on`, with that date.
     pub(super) fn plan_dated_by_name(&self) -> Option<PlanEntry> {
         let said = self.said.iter().find(|it| it.name == fact::OPTION_CHOSEN_ON)?;
         let (on, entered_on) = (day(&said.value)?, entered_on(said));
-        // The files may have shown the plan only after the day as of which it is stated. It cannot be older than the one before it.
+        // Staff mean the plan that the files showed on the day as of which they set the fact. They may also mean a
+        // plan that was imported before they typed it, if their date is after the previous plan was seen.
         let is_meant = |seen_on: NaiveDate, earlier_seen_on: Option<NaiveDate>| {
             seen_on <= entered_on
                 || (seen_on <= local_day(said.recorded_at) && earlier_seen_on < Some(on))
@@ -70,7 +74,7 @@ impl Child {
         Some(PlanEntry::new(PlanSource::Record, Teller::Api, on, option.as_deref()))
     }
 
-    /// Whether the files have changed the plan, without a day, since staff set the day of its option.
+    /// Whether the files show a new plan without a date since staff set `option_chosen_on`.
     pub(super) fn has_replaced_dated_plan(&self, timeline: &Timeline) -> bool {
         let [_, .., plan] = timeline.plans() else { return false };
         plan.is_undated()
@@ -78,11 +82,14 @@ impl Child {
             && self.plan_dated_by_name().is_none_or(|it| it.option.as_deref() != plan.option())
     }
 
-    /// The plans with a day as care events, apart from those that are one already.
+    /// The imported plans that have a date, as care event records. A plan that is also stored as a care event is left
+    /// out.
     pub(super) fn listed_plan_records(&self) -> impl Iterator<Item = Record> {
-        let plans: Vec<Tabled<'_>> = self.listed.iter().flat_map(|it| self.tabled(it)).collect();
-        let own =
-            plans.iter().filter(|it| it.entry.source == PlanSource::Record && it.typed.is_none());
+        let plans: Vec<ExtractPlan<'_>> =
+            self.listed.iter().flat_map(|it| self.extract_plans(it)).collect();
+        let own = plans
+            .iter()
+            .filter(|it| it.entry.source == PlanSource::Record && it.same_event.is_none());
         let by_name = self.plan_dated_by_name();
         let record = |plan: &PlanEntry| {
             let later =
@@ -95,42 +102,44 @@ impl Child {
         by_name.iter().chain(own.map(|it| &it.entry)).map(record).collect::<Vec<_>>().into_iter()
     }
 
-    /// The day of the plan that an event repeats. Work that was done for that plan then counts for the event too.
+    /// The date of the imported plan that this care event repeats. Work that was done for that plan then counts for
+    /// the event too.
     pub(super) fn day_of_repeated_plan(&self, event: &CareEvent) -> Option<NaiveDate> {
         let lists = self.listed.iter().filter(|_| is_plan(event));
-        let mut plans = lists.flat_map(|it| self.tabled(it));
-        plans.find(|it| it.typed.is_some_and(|it| it.id == event.id)).map(|it| it.entry.on)
+        let mut plans = lists.flat_map(|it| self.extract_plans(it));
+        plans.find(|it| it.same_event.is_some_and(|it| it.id == event.id)).map(|it| it.entry.on)
     }
 
-    /// The plans of a stored row; none unless one of them has a day.
-    fn tabled(&self, list: &ListedFacts) -> Vec<Tabled<'_>> {
-        let (plans, mut all) = (SsdPlan::all_of(&list.facts), Vec::<Tabled<'_>>::new());
+    /// The plans of an imported SSD row; empty unless at least one plan has a date.
+    fn extract_plans(&self, list: &ListedFacts) -> Vec<ExtractPlan<'_>> {
+        let (plans, mut all) = (SsdPlan::all_of(&list.facts), Vec::<ExtractPlan<'_>>::new());
         if plans.iter().all(|it| !it.is_dated) {
             return all;
         }
         for plan in &plans {
-            let typed = self.typed(plan, all.last().map(|before| before.entry.on));
+            let same_event = self.same_event(plan, all.last().map(|before| before.entry.on));
             let source = if plan.is_dated { PlanSource::Record } else { PlanSource::Undated };
-            let on = typed
+            let on = same_event
                 .and_then(|it| it.started_on)
                 .map_or(plan.started_on, |on| on.min(plan.started_on));
-            all.push(Tabled {
+            all.push(ExtractPlan {
                 entry: PlanEntry::new(source, Teller::Ssd, on, plan.option.as_deref()),
-                typed,
+                same_event,
             });
         }
         all
     }
 
-    fn typed(&self, plan: &SsdPlan, after: Option<NaiveDate>) -> Option<&CareEvent> {
+    fn same_event(&self, plan: &SsdPlan, after: Option<NaiveDate>) -> Option<&CareEvent> {
         let (option, on) = (plan.option.as_deref().filter(|_| plan.is_dated)?, plan.started_on);
-        let near = on.checked_sub_months(TYPED_BEFORE)?..=on.checked_add_days(TYPED_AFTER)?;
+        let near =
+            on.checked_sub_months(SAME_PLAN_BEFORE)?..=on.checked_add_days(SAME_PLAN_AFTER)?;
         let same = self.events.iter().filter(|event| {
-            let typed = event.details.get(fact::OPTION).and_then(Value::as_str);
+            let recorded = event.details.get(fact::OPTION).and_then(Value::as_str);
             is_plan(event)
                 && event.started_on.is_some_and(|day| near.contains(&day) && Some(day) > after)
                 && event.ended_on.is_none_or(|end| end > on)
-                && typed.is_some_and(|it| is_same_plan(it, option))
+                && recorded.is_some_and(|it| is_same_plan(it, option))
         });
         same.min_by_key(|it| it.started_on)
     }

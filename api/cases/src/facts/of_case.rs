@@ -23,7 +23,8 @@ pub(crate) fn note_transfer(case: &mut Case, before: &Case, today: NaiveDate) {
     }
 }
 
-/// The facts by name in camel case. Those that the council's dictionary does not define are left out.
+/// The facts from the case's own fields, by name in camel case. Facts that the council's dictionary does not define
+/// are left out.
 pub(super) fn facts(sheet: &Sheet<'_>) -> Map<String, Value> {
     let (case, dictionary) = (&sheet.child.case, sheet.dictionary);
     let is_carer = dictionary.get(fact::CARER_CASE_OPENED_ON).is_some() && sheet.is_carer();

@@ -1,4 +1,8 @@
-//! The facts that meetings, assessments, matches, forms, bookings and decisions give under every policy.
+//! Derives facts from a child's meetings, assessments, matches, forms, bookings and decisions, in the same way under
+//! every policy.
+//!
+//! `events`, `forms` and `panel` each return an `Account`, the facts of one source, which `sheet.rs` weighs against
+//! the others.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +28,7 @@ const MATCH: &str = "permanent_fostering_match";
 const MATCH_APPROVED_ON: &str = "match_approved_on";
 
 pub(super) fn events(sheet: &Sheet<'_>) -> Account {
-    let mut facts = Collected::new(sheet, Teller::Api);
+    let mut facts = AccountBuilder::new(sheet, Teller::Api);
     let began = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
     let mut meetings = sheet.events(CareEventKind::PlanningMeeting);
     meetings.retain(|(on, _)| Some(*on) >= began);
@@ -47,8 +51,8 @@ pub(super) fn events(sheet: &Sheet<'_>) -> Account {
     facts.account
 }
 
-/// The match on the latest decision for adoption that is in force. Without one the fact is unknown: a source that never has
-/// matches looks the same.
+/// The date of the match on the latest adoption decision in force. Without a match the fact stays unknown, because
+/// some sources never report matches.
 fn matched_on(sheet: &Sheet<'_>) -> Option<NaiveDate> {
     let mut decisions = sheet.events(CareEventKind::PlacedForAdoption);
     decisions.retain(|(_, it)| it.ended_on.is_none_or(|on| on > sheet.as_of));
@@ -67,9 +71,10 @@ fn matched_on(sheet: &Sheet<'_>) -> Option<NaiveDate> {
     matches.max()
 }
 
-/// A date on a form holds from that date on, any other value from the day on which the form was completed.
+/// The facts from submitted forms. A date applies from that date on, any other value from the day on which the form
+/// was completed.
 pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
-    let mut facts = Collected::new(sheet, Teller::Form);
+    let mut facts = AccountBuilder::new(sheet, Teller::Form);
     let forms = sheet.child.records_of(RecordKind::Form).sorted_by_key(|form| form.at);
     for Named { record: form, .. } in forms {
         for (wire, value) in
@@ -89,9 +94,10 @@ pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
     facts.account
 }
 
-/// The hearings and outcomes so far, the match that the last decision on one has approved, and the sitting on which the child is booked.
+/// The facts from panels: hearings and outcomes so far, the approval or refusal of a match, and the date of the next
+/// booked sitting.
 pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
-    let mut facts = Collected::new(sheet, Teller::Panel);
+    let mut facts = AccountBuilder::new(sheet, Teller::Panel);
     let mut heard = Vec::new();
     for named in sheet.child.records_of(RecordKind::Decision) {
         let record = &named.record;
@@ -108,7 +114,7 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
             fact::heard_by(forum).iter().for_each(|name| facts.last(name, held_on));
         }
     }
-    // A rulebook can say in its own way which decision is the match.
+    // A rulebook can define `match_approved_on` itself, and its definition then applies.
     let is_own = |it: &Recorded| it.fact.as_ref().is_some_and(|name| *name == *MATCH_APPROVED_ON);
     if let Some(on) = sheet.of_hearings(|it| it.matched_on(MATCH))
         && !sheet.dictionary.recorded().iter().any(is_own)
@@ -169,19 +175,19 @@ impl<'a> Sheet<'a> {
             .collect()
     }
 
-    /// Whether a value of a fact from this day belongs to a span that lasts.
+    /// Whether a value of this fact that is dated `on` still applies: its scope, such as the placement, has not ended.
     pub(super) fn counts(&self, name: &str, on: NaiveDate) -> bool {
         self.timeline.counts(self.dictionary.scope(Scoped::Facts, name).unwrap_or_default(), on)
     }
 }
 
-/// The facts of one source while they are collected. Values of a span that has ended are left out.
-struct Collected<'a> {
+/// Collects the facts of one source. A value is left out if its scope, such as the placement, has ended.
+struct AccountBuilder<'a> {
     sheet: &'a Sheet<'a>,
     account: Account,
 }
 
-impl<'a> Collected<'a> {
+impl<'a> AccountBuilder<'a> {
     const fn new(sheet: &'a Sheet<'a>, by: Teller) -> Self {
         Self { sheet, account: Account { by, facts: BTreeMap::new() } }
     }

@@ -1,4 +1,5 @@
-//! The facts of a child that are worked out only for a council whose rules read them.
+//! Derives the facts that are computed only if a council's rules read them, such as the list of placements or the date
+//! of the first review. They follow from the facts that a [`Sheet`] already has.
 
 use std::collections::BTreeMap;
 
@@ -17,43 +18,54 @@ use super::sheet::Sheet;
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
 
-/// The facts that follow from those of a sheet.
-struct Wanted<'a> {
+/// Collects the further facts that follow from a sheet.
+struct OnDemandFacts<'a> {
     sheet: &'a Sheet<'a>,
     accounts: Vec<Account>,
 }
 
+/// The source to which a fact is attributed, and the last day of that source's data.
+#[derive(Clone, Copy)]
+struct FactOrigin {
+    by: Teller,
+    known_on: NaiveDate,
+}
+
 impl Sheet<'_> {
-    /// The facts that the dictionary [wants](permanence_core::facts::Dictionary::wants), given the others.
+    /// Computes the further facts that the dictionary [wants](permanence_core::facts::Dictionary::wants).
     pub(super) fn on_demand(&self) -> Vec<Account> {
-        let mut wanted = Wanted { sheet: self, accounts: Vec::new() };
+        let mut derived = OnDemandFacts { sheet: self, accounts: Vec::new() };
         let mut meetings = self.events(CareEventKind::PlanningMeeting);
         meetings.retain(|(on, _)| self.counts(fact::PLANNING_MEETINGS, *on));
         let lists = [fact::PLACEMENT_MOVES_KNOWN_FROM, fact::PLACEMENTS_KNOWN_FROM];
         if lists.iter().any(|name| self.dictionary.wants(name)) {
-            wanted.placements(&self.history);
+            derived.placements(&self.history);
         }
-        let began = wanted.day(fact::BECAME_LOOKED_AFTER_ON);
+        let began = derived.day(fact::BECAME_LOOKED_AFTER_ON);
         let last = meetings
             .last()
             .filter(|(on, _)| Some(*on) >= began && self.counts(fact::PERMANENCE_ACHIEVED, *on));
-        wanted.permanence(last.map(|(_, event)| *event));
+        derived.permanence(last.map(|(_, event)| *event));
         let days: Vec<NaiveDate> = meetings.iter().map(|(on, _)| *on).collect();
         match days.is_empty() {
-            true => wanted.without_records(fact::PLANNING_MEETINGS, json!([]), Teller::Api),
-            false => wanted.set(fact::PLANNING_MEETINGS, json!(days), (Teller::Api, self.as_of)),
+            true => derived.set_default(fact::PLANNING_MEETINGS, json!([]), Teller::Api),
+            false => derived.set(
+                fact::PLANNING_MEETINGS,
+                json!(days),
+                FactOrigin { by: Teller::Api, known_on: self.as_of },
+            ),
         }
-        wanted.first_review();
-        wanted.panel();
-        wanted.legal_status();
-        wanted.long_term();
-        wanted.span_changes();
-        wanted.accounts
+        derived.first_review();
+        derived.panel();
+        derived.legal_status();
+        derived.long_term();
+        derived.span_changes();
+        derived.accounts
     }
 }
 
-impl<'a> Wanted<'a> {
-    fn set(&mut self, name: &str, value: Value, (by, known_on): (Teller, NaiveDate)) {
+impl<'a> OnDemandFacts<'a> {
+    fn set(&mut self, name: &str, value: Value, FactOrigin { by, known_on }: FactOrigin) {
         if self.sheet.dictionary.wants(name) {
             let told = Told { value, known_on, may_be_earlier: false };
             self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), told)]) });
@@ -61,9 +73,9 @@ impl<'a> Wanted<'a> {
     }
 
     /// Sets the default for a child without a record. Any source overrides it.
-    fn without_records(&mut self, name: &str, value: Value, by: Teller) {
+    fn set_default(&mut self, name: &str, value: Value, by: Teller) {
         if !self.sheet.settled.contains_key(name) {
-            self.set(name, value, (by, self.sheet.as_of));
+            self.set(name, value, FactOrigin { by, known_on: self.sheet.as_of });
         }
     }
 
@@ -77,14 +89,17 @@ impl<'a> Wanted<'a> {
 
     fn exact_day(&self, name: &str) -> Option<NaiveDate> {
         let is_bound = self.sheet.settled.get(name).is_some_and(|it| it.told.may_be_earlier);
-        self.day(name).filter(|_| !is_bound || self.sheet.said_today().any(|it| it.name == name))
+        self.day(name)
+            .filter(|_| !is_bound || self.sheet.user_facts_in_force().any(|it| it.name == name))
     }
 
-    /// The source of a fact and its date. What follows from the fact is known as far as the fact is.
-    fn source(&self, name: &str) -> (Teller, NaiveDate) {
+    /// The source of a fact, and the last day of its data. Facts that are derived from it inherit both.
+    fn source(&self, name: &str) -> FactOrigin {
         let fact =
             self.sheet.settled.get(name).or_else(|| self.sheet.settled.get(fact::LOOKED_AFTER));
-        fact.map_or((Teller::Api, self.sheet.as_of), |it| (it.by, it.told.known_on))
+        fact.map_or(FactOrigin { by: Teller::Api, known_on: self.sheet.as_of }, |settled| {
+            FactOrigin { by: settled.by, known_on: settled.told.known_on }
+        })
     }
 
     fn placements(&mut self, history: &CareHistory) {
@@ -144,7 +159,7 @@ impl<'a> Wanted<'a> {
             && latest.is_some_and(|time| time.end == Some(EndReason::HomePlanned));
         let outcome = last_meeting.and_then(|event| event.details.get(fact::OUTCOME));
         if outcome.is_some_and(|outcome| outcome == name) {
-            self.set(name, json!(true), (Teller::Api, self.sheet.as_of));
+            self.set(name, json!(true), FactOrigin { by: Teller::Api, known_on: self.sheet.as_of });
         } else if is_home || PermanenceOption::order_facts().iter().any(is_ordered) {
             self.set(name, json!(true), self.source(fact::LOOKED_AFTER));
         } else if self.value(fact::MATCHED) == Some(&Value::Bool(true)) {
@@ -154,7 +169,8 @@ impl<'a> Wanted<'a> {
         }
     }
 
-    /// Unknown unless the reviews are on record from the first day in care.
+    /// Sets the date of the first review. It stays unknown unless the reviews are on record from the first day in
+    /// care.
     fn first_review(&mut self) {
         let Some(reviews) = self.value(fact::REVIEWS).and_then(Value::as_array) else { return };
         let member = |name: &str| reviews.first()?.get(camel(name));
@@ -173,7 +189,8 @@ impl<'a> Wanted<'a> {
         }
     }
 
-    /// The episodes give its first day. If a list or a user names another status, only the day of its order does.
+    /// Sets the first day of the present legal status: the date of its order if that is known, or else the date from
+    /// the episodes, if they have the same status.
     fn legal_status(&mut self) {
         let name = fact::LEGAL_STATUS_STARTED_ON;
         if !self.sheet.dictionary.wants(name) {
@@ -194,7 +211,7 @@ impl<'a> Wanted<'a> {
         let order = orders.into_iter().find(|(status, _)| is_present(*status));
         let of_order = order.and_then(|(_, order)| Some((self.exact_day(order)?, false)));
         if let Some((on, may_be_earlier)) = of_order.or(of_episodes) {
-            let (by, known_on) = self.source(fact::LEGAL_STATUS);
+            let FactOrigin { by, known_on } = self.source(fact::LEGAL_STATUS);
             let told = Told { value: json!(on), known_on, may_be_earlier };
             self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), told)]) });
         }
@@ -203,7 +220,11 @@ impl<'a> Wanted<'a> {
     fn long_term(&mut self) {
         if self.sheet.dictionary.wants(fact::MATCH_ENDED_ON) {
             let lost_on = self.sheet.of_hearings(|it| it.match_ended_on());
-            self.set(fact::MATCH_ENDED_ON, json!(lost_on), (Teller::Api, self.sheet.as_of));
+            self.set(
+                fact::MATCH_ENDED_ON,
+                json!(lost_on),
+                FactOrigin { by: Teller::Api, known_on: self.sheet.as_of },
+            );
         }
         let time = self.sheet.timeline.in_care();
         let coded = time.and_then(|it| it.long_term_since());
@@ -219,13 +240,17 @@ impl<'a> Wanted<'a> {
         let entry = |it: &SpanChange| json!({ "span": it.of, "previousStartedOn": it.previous_started_on, "preparedFrom": it.prepared_from });
         if self.sheet.dictionary.wants(fact::SPAN_CHANGES) {
             let changes = self.sheet.timeline.last_changes().map(entry).collect();
-            self.set(fact::SPAN_CHANGES, changes, (Teller::Api, self.sheet.as_of));
+            self.set(
+                fact::SPAN_CHANGES,
+                changes,
+                FactOrigin { by: Teller::Api, known_on: self.sheet.as_of },
+            );
         }
     }
 
     fn panel(&mut self) {
         let (dictionary, as_of) = (self.sheet.dictionary, self.sheet.as_of);
-        self.without_records(fact::PANEL_DECISIONS, json!([]), Teller::Panel);
+        self.set_default(fact::PANEL_DECISIONS, json!([]), Teller::Panel);
         let recommended =
             (self.sheet.child.records_of(RecordKind::Recommendation).map(|it| &it.record))
                 .filter(|it| {
@@ -234,8 +259,12 @@ impl<'a> Wanted<'a> {
                 .filter(|it| it.get("postponed", dictionary, as_of) != Some(Value::Bool(true)))
                 .filter(|it| it.get(THIS_BOOKING, dictionary, as_of) != Some(Value::Bool(false)));
         match recommended.map(|record| record.date).max() {
-            Some(on) => self.set(fact::RECOMMENDED_ON, json!(on), (Teller::Panel, on)),
-            None => self.without_records(fact::RECOMMENDED_ON, Value::Null, Teller::Panel),
+            Some(on) => self.set(
+                fact::RECOMMENDED_ON,
+                json!(on),
+                FactOrigin { by: Teller::Panel, known_on: on },
+            ),
+            None => self.set_default(fact::RECOMMENDED_ON, Value::Null, Teller::Panel),
         }
     }
 }

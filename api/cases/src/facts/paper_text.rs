@@ -1,10 +1,13 @@
-//! An approval is for one text of a paper. A booking's checklist and a child's facts both ask here.
+//! Decides which approvals of a paper still count. An approval is for one text, so a later version of the paper can
+//! invalidate it. A booking's checklist and a child's facts both use this.
 
 use permanence_core::Code;
 use serde_json::Value;
 
-/// The approvals of a paper that count. After a later paper of its type with another text, these are only the ones that the latest
-/// has too. Each paper is given by its details and its approvals, and the `later` ones oldest first.
+/// The approvals of a paper that count. If a later paper of the same type has another text, only the approvals that
+/// the latest paper also has remain.
+///
+/// Each paper is passed as its details and its approvals; `later` is sorted oldest first.
 #[must_use]
 pub fn approvals_in_force(
     (details, approvals): (&Value, &[Code]),

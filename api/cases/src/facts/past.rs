@@ -1,4 +1,5 @@
-//! A child's whole history of care, and the days for which its sources can tell what happened.
+//! A child's whole history of care, with the periods for which the records are complete. Reports use it to count past
+//! months.
 
 use chrono::NaiveDate;
 use permanence_core::care::{CareState, Coverage, Teller, Timeline};
@@ -23,12 +24,12 @@ pub struct Past {
     pub match_refused_on: Option<NaiveDate>,
     /// The first day for which a complete SSD extract has all of the council's children.
     pub extract_from: Option<NaiveDate>,
-    /// That of the source whose episodes reach furthest.
+    /// The years that the source with the most recent episodes covers.
     coverage: Coverage,
 }
 
 impl Child {
-    /// `None` if no record shows the child in care.
+    /// The child's history up to today; `None` if no record shows the child in care.
     ///
     /// # Errors
     /// [`ServiceError::Internal`] if a record does not match the format of its kind.
@@ -39,7 +40,7 @@ impl Child {
     ) -> Result<Option<Past>, ServiceError> {
         let mut sheet = Sheet::of_sources(self, dictionary, today)?;
         let (mut left_on, mut match_refused_on) = (None, None);
-        // Only the present needs the facts, which cost far more than the timeline.
+        // The facts cost far more than the timeline, and are needed only for a child who seems to be in care.
         if sheet.timeline.in_care().is_some() {
             sheet = sheet.with_records()?;
             let facts = sheet.facts();

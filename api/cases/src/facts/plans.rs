@@ -12,8 +12,8 @@ use permanence_returns::PlanReading;
 use serde_json::{Value, json};
 
 use super::record::{CaseFact, FROM_TABLE};
-use super::said::entered_on;
 use super::sheet::Sheet;
+use super::user_facts::entered_on;
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
 use crate::care_history::values::{is_no_plan, without_option};
@@ -22,7 +22,8 @@ use crate::facts::child::Child;
 const IS_ORDER_FOR_CARERS: &str = "plan_is_order_for_carers";
 
 impl Child {
-    /// Those of imports first, and then in the order in which they were recorded.
+    /// The child's plans from all sources: imported plans first, then the others in the order in which they were
+    /// recorded.
     pub(super) fn plan_entries(&self, dictionary: &Dictionary, as_of: NaiveDate) -> Vec<PlanEntry> {
         let mut entries: Vec<(DateTime<Utc>, PlanEntry)> = Vec::new();
         let mut none_until = None;
@@ -58,18 +59,18 @@ impl Child {
             records.filter_map(|it| Some((it.at, of_record(&it.record, dictionary, as_of)?))),
         );
         end_at_no_plan(&mut entries, dictionary);
-        // The option in a table must not replace one that users record.
+        // An option from an imported table of facts must not replace an option that users recorded.
         let has_own = entries.iter().any(|(_, it)| !it.by.is_import() && it.option.is_some());
         let said = self.said.iter().filter(|it| {
             it.dated_on.is_none_or(|on| on <= as_of) && (it.source != FROM_TABLE || !has_own)
         });
-        entries.extend(said.filter_map(|it| Some((it.recorded_at, of_said(it)?))));
+        entries.extend(said.filter_map(|it| Some((it.recorded_at, of_case_fact(it)?))));
         entries.sort_by_key(|(at, entry)| (!entry.by.is_import(), *at));
         entries.into_iter().map(|(_, entry)| entry).collect()
     }
 }
 
-/// An event which says that there is no plan is not one, and ends the events with a plan before it.
+/// Removes each care event which says that there is no plan, and ends the earlier plan events on its date.
 fn end_at_no_plan(entries: &mut Vec<(DateTime<Utc>, PlanEntry)>, dictionary: &Dictionary) {
     let is_none = |entry: &PlanEntry| {
         let option = entry.option.as_deref().filter(|_| entry.source == PlanSource::Event);
@@ -123,7 +124,7 @@ fn of_record(record: &Record, dictionary: &Dictionary, as_of: NaiveDate) -> Opti
     Some(PlanEntry::new(PlanSource::Record, by, on, option.as_ref().and_then(Value::as_str)))
 }
 
-fn of_said(said: &CaseFact) -> Option<PlanEntry> {
+fn of_case_fact(said: &CaseFact) -> Option<PlanEntry> {
     let (source, on, option) = match said.name.as_str() {
         fact::OPTION => (PlanSource::Undated, entered_on(said), Some(said.value.as_str()?)),
         fact::PERMANENCE_PLAN_ON => (PlanSource::Record, day(&said.value)?, None),
@@ -133,13 +134,13 @@ fn of_said(said: &CaseFact) -> Option<PlanEntry> {
 }
 
 impl Sheet<'_> {
-    /// The facts of the plan that no import reports itself, each with its source.
+    /// The facts about the plan that follow from the timeline and that no import reports itself, each with its source.
     pub(super) fn plan_accounts(&self) -> Vec<Account> {
         let is_shown = |(name, given): &(String, Settled)| match name.as_str() {
             fact::HAS_PERMANENCE_PLAN => false,
             name if fact::OF_TIMELINE.contains(&name) => self.dictionary.wants(name),
             fact::PERMANENCE_PLAN_UPDATED_ON if given.by == Teller::Ssd => true,
-            name => !given.by.is_import() && !self.is_said(name, &given.told.value),
+            name => !given.by.is_import() && !self.is_set_by_user(name, &given.told.value),
         };
         let facts = self.plan_facts().into_iter().filter(is_shown);
         facts
@@ -147,12 +148,13 @@ impl Sheet<'_> {
             .collect()
     }
 
-    /// Lets the latest entry decide, whatever its source. Where only lists have the plan, the latest list does.
+    /// Chooses the values of the facts about the plan. The latest plan entry decides, whatever its source. If only
+    /// imported lists have the plan, the latest list decides.
     pub(super) fn choose_plan(&mut self) {
         let mut entries = self.timeline.plans().iter().flat_map(|plan| &plan.entries);
         let has_own = entries.any(|entry| !entry.by.is_import());
-        let is_tabled = self.timeline.plan().is_some() && self.child.has_dated_ssd_plan();
-        let has_days = has_own || is_tabled;
+        let has_extract_date = self.timeline.plan().is_some() && self.child.has_dated_ssd_plan();
+        let has_days = has_own || has_extract_date;
         let mut facts = self.plan_facts();
         for name in [fact::OPTION, fact::PERMANENCE_PLAN_ON] {
             match facts.remove(name).filter(|_| has_days) {
@@ -164,11 +166,11 @@ impl Sheet<'_> {
             }
         }
         let name = fact::HAS_PERMANENCE_PLAN;
-        // A rulebook with its own definition may read a yes as "made in time, on an unknown day".
+        // A rulebook that defines this fact itself may read `true` as "made in time, on an unknown day".
         let is_shared = self.dictionary.get(name) == self.dictionary.vocabulary().facts().get(name);
         match facts.remove(name) {
             // The stored row has the latest plan, which may have begun after the day of the question.
-            _ if !has_own && is_tabled && !self.settled.contains_key(name) => {
+            _ if !has_own && has_extract_date && !self.settled.contains_key(name) => {
                 self.conclude_from(Teller::Ssd, name, json!(true))
             }
             _ if !has_own => {}
@@ -181,7 +183,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// A plan without a single option gives the same facts as in a list.
+    /// The timeline's facts about the plan. A plan without a single option gives `plan_is_order_for_carers` in place
+    /// of an option, as it does in an imported list.
     fn plan_facts(&self) -> BTreeMap<String, Settled> {
         let mut facts = self.timeline.plan_facts();
         let option = facts.get(fact::OPTION).and_then(|it| it.told.value.as_str());
@@ -195,7 +198,7 @@ impl Sheet<'_> {
         facts
     }
 
-    pub(super) fn is_said(&self, name: &str, value: &Value) -> bool {
+    pub(super) fn is_set_by_user(&self, name: &str, value: &Value) -> bool {
         self.child.said.iter().any(|it| it.name == name && it.value == *value)
     }
 }

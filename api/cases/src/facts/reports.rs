@@ -1,4 +1,5 @@
-//! How far a child's exception reports have come. The tasks and the weekly list both ask here.
+//! Finds a child's current exception reports, and the state of their signatures. Tasks and the weekly list both use
+//! this.
 
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
@@ -33,22 +34,23 @@ impl Child {
         signed.into_iter().find(|(by, _)| by == post).map(|(_, on)| on)
     }
 
-    /// Oldest first.
+    /// The latest report for each finding code, oldest first. Reports that are too old or accept a delay are left out.
     #[must_use]
     pub fn current_reports(&self, as_of: NaiveDate) -> Vec<CurrentReport> {
         let from = as_of.checked_sub_months(CURRENT_FOR);
         let all = self.records_of(RecordKind::ExceptionReport).map(|it| &it.record);
         // An accepted delay needs no signature, and does not go to the panel.
         let all = all.filter(|it| it.members.get("acceptedUntil").and_then(day).is_none());
-        let recent = all.filter(|it| Some(it.date) > from && it.date <= as_of).filter_map(|it| {
-            Some(CurrentReport {
-                id: it.text("id")?.to_owned(),
-                code: it.text("code")?.to_owned(),
-                written_on: it.date,
-                awaits: it.text("awaits").and_then(|post| Code::new(post).ok()),
-                is_signed_off: it.members.get("signedOffOn").and_then(day).is_some(),
-            })
-        });
+        let recent =
+            all.filter(|it| Some(it.date) > from && it.date <= as_of).filter_map(|report| {
+                Some(CurrentReport {
+                    id: report.text("id")?.to_owned(),
+                    code: report.text("code")?.to_owned(),
+                    written_on: report.date,
+                    awaits: report.text("awaits").and_then(|post| Code::new(post).ok()),
+                    is_signed_off: report.members.get("signedOffOn").and_then(day).is_some(),
+                })
+            });
         let newest_first = recent.collect_vec().into_iter().rev();
         newest_first.unique_by(|it| it.code.clone()).collect_vec().into_iter().rev().collect()
     }

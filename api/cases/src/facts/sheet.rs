@@ -24,16 +24,17 @@ use super::record::CaseFact;
 use super::{of_case, of_records};
 use crate::facts::child::Child;
 
-/// What is known about a child as of a day.
+/// All that is known about a child as of a day: the timeline, the facts from each source, and the value chosen for
+/// each fact.
 #[derive(Debug, Clone)]
 pub struct Sheet<'a> {
     pub timeline: Timeline,
     pub complete: Completeness,
-    /// What each source says.
+    /// The facts that each source reports.
     pub accounts: Vec<Account>,
-    /// The value of the records for each fact, by name in snake case.
+    /// For each fact, the value that was chosen from `accounts`, by name in snake case.
     pub settled: BTreeMap<String, Settled>,
-    /// The facts that were set by name and apply. They override the records.
+    /// The facts that staff set on the case and that still apply. They override `settled`.
     pub said: Vec<&'a CaseFact>,
     pub child: &'a Child,
     pub(super) dictionary: &'a Dictionary,
@@ -42,7 +43,7 @@ pub struct Sheet<'a> {
     pub(super) history: CareHistory,
     /// Whether each source has the child in care.
     pub(super) states: Vec<SourceState>,
-    /// The facts of which a value was left out, because the dictionary does not accept it.
+    /// The facts for which a value was left out, because the dictionary does not accept it.
     pub(super) rejected: BTreeSet<FactName>,
 }
 
@@ -55,7 +56,7 @@ impl Child {
         Ok(self.sheet(dictionary, as_of)?.facts())
     }
 
-    /// The same with the timeline, and the source of each fact.
+    /// The sheet as of a day, which has the timeline and the source of each fact as well as the facts.
     pub fn sheet<'a>(
         &'a self,
         dictionary: &'a Dictionary,
@@ -64,7 +65,8 @@ impl Child {
         Sheet::of_sources(self, dictionary, as_of)?.with_records()
     }
 
-    /// The sheet for what is still to be done: findings and tasks end with the time in care.
+    /// The sheet for findings and tasks. Unlike [`Child::sheet`], it drops the facts of a time in care that has ended,
+    /// apart from those that rules read after care.
     pub fn open_work<'a>(
         &'a self,
         dictionary: &'a Dictionary,
@@ -95,7 +97,7 @@ impl Child {
 }
 
 impl<'a> Sheet<'a> {
-    /// The care histories and lists of all sources, and the timeline.
+    /// The first stage of a sheet: the care histories and lists of all sources, and the timeline.
     pub(super) fn of_sources(
         child: &'a Child,
         dictionary: &'a Dictionary,
@@ -106,7 +108,7 @@ impl<'a> Sheet<'a> {
         let mut timeline = Timeline::of(&sources.furthest, &sources.others, as_of)
             .with_facts(
                 &sources.accounts,
-                &child.with_said_state(&settled, as_of),
+                &child.with_user_state(&settled, as_of),
                 &child.earlier_spans(),
                 sources.episodes_to,
             )
@@ -131,7 +133,8 @@ impl<'a> Sheet<'a> {
         })
     }
 
-    /// Each step can read the facts of the steps before it.
+    /// Completes the sheet with the facts from plans, events, forms and panels. Each stage can read the facts of
+    /// earlier stages.
     pub(super) fn with_records(mut self) -> Result<Self, ServiceError> {
         let plans = self.plan_accounts();
         let records =
@@ -161,7 +164,8 @@ impl<'a> Sheet<'a> {
         Ok(self)
     }
 
-    /// Adds what records say, and chooses the values again. Of two readings of one record, the later applies.
+    /// Adds accounts, and chooses the value of each fact again. If two accounts come from one record, the one added
+    /// later applies.
     fn add(&mut self, mut accounts: Vec<Account>) -> Result<(), ServiceError> {
         for account in &mut accounts {
             account.facts.retain(|name, told| self.accepts(name, &told.value));
@@ -172,8 +176,8 @@ impl<'a> Sheet<'a> {
             self.settled = settle(&self.accounts);
         }
         self.choose_plan();
-        self.conclude_from_silence();
-        self.choose_said()
+        self.conclude_from_missing_records();
+        self.choose_user_facts()
     }
 
     /// Whether the dictionary has a fact, and accepts this value. A record stays as it was written if the council's codes change.
@@ -189,24 +193,25 @@ impl<'a> Sheet<'a> {
         is_valid
     }
 
-    /// Sets what follows from the council's own records as they are today.
+    /// Sets a fact that follows from the council's own records, as known on the day of the sheet.
     pub(super) fn conclude(&mut self, name: &str, value: Value) {
         self.conclude_from(Teller::Api, name, value);
     }
 
-    /// The same for the records of any source.
+    /// Sets a fact that follows from the records of the source `by`, as known on the day of the sheet.
     pub(super) fn conclude_from(&mut self, by: Teller, name: &str, value: Value) {
         let told = Told { value, known_on: self.as_of, may_be_earlier: false };
         self.settled.insert(name.to_owned(), Settled { by, told });
     }
 
-    /// The value that applies.
+    /// The value of a fact: the value that staff set, or else the value from the records.
     pub fn value(&self, name: &str) -> Option<&Value> {
-        let said = self.said_today().find(|fact| fact.name == name).map(|fact| &fact.value);
+        let said =
+            self.user_facts_in_force().find(|fact| fact.name == name).map(|fact| &fact.value);
         said.or_else(|| Some(&self.settled.get(name)?.told.value))
     }
 
-    pub(super) fn said_today(&self) -> impl Iterator<Item = &'a CaseFact> {
+    pub(super) fn user_facts_in_force(&self) -> impl Iterator<Item = &'a CaseFact> {
         self.said.iter().copied().filter(|fact| fact.dated_on.is_none_or(|day| day <= self.as_of))
     }
 
@@ -215,12 +220,13 @@ impl<'a> Sheet<'a> {
         self.facts_and_rejected().0
     }
 
-    /// The same, and the facts that are unknown only because the dictionary does not accept their value.
+    /// The result of [`Sheet::facts`], and the names of the facts that are unknown only because the dictionary does
+    /// not accept their value.
     pub fn facts_and_rejected(&self) -> (Facts, BTreeSet<FactName>) {
         let mut members = members(&self.settled);
         self.add_last_days(&mut members);
         members.extend(of_case::facts(self));
-        for fact in self.said_today() {
+        for fact in self.user_facts_in_force() {
             members.insert(fact.name.camel(), fact.value.clone());
             mark_as_exact(&mut members, &fact.name);
         }

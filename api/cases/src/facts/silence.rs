@@ -1,4 +1,5 @@
-//! What follows from complete records: a review or a plan that they lack does not exist.
+//! Draws conclusions from missing records. If a source has all of a child's reviews or plans (see `complete.rs`), a
+//! review or plan that it lacks does not exist. The fact is then "none" instead of unknown.
 
 use chrono::{Months, NaiveDate};
 use permanence_core::care::{GROUPS, Settled, Teller, TimeInCare};
@@ -18,7 +19,7 @@ const PLAN_DUE: Months = Months::new(4);
 const SINGLE_ASSESSMENT: &str = "single_assessment_completed_on";
 
 impl Sheet<'_> {
-    pub(super) fn conclude_from_silence(&mut self) {
+    pub(super) fn conclude_from_missing_records(&mut self) {
         self.keep_listed_plan();
         self.conclude_on_plan();
         self.conclude_on_assessment();
@@ -28,7 +29,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Tells the evaluator how far the facts are known. Those of files have their own last days already.
+    /// Adds the facts that tell the evaluator up to which day the other facts are known. Facts from files already have
+    /// that day.
     pub(super) fn add_last_days(&self, members: &mut Map<String, Value>) {
         let complete = &self.complete;
         let has_every_plan = (complete.is_kept_here() && complete.delivered_to.is_none())
@@ -36,7 +38,8 @@ impl Sheet<'_> {
         members.insert(camel(fact::PLANS_COMPLETE), json!(has_every_plan));
         let undated = self.timeline.plan().filter(|it| it.is_undated());
         members.extend(undated.map(|it| (camel(fact::UNDATED_PLAN_SEEN_ON), json!(it.started_on))));
-        // The council's setting replaces these days. That of a sync stays if files take over from it.
+        // The day from which the council's own steps are on record; a setting of the council overrides it. If files
+        // have replaced a sync, the day of the sync still applies.
         let first_day = self.child.first_day;
         let steps_from = match complete.episodes.source {
             Source::Staff => complete.delivered_to,
@@ -65,7 +68,8 @@ impl Sheet<'_> {
         };
     }
 
-    /// Without a source that has every review, nothing is known after the last one.
+    /// The day up to which the child's reviews are known. If no source has every review, it is the day of the last
+    /// review.
     fn reviews_known_to(&self) -> Option<NaiveDate> {
         let last_on_record = || {
             let time = self.timeline.in_care()?;
@@ -78,7 +82,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// An SSD extract reads only one form of the case system, so its lack of a plan does not end one that Annex A names.
+    /// Keeps a plan that Annex A lists although an SSD extract has none. An extract reads only one form of the case
+    /// system, so it can miss a plan.
     fn keep_listed_plan(&mut self) {
         let lists = self.accounts.iter().filter(|it| it.by == Teller::AnnexA);
         let mut answers = lists.filter_map(|it| it.facts.get(fact::HAS_PERMANENCE_PLAN));
@@ -103,7 +108,7 @@ impl Sheet<'_> {
             || (listed.is_some() && none_listed_on.is_none());
         // A plan that was due before staff took the child over may be in the other system.
         let is_due_here = due_on > self.complete.delivered_to;
-        // An old list that had no plan before one was due says nothing about a child whom a sync has sent since.
+        // Ignore "no plan" from an old list that was made before the plan was due, if a sync has sent the child since.
         let is_too_early = |on: NaiveDate| {
             episodes.source == Source::Sync
                 && Some(on) < due_on
@@ -141,7 +146,7 @@ impl Sheet<'_> {
         };
         let facts = match self.timeline.in_care() {
             Some(time) if self.complete.is_kept_here() => self.reviews_of(time),
-            // The history of a sync has the years that it covers.
+            // The history of a synced child already has its reviews, and the years for which they are complete.
             Some(_) => Vec::new(),
             None if self.settled.contains_key(fact::SHORT_BREAKS_STARTED_ON) => {
                 let held = self.child.own_reviews().filter(|on| *on <= self.as_of);
@@ -159,7 +164,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// The facts on the reviews of a child who is kept here; `None` for those that are unknown.
+    /// The facts about the reviews of a child whose records staff keep on this server. An unknown fact has the value
+    /// `None`.
     fn reviews_of(&self, time: &TimeInCare) -> Vec<(&'static str, Option<Value>)> {
         let known_from = match self.complete.delivered_to.filter(|to| *to > time.started_on) {
             None => time.may_be_earlier.then_some(time.started_on),

@@ -1,4 +1,5 @@
-//! The forms, and the records of panels and trackers, from which facts about a child follow.
+//! The types in which a `Child` holds its forms and the records of panels and trackers, and the methods that select
+//! among them. `collector.rs` creates them from stored rows.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
@@ -19,19 +20,20 @@ use crate::care_history::record::CareEvent;
 use crate::care_history::values::is_no_plan;
 use crate::facts::child::Child;
 
-/// A record from which facts about a child follow.
+/// A form, or a record of a panel or tracker, from which facts about a child follow.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Stated {
-    Form(Completed),
+    Form(SubmittedForm),
     /// A booking that is on the agenda or decided.
-    Booking(Heard),
+    Booking(BookingWithSitting),
     Decision(Outcome),
-    /// A decision that the panel has to ratify, also while it does not count yet.
+    /// An urgent decision that the panel has to ratify, even if it does not count until then.
     Urgent(Box<UrgentDecision>, DateTime<Utc>),
-    /// Any record, in the form in which a rulebook names it.
+    /// Any record, in the generic form that a rulebook can select.
     Record(Named),
 }
 
+/// A record in the generic form that a rulebook can select, with its booking and the time of its last change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Named {
     pub booking_id: Option<BookingId>,
@@ -41,7 +43,7 @@ pub struct Named {
 
 /// A submitted form.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Completed {
+pub struct SubmittedForm {
     pub at: DateTime<Utc>,
     /// Content, with the field names of the form's schema.
     pub content: Map<String, Value>,
@@ -49,7 +51,7 @@ pub struct Completed {
 
 /// A booking with its sitting.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Heard {
+pub struct BookingWithSitting {
     pub id: BookingId,
     pub request_type: Code,
     pub panel: Code,
@@ -58,6 +60,7 @@ pub struct Heard {
     pub at: DateTime<Utc>,
 }
 
+/// A decision on a child's case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Outcome {
     /// Id of the booking; `None` for a decision outside panel, and for history.
@@ -74,7 +77,7 @@ pub struct Outcome {
 }
 
 impl Stated {
-    /// Whether the record is a booking or its decision.
+    /// Whether the record is this booking, or its decision.
     #[must_use]
     pub fn is_of(&self, booking: BookingId) -> bool {
         match self {
@@ -123,7 +126,7 @@ impl Stated {
 }
 
 impl Named {
-    /// The day of its sitting.
+    /// The date of the sitting to which the record belongs.
     pub(super) fn held_on(&self) -> Option<NaiveDate> {
         day(self.record.members.get("panelDate")?)
     }
@@ -145,8 +148,8 @@ impl Child {
             .collect()
     }
 
-    /// Prepares the records for questions about one booking. What the panel did with the item itself is such a question,
-    /// not a fact that it starts from.
+    /// Prepares the records for policy questions about one booking. The booking and its decision are removed, because
+    /// they are what the question is about. Its other records are marked as belonging to it.
     pub fn focus_on(&mut self, booking: BookingId) {
         self.stated.retain(|record| !record.is_of(booking));
         for stated in &mut self.stated {

@@ -1,4 +1,5 @@
-//! What each source of a child says about their care.
+//! Works out, for each source of a child's records, whether it shows the child in care. `care.rs` combines these
+//! states into one answer.
 
 use chrono::{Days, NaiveDate};
 use permanence_core::care::{CareHistory, CareState, Doubt, SourceState, Teller};
@@ -11,11 +12,11 @@ use crate::care_history::history::EPISODE;
 use crate::imported::{IN_CARE, Imported};
 use crate::syncs::is_quiet;
 
-/// A file that is at most this much older than the council's newest complete one is as new as that.
+/// A file still counts as current if it is at most this much older than the council's newest complete file.
 pub(super) const AS_NEW: Days = Days::new(28);
 
 impl ListedFacts {
-    /// What the list says about the day `as_of`, if it has a row on the child's care.
+    /// The child's state of care on `as_of` according to this list; `None` if the list does not say.
     pub fn care(&self, as_of: NaiveDate) -> Option<SourceState> {
         let fact = |name: &str| self.facts.iter().find(|it| it.name == name);
         let looked_after = fact(fact::LOOKED_AFTER)?;
@@ -39,12 +40,13 @@ impl ListedFacts {
 }
 
 impl Child {
-    /// What the history of a source says. `known_on` is the last day of its data about the child.
+    /// The child's state of care according to one history. `known_on` is the last day of its data about the child.
     pub(super) fn state_of(
         &self,
         history: &CareHistory,
         imported: &Imported,
-        (as_of, known_on): (NaiveDate, NaiveDate),
+        as_of: NaiveDate,
+        known_on: NaiveDate,
     ) -> SourceState {
         let mut source = SourceState::of_history(history, as_of, known_on);
         let Some(last) = history.episodes.iter().rfind(|it| it.started_on <= as_of) else {
@@ -67,7 +69,7 @@ impl Child {
         source
     }
 
-    /// What the lists of a source say.
+    /// The child's state of care according to each list of one source.
     pub(super) fn states_listed_by(
         &self,
         by: Teller,
@@ -82,7 +84,8 @@ impl Child {
         )
     }
 
-    /// Adds to the states of the corrected records what follows from those that the sources gave.
+    /// Adjusts `states`, which follow from the corrected records, for users' corrections. `given` are the states
+    /// before those corrections.
     pub(super) fn with_corrections(
         &self,
         states: &mut Vec<SourceState>,
@@ -104,11 +107,13 @@ impl Child {
                 it.state.left_on().is_some() && given.iter().all(|old| old.state != it.state)
             };
             let is_ended = states.iter_mut().find(is_ended_here).map(|own| {
-                // A delivery that is about as new as the edit contradicts it. An older one may simply have missed the end.
+                // Imported data that is about as new as the edit contradicts it. Older data may simply have missed the
+                // end of care.
                 let edited_on = self.episodes_changed_on().unwrap_or(own.known_on);
                 (own.is_own, own.known_on) = (true, edited_on - AS_NEW);
             });
-            // The open case of a child without episodes is a question already.
+            // An open case without episodes already has a question on the weekly list, so only a closed case needs
+            // this.
             let is_withdrawn = self.case.closed_on.is_some()
                 && corrected.iter().all(|it| it.state == CareState::NoRecord);
             // A sync that no longer sends the child cannot confirm the end.

@@ -65,7 +65,7 @@ pub async fn case_fact_put_in_txn(
     Ok((count == 1).then_some(said))
 }
 
-/// A new fact has the version 0.
+/// Stores a fact. A new fact is passed with version 0.
 impl Update<Self> for CaseFact {
     async fn update(
         self,

@@ -52,7 +52,7 @@ pub async fn source_facts_replace_in_txn(
     Ok(())
 }
 
-/// A new list has the version 0. The stored list is replaced without a check of its version.
+/// Stores the facts of a list, without checking the stored version. A new list is passed with version 0.
 impl Update<Self> for ListedFacts {
     async fn update(
         self,

@@ -24,7 +24,7 @@ use permanence_store::{
 };
 use serde::Deserialize as _;
 
-use super::found::{Found, object, tracker_records};
+use super::collector::{RecordCollector, object, tracker_records};
 use super::record::{CaseFact, ListedFacts};
 use super::stated::Stated;
 use super::store_excerpts::{
@@ -40,7 +40,7 @@ use crate::store_synced::{SyncRow, sync_rows};
 pub(crate) struct ChildRecords {
     /// The case that was asked for.
     pub case: Option<Case>,
-    /// Also the withdrawn ones.
+    /// Care events, including withdrawn events.
     pub events: Vec<CareEvent>,
     pub said: Vec<CaseFact>,
     pub listed: Vec<ListedFacts>,
@@ -50,7 +50,8 @@ pub(crate) struct ChildRecords {
     pub first_day: Option<NaiveDate>,
 }
 
-/// Also reads the case `with_case`, if there is one. The caller checks that the cases are within the scope.
+/// Reads the records of `cases`, and the row of the case `with_case` if that is set. The caller checks that the cases
+/// are within the scope.
 pub(crate) fn child_records<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
@@ -58,7 +59,7 @@ pub(crate) fn child_records<'a>(
     with_case: Option<CaseId>,
 ) -> BoxFuture<'a, Result<ChildRecords, StoreError>> {
     Box::pin(async move {
-        let (mut all, mut found) = (ChildRecords::default(), Found::default());
+        let (mut all, mut collector) = (ChildRecords::default(), RecordCollector::default());
         for chunk in cases.chunks(CASES) {
             macro_rules! rows {
             ($row:ident in $table:ident by $($order:ident),+) => {
@@ -103,16 +104,16 @@ pub(crate) fn child_records<'a>(
             all.syncs.extend(syncs);
             all.coverage = coverage_in(imported)?;
             all.first_day = first.first().map(|(day,)| *day);
-            found.forms(forms);
-            found.bookings(booked)?;
-            found.decisions(with_details(conn, council, decided).await?)?;
-            found.papers(papers);
-            found.advice(advice);
-            found.follow_ups(tasks);
-            found.tracker_entries(entries);
-            found.reports(reports);
+            collector.forms(forms);
+            collector.bookings(booked)?;
+            collector.decisions(with_details(conn, council, decided).await?)?;
+            collector.papers(papers);
+            collector.advice(advice);
+            collector.tasks(tasks);
+            collector.tracker_entries(entries);
+            collector.reports(reports);
         }
-        Ok(ChildRecords { stated: found.with_open_actions(), ..all })
+        Ok(ChildRecords { stated: collector.with_open_tasks(), ..all })
     })
 }
 
@@ -127,9 +128,10 @@ pub async fn tracker_record_list(
     Ok(entries.into_iter().flat_map(tracker_records).collect())
 }
 
-/// Reads the details of decisions; damaged ones count as empty.
+/// Reads the details of decisions; damaged details count as empty.
 ///
-/// An old decision has the facts that were sent only among all facts on which it was judged, so these are used instead.
+/// An old decision does not store separately which facts its request sent. All facts on which it was judged are used
+/// instead.
 async fn with_details(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,5 @@
-//! The text formats of a fact's value in an imported table.
+//! Describes how to write a fact's value in a table that staff fill in and import, and which facts such a table may
+//! not set.
 
 use permanence_core::contract::fact;
 use permanence_core::facts::{Dictionary, FactType};
@@ -19,7 +20,7 @@ pub fn is_kept_as_records(name: &str) -> bool {
     .contains(&name)
 }
 
-/// The forms that a value of this type can have.
+/// The alternatives of a `OneOf` type, or else the type itself.
 #[must_use]
 pub fn forms(kind: &FactType) -> Vec<&FactType> {
     match kind {

@@ -1,4 +1,5 @@
-//! The causes of a restriction. A person ends all of them at once, and the server only those that it has set itself.
+//! Stores and queries the causes for which a case is restricted, such as an adoption or a flag in the case system. A
+//! person lifts all causes at once; the server lifts only the causes that it set itself.
 
 use std::collections::HashMap;
 
@@ -18,8 +19,8 @@ use crate::store::case_list_by_ids;
 /// The reason in the audit log for [`RestrictionCause::CaseSystem`].
 pub const BY_CASE_SYSTEM: &str = "The case system restricts this record.";
 
-/// Stores a case whose restrictions have changed. Followers of the feed, the destruction log and the seal know such a change by its
-/// operation.
+/// Stores a case whose restrictions have changed, under the operation [`RESTRICT`]. Readers of the change feed, the
+/// destruction log and sealing recognise such a change by that operation.
 pub async fn store_in_txn(
     tx: &mut Tx,
     caller: &Caller,
@@ -31,14 +32,14 @@ pub async fn store_in_txn(
     Unit::new(tx, &caller, now).update(case, Some(why.to_owned())).await
 }
 
-/// Whether a case is restricted only until a list clears it.
+/// Whether a case is restricted only until an imported list of restricted records shows that it need not be.
 #[must_use]
 pub fn is_waiting(case: &Case) -> bool {
     case.is_restricted_only_by(RestrictionCause::AwaitingList)
 }
 
-/// Adds to the case system's scope the cases that only the server's seal hides, and returns them. It has sent those adoptions
-/// itself, and must report them.
+/// Lets a case system read the cases that are hidden only because they were sealed after an adoption, and returns
+/// their ids. That system sent those adoptions itself, and must report them.
 pub async fn open_for_export(
     services: &Services,
     principal: &Principal,

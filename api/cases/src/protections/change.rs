@@ -1,4 +1,7 @@
-//! The difference between the protections of a database and those in the destruction log: what it protects, and what it opens.
+//! Compares a child's protections (restriction, access, holds) in a restored database with those in the destruction
+//! log, and applies the difference.
+//!
+//! A [`Change`] can be split into the part that protects the child more, and the part that opens the case.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +21,7 @@ use crate::store::case_of;
 
 const REASON: &str = "Brought back after a restore, which lost the reason.";
 
-/// What the database has, and what it should have.
+/// The protections that the database has, and the protections that the log asks for.
 #[derive(Clone)]
 pub struct Change {
     stored: Protections,
@@ -65,7 +68,7 @@ impl Change {
         }
     }
 
-    /// The part that protects. What the log only lacks stays as it is.
+    /// The part of the change that adds protection. It removes nothing merely because the log lacks it.
     #[must_use]
     pub fn protecting(&self) -> Self {
         let mut part = Self { replaced: self.replaced.clone(), ..self.none() };
@@ -78,7 +81,7 @@ impl Change {
         part
     }
 
-    /// The part that opens.
+    /// The part of the change that removes protection or gives access.
     #[must_use]
     pub fn opening(&self) -> Self {
         let mut part = self.none();
@@ -118,7 +121,8 @@ impl Change {
         self.stored.access.iter().all(|it| it.id != access.id)
     }
 
-    /// Whether a record of the log keeps someone out. A new restriction comes with its people, who gain nothing by it.
+    /// Whether an access record of the log belongs to the protecting part. Grants that come with a new restriction do,
+    /// because their holders could see the case before.
     fn closes(&self, access: &CaseAccess) -> bool {
         let restricts = self.restricted && !self.stored.restricted;
         match (access.excluded, access.revoked_at) {
@@ -139,7 +143,8 @@ impl Change {
             && self.access.values().map(state).eq(self.stored.access.iter().map(state))
     }
 
-    /// A record keeps its id. If a merge was lost, the other case gets a copy.
+    /// Stores the change. Holds and access keep their ids, unless a lost merge left them on another case; this case
+    /// then gets a copy.
     pub fn apply<'a>(
         mut self,
         unit: &'a mut Unit<'_>,

@@ -1,4 +1,5 @@
-//! Finds the protections that are newer in the destruction log than in the database.
+//! Finds the protections that a restore from backup has lost: those for which the destruction log is newer than the
+//! database.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +11,7 @@ use super::record::{Positions, Protected, Protections, latest};
 use super::service::stored;
 use super::store::{changed_by_people, protection_positions};
 
-/// The newest lines of a case, which are newer than the database.
+/// The lines of the destruction log for one case that are newer than the database.
 pub struct Lost {
     pub lines: Vec<Protections>,
     /// Older lines with a protection that the database lacks, and that the newest ones have ended again.
@@ -20,7 +21,7 @@ pub struct Lost {
 }
 
 impl Lost {
-    /// Whether it has a protection that the database lacks.
+    /// Whether the lines have a protection that the database lacks.
     #[must_use]
     pub fn protects(&self) -> bool {
         !self.earlier.is_empty()
@@ -76,7 +77,8 @@ pub async fn change(
     Ok(stored(conn, council, &Positions::new(), of).await?.map(|it| Change::new(it, lines)))
 }
 
-/// What these lines would still open. `None` if that is nothing, or if a person has changed these protections after the position `since`.
+/// The part of these lines that would open the case. `None` if there is none, or if a person has changed the
+/// protections after the audit position `since`.
 pub async fn opening(
     conn: &mut Conn,
     council: &CouncilCode,

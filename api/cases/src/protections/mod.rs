@@ -1,7 +1,8 @@
-//! The restriction, access, exclusions and holds of each child. They are also in the destruction log, so that a restore does not lift them.
+//! The protections of each child: the restriction, access, exclusions and holds.
 //!
-//! Each line of that log has a child's complete protections, and the audit position of their last change. Positions are
-//! never reused, so comparing them shows whether the line or the database is newer.
+//! They are also written to the destruction log, a file outside the database, so that restoring a backup does not lift
+//! them. Each line of that log has a child's complete protections, and the audit position of their last change.
+//! Positions are never reused, so comparing them shows whether the line or the database is newer.
 
 pub mod access;
 pub mod causes;

@@ -14,7 +14,7 @@ use crate::protections::holds::record::Hold;
 /// A case, or `None` for the whole council.
 pub type Protected = Option<CaseId>;
 
-/// The position of the last event that can have changed the protections of each.
+/// For each case, and for the council, the audit position of the last event that may have changed its protections.
 pub(super) type Positions = BTreeMap<Protected, i64>;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,14 +28,14 @@ pub struct Protections {
     /// Why it is restricted. Versions before 2.0 did not log that.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub restrictions: Vec<Restriction>,
-    /// Those that are not released.
+    /// The holds that are not released.
     pub holds: Vec<Hold>,
     /// Access and exclusions. A revoked grant keeps a post from giving access.
     pub access: Vec<CaseAccess>,
     /// The ids of the staff whom the case names.
     #[serde(default)]
     pub(super) named: Vec<String>,
-    /// They recognise the child if a restore loses the case.
+    /// Digests of the child's references, by which the child is recognised if a restore loses the case.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub digests: Vec<String>,
     /// The time and the user of the event at `position`. Versions before 1.2 did not log them.

@@ -1,6 +1,7 @@
-//! Keeps the protections of a case that a restore has lost, and gives them to the child's new case.
+//! Keeps the protections of a case that a restore has lost, and applies them when the child is entered again.
 //!
-//! A reference or an id in another system decides. If it is another child's, a person can lift them.
+//! The child is recognised by a reference or an id in another system. If that belongs to another child, a person
+//! can lift the protections.
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
@@ -20,7 +21,7 @@ use crate::store::{case_list_by_ids, case_of};
 /// The operation in the audit log that brings protections back.
 pub const APPLY_LOG: &str = "applyDestructionLog";
 
-/// Its author there.
+/// The actor of that operation in the audit log.
 pub const LOG_ACTOR: &str = "system:destruction-log";
 
 const CASES_AT_ONCE: usize = 1_000;
@@ -31,7 +32,7 @@ pub fn log_caller(council: &CouncilCode, operation: &'static str) -> Caller {
     Caller::of_background(council, LOG_ACTOR, operation)
 }
 
-/// Keeps the line of a lost case. The child may have been entered again already.
+/// Stores the protections of a lost case, and applies them at once if the child has been entered again.
 pub async fn remember_in_txn(unit: &mut Unit<'_>, line: &Protections) -> Result<(), ServiceError> {
     for digest in &line.digests {
         lost_create_in_txn(unit.tx, digest, line).await?;
@@ -43,11 +44,12 @@ pub async fn remember_in_txn(unit: &mut Unit<'_>, line: &Protections) -> Result<
     Ok(())
 }
 
-/// Call it for a case that has just got its reference or an id. Returns the case as it is afterwards.
+/// Applies the protections of a lost case to a case that has just got its reference or an external id. Returns the
+/// case as it is afterwards.
 ///
 /// # Errors
 /// [`ServiceError::AlreadyExists`] if the reference is new, and another case has it with padding.
-pub(crate) async fn named_in_txn(
+pub(crate) async fn restore_protections_in_txn(
     unit: &mut Unit<'_>,
     case: Case,
     is_new_reference: bool,
@@ -63,7 +65,7 @@ pub(crate) async fn named_in_txn(
     }
 }
 
-/// Protects those of these cases that have the reference of a lost one, and returns whether there were any.
+/// Protects each of these cases that has the reference of a lost case. Returns whether there were any.
 pub async fn protect_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -94,7 +96,7 @@ async fn apply_in_txn(
         if lines.is_empty() {
             continue;
         }
-        // The merged duplicates of a lost case can come back one by one.
+        // Keep a line that also covers merged duplicates, because they can come back one by one.
         for digest in lines
             .iter()
             .filter(|it| it.protects.len() == 1)
@@ -103,7 +105,7 @@ async fn apply_in_txn(
         {
             lost_remove_in_txn(tx, council, digest).await?;
         }
-        // A duplicate that the backup has gets the line by its id.
+        // Skip the lines that name this case by its id: the restore has already applied them.
         lines.retain(|it| !it.protects.contains(&Some(*id)));
         if let Some(own) = stored(tx, council, &Positions::new(), Some(*id)).await? {
             // The source has just named these people, so their posts have not ended.

@@ -52,7 +52,8 @@ pub async fn keep(services: &Services, council: &CouncilCode) -> Result<(), Stor
     file.add(store, &lines).await
 }
 
-/// The lines that follow these. They have no reasons, because no redaction could reach a text in the log.
+/// The lines to add to a log that has the `known` lines. Their reasons are blanked, because a redaction cannot reach a
+/// text in the log.
 pub fn newer_than<'a>(
     store: &'a Store,
     council: &'a CouncilCode,
@@ -62,7 +63,7 @@ pub fn newer_than<'a>(
         let council = council.clone();
         let read = async move |conn: &mut Conn| {
             let positions = protection_positions(conn, &council).await?;
-            // A line that this database lacks must not hide its own changes.
+            // Ignore lines that match no event of this database, so that they cannot hide its own changes.
             known.retain(|line| {
                 line.protects.iter().any(|of| positions.get(of) == Some(&line.position))
             });

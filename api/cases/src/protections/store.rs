@@ -47,7 +47,7 @@ pub(super) async fn changed_by_people(
     Ok(events.into_iter().filter(|it| it.2 != LOG_ACTOR).map(|(of, seq, _)| (of, seq)).collect())
 }
 
-/// Each with its position and its author.
+/// Every logged change of a restriction, access or hold, with its case, its position and its author.
 async fn changes(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -86,8 +86,8 @@ pub(crate) async fn case_ids(
     Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
 }
 
-/// The same as [`lost_list`]; `None` if another case has the reference of this one with padding, which the unique index allows.
-/// Every new case needs both, so they share a statement.
+/// Like [`lost_list`], but `None` if another case has this case's reference with other padding, which the unique index
+/// allows. Every new case needs both answers, so they share a statement.
 pub(super) async fn lost_list_unless_used(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -112,7 +112,7 @@ pub(super) async fn lost_list_unless_used(
     lines.collect()
 }
 
-/// Each with the digest of a reference.
+/// The protections of the council's lost cases, each with the digest of a reference.
 pub(super) async fn lost_list(
     conn: &mut Conn,
     council: &CouncilCode,

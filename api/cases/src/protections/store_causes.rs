@@ -1,4 +1,4 @@
-//! Finds cases by the causes of their restrictions, and the changes of these in the audit log.
+//! Finds cases by the causes of their restrictions, and reads the history of a case's restrictions from the audit log.
 
 use std::collections::HashSet;
 
@@ -75,7 +75,8 @@ pub(crate) async fn restriction_changes(
     Ok(changes)
 }
 
-/// The restricted cases that wait for a list, or that an import has taken from staff.
+/// The cases that an import has restricted: those that wait for a list of restricted records, and those that it hid
+/// from their staff.
 pub async fn restricted_by_imports(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -93,7 +94,8 @@ pub(crate) async fn restricted_without_cause(
     restricted_where(conn, council, "CAST(restrictions AS TEXT) = '[]'").await
 }
 
-/// Without merged duplicates, which are hidden exactly when the remaining case is.
+/// The restricted cases that meet an SQL condition. Merged duplicates are left out, because they are hidden exactly
+/// when the remaining case is.
 async fn restricted_where(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,8 +1,7 @@
 //! How long each case is kept, and the sealing of adopted children's cases.
 //!
-//! The period follows from the records as they are, so imports, corrections and merges need no code of their own.
-//!
-//! Unfiltered lists leave retention out, because it would read every care event of a page.
+//! The retention period is computed from the current records and never stored, so imports, corrections and merges need
+//! no code for it. Unfiltered lists of cases leave it out, because it would need every care event of a page.
 
 pub mod record;
 pub mod sealing;

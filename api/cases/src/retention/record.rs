@@ -16,7 +16,8 @@ pub struct Retention {
     pub on_hold: bool,
 }
 
-/// The signs are those of the case and of its duplicates. If they disagree, the longest period counts.
+/// The birth, adoption and death on which a case's retention depends. `signs` are the records that show these, of the
+/// case and its duplicates. If they disagree, the longest period counts.
 pub(super) fn life(case: &Case, signs: &[&Sign], settings: RetentionSettings) -> Life {
     let episodes = signs.iter().filter(|sign| sign.kind == EPISODE);
     let has_end = episodes
@@ -32,7 +33,8 @@ pub(super) fn life(case: &Case, signs: &[&Sign], settings: RetentionSettings) ->
             || day.is_some_and(|day| Some(day) < case.date_of_birth);
     let adopted = if is_unknown { Some(Adopted::Undated) } else { last };
     let deaths = signs.iter().filter(|sign| sign.end() == Some(EndReason::Died));
-    // `ENDS` makes the same test within one case.
+    // A death counts only if no record is later. The store's condition `ENDS` tests that within one case; this also
+    // covers duplicates.
     let is_last = |day: &NaiveDate| {
         let is_later = |it: &&Sign| {
             it.started_on > Some(*day) || (it.kind == EPISODE && it.ended_on > Some(*day))

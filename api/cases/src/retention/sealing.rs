@@ -1,7 +1,7 @@
-//! Seals the case of an adopted child in the transaction that stores the adoption.
+//! Seals (restricts) the case of an adopted child, in the transaction that stores the adoption.
 //!
-//! A correction does not lift the seal, or anyone who can edit an episode could open the case. A person lifts it, or the undo of
-//! the import that set it.
+//! Correcting the records does not lift the seal, because anyone who can edit an episode could then open the case.
+//! Only a person lifts it, or the undo of the import that set it.
 
 use std::collections::HashMap;
 
@@ -32,15 +32,15 @@ const REASON: &str = "Sealed after the adoption order.";
 /// What a case needs if its seal does not fit its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SealNeed {
-    /// The server seals it.
+    /// The case is not sealed yet, and the server must seal it.
     Due,
-    /// It is open, and a person decides: the order has no date, or the child is back in care.
+    /// The case is not sealed, and a person must decide: the order has no date, or the child is back in care.
     Doubtful(Adopted),
-    /// It is sealed, and no record shows an adoption.
+    /// The case is sealed, but no record shows an adoption.
     Unfounded,
 }
 
-/// The needs of those cases that have one. There is none if a person has lifted the seal.
+/// Finds the cases whose seal does not fit their records. A case whose seal a person has lifted is left out.
 pub async fn seal_needs(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -51,11 +51,11 @@ pub async fn seal_needs(
     if cases.is_empty() {
         return Ok(found);
     }
-    // The periods have no bearing on the adoption.
+    // Only the adoption is read from the result, so the default retention periods will do.
     let retentions = of_cases(conn, council, cases, RetentionSettings::default(), today).await?;
     for (case, it) in cases.iter().zip(retentions) {
         let is_sealed = case.restriction(RestrictionCause::Adoption).is_some();
-        // The server's start gives an earlier version's restriction its cause, which may be the seal.
+        // A restriction from an earlier version may be a seal. It gets its cause when the server starts.
         let lacks_cause = case.restricted && case.restrictions.is_empty();
         let state = match it.life.adopted {
             _ if merged_into(case).is_some() || lacks_cause => None,
@@ -94,7 +94,8 @@ async fn without_seal(
     Ok((!is_lifted).then_some(state))
 }
 
-/// Lifting another restriction says nothing about an adoption that was recorded later. Versions before 2.0 stored no cause.
+/// Whether a restriction may have been the seal. Lifting any other restriction says nothing about an adoption.
+/// Versions before 2.0 stored no cause, so any of theirs may be the seal.
 fn may_be_seal(RestrictionChange { restrictions, .. }: &RestrictionChange) -> bool {
     restrictions.is_empty() || restrictions.iter().any(|it| it.cause == RestrictionCause::Adoption)
 }
@@ -109,15 +110,15 @@ async fn is_back_in_care(
     if case.status != CaseStatus::Open {
         return Ok(false);
     }
-    let start = |it: &Sign| match it.kind == EPISODE {
-        true => it.started_on,
-        false => it.listed_day(BECAME_LOOKED_AFTER_ON),
+    let start = |sign: &Sign| match sign.kind == EPISODE {
+        true => sign.started_on,
+        false => sign.listed_day(BECAME_LOOKED_AFTER_ON),
     };
     let all = signs_of_cases(conn, council, &[case.id], &[case.id], today).await?;
     Ok(all.values().flatten().any(|it| start(it) > Some(order_on)))
 }
 
-/// Those of some cases that the server must seal. It loads only the cases with an order.
+/// The cases among `ids` that the server must seal. Only cases with an adoption order are loaded.
 pub(super) async fn due(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -140,8 +141,8 @@ pub(super) async fn due(
     Ok(cases)
 }
 
-/// Seals those of these cases that are due, as the server, and returns whether there were any. The caller must then log the
-/// changes. `import` is the one whose undo lifts these seals again.
+/// Seals the cases among `ids` that are due, and returns whether there were any. The caller must then write the
+/// changes to the destruction log. If `import` is set, undoing that import lifts these seals.
 pub fn seal_in_txn<'a>(
     tx: &'a mut Tx,
     server: Caller,
@@ -169,7 +170,7 @@ pub fn seal_in_txn<'a>(
     })
 }
 
-/// The same for a case whose records a request has changed.
+/// Seals a case whose records a request has changed, if that is due. Returns whether it did.
 pub async fn seal_changed(unit: &mut Unit<'_>, id: CaseId) -> Result<bool, ServiceError> {
     let request_id = unit.caller.request_id.clone();
     let server = Caller { request_id, ..Caller::of_jobs(unit.council) };

@@ -25,7 +25,7 @@ const PAGE: u16 = 500;
 /// Conditions on the retention of a case; an empty member does not restrict the list.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct RetentionFilter {
-    /// It is closed, and its period has ended before this day.
+    /// Only closed cases whose retention period ended before this day.
     pub due_on: Option<NaiveDate>,
     pub adopted: Option<bool>,
 }
@@ -62,12 +62,14 @@ fn from_signs(case: &Case, signs: &Signs, settings: RetentionSettings) -> Retent
     Retention { life, period: life.period(settings), on_hold }
 }
 
-/// Any care event of such a case can contradict the reason for closure, or a death on another case of the child.
+/// Whether a case's retention needs all its care events. Any of them can contradict a closure as adopted, or a death
+/// that is recorded on a duplicate.
 fn needs_all_events(case: &Case) -> bool {
     is_closed_as_adopted(case) || !duplicates(case).is_empty()
 }
 
-/// A merged duplicate has the retention of the case that remains. `own` are the signs of the case itself, if they have been read.
+/// The retention of a case; for a merged duplicate, that of the remaining case. `own` are the case's records of
+/// adoption, death and holds, if they have been read already.
 pub(crate) async fn of_case(
     conn: &mut Conn,
     services: &Services,

@@ -1,4 +1,5 @@
-//! Protects what an earlier version has left open, before the server takes its first request.
+//! Runs when the server starts, before its first request: seals the cases of adopted children that an earlier version
+//! left open, and records the cause of each old restriction.
 
 use permanence_core::CouncilCode;
 use permanence_service::fact_sheet::local_day;
@@ -44,7 +45,7 @@ async fn record_causes(services: &Services, council: &CouncilCode) -> Result<(),
         Ok(())
     });
     match recorded.await {
-        // Another server that starts has done it.
+        // Another server that started at the same time has recorded them.
         Err(ServiceError::Stale) => {}
         other => other?,
     }
@@ -52,7 +53,7 @@ async fn record_causes(services: &Services, council: &CouncilCode) -> Result<(),
     Ok(())
 }
 
-/// The causes that the event of the restriction and the notes of imports show.
+/// Infers the causes of an old restriction from its audit event and from the notes of imports.
 fn causes_of(
     case: &Case,
     event: Option<RestrictionChange>,
@@ -85,7 +86,7 @@ async fn seal_past_adoptions(
     });
     for ids in found.await?.chunks(CASES) {
         match seal(services, &server, ids.to_vec()).await {
-            // Another server that starts has changed one of them.
+            // Another server that started at the same time has changed one of the cases, so try again.
             Err(ServiceError::Stale) => seal(services, &server, ids.to_vec()).await?,
             other => other?,
         }

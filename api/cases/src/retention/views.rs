@@ -69,7 +69,8 @@ impl From<&Retention> for CaseRetention {
     }
 }
 
-/// The tag of a case with its retention. It is the plain version while the date of birth and the law alone decide.
+/// The `ETag` of a case with its retention. It is just the case's version, unless more than the date of birth and the
+/// law affects the retention.
 #[must_use]
 pub fn tag(case: &Case, retention: &Retention) -> ETag {
     let life = Life { born_on: case.date_of_birth, ..Life::default() };

@@ -1,4 +1,4 @@
-//! What a draft changes on the weekly list: for the whole list, and by clause.
+//! Adds up, child by child, how a draft rulebook would change the weekly list: in total, and for each clause.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,11 +62,11 @@ pub struct Changes {
     pub joining: Vec<ComparedChild>,
     /// The children who are overdue only with the active rules.
     pub leaving: Vec<ComparedChild>,
-    pub clauses: BTreeMap<ClauseId, OfClause>,
+    pub clauses: BTreeMap<ClauseId, ClauseTotals>,
     pub not_compared: BTreeSet<(ClauseId, NotComparedReason)>,
     /// The clauses of the draft that should apply to some child, with the facts that they read.
     expected: BTreeMap<ClauseId, BTreeSet<FactName>>,
-    /// Those of these facts that no child has had so far.
+    /// The facts in `expected` that no child compared so far has had.
     unseen: BTreeSet<FactName>,
     /// The clauses with the same rules on both sides that have applied to no child under the active rules.
     pub silent_before: BTreeSet<ClauseId>,
@@ -89,7 +89,7 @@ pub struct ComparedChild {
 }
 
 #[derive(Debug, Default)]
-pub struct OfClause {
+pub struct ClauseTotals {
     /// Number of children to whom it applies; `None` if it is not a clause of the draft about children.
     pub applies_to: Option<usize>,
     pub overdue: ComparedCount,
@@ -120,7 +120,7 @@ pub struct ChangedChild {
 /// A child under one of the two rulebooks.
 pub(super) struct ChildResult {
     pub lists: Assessment,
-    /// What is only not checked is no missing data.
+    /// Whether the child is on the list of missing data. Facts that count as not checked do not put a child there.
     pub has_missing_data: bool,
     pub findings: Vec<Finding>,
     pub applying: Applying,
@@ -220,7 +220,7 @@ impl Changes {
     }
 }
 
-impl OfClause {
+impl ClauseTotals {
     fn add_unknown(&mut self, active: Option<&BTreeSet<&str>>, draft: Option<&BTreeSet<&str>>) {
         self.unknown.add(active.is_some(), draft.is_some());
         let facts: BTreeSet<&str> = active.into_iter().chain(draft).flatten().copied().collect();

@@ -136,7 +136,8 @@ impl Editions {
             &self.active.policy,
             &self.active.calendar,
             child,
-            (window, window.as_of),
+            window,
+            window.as_of,
         )?;
         let wanted = [(Capability::Exceptions, Extent::Findings)];
         let answers = council.evaluate_several_here(wanted, &[&active.now, &active.ahead])?;
@@ -149,7 +150,8 @@ impl Editions {
             &self.draft.policy,
             &self.draft.calendar,
             child,
-            (window, window.as_of),
+            window,
+            window.as_of,
         )?;
         check_readable(&active, &draft)?;
         let [of_active, of_draft] =
@@ -179,7 +181,7 @@ fn too_slow() -> ServiceError {
     ServiceError::invalid(POINTER, "draft_too_slow", message)
 }
 
-/// As active rules, such a draft would leave stored facts unread.
+/// Refuses a draft that cannot read a stored fact which the active rules can read.
 fn check_readable(active: &ChildQuestions, draft: &ChildQuestions) -> Result<(), ServiceError> {
     let Some(fact) = draft.rejected.difference(&active.rejected).next() else { return Ok(()) };
     let message = format!(

@@ -238,7 +238,7 @@ impl PolicyComparison {
         let by_code = compared.counts.into_iter();
         let caseload = CaseloadComparison {
             cases: number(compared.cases),
-            by_code: by_code.map(CodeComparison::from).collect(),
+            by_code: by_code.map(|(code, counts)| CodeComparison::new(&code, &counts)).collect(),
             differing: compared.differing.into_iter().map(CaseComparison::from).collect(),
             next_cursor,
         };
@@ -269,8 +269,8 @@ impl From<Change> for FindingChange {
     }
 }
 
-impl From<(Code, BTreeMap<Option<Change>, usize>)> for CodeComparison {
-    fn from((code, counts): (Code, BTreeMap<Option<Change>, usize>)) -> Self {
+impl CodeComparison {
+    fn new(code: &Code, counts: &BTreeMap<Option<Change>, usize>) -> Self {
         let of = |change| number(counts.get(&change).copied().unwrap_or_default());
         Self {
             code: code.to_string(),

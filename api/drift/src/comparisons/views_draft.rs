@@ -5,7 +5,8 @@ use permanence_core::ClauseId;
 use permanence_http::values::number;
 
 use super::changes::{
-    ChangedChild, Changes, ClauseChange, ComparedChild, ComparedCount, NotComparedReason, OfClause,
+    ChangedChild, Changes, ClauseChange, ClauseTotals, ComparedChild, ComparedCount,
+    NotComparedReason,
 };
 
 /// What a draft would change on the weekly list, for the cases in the caller's scope.
@@ -126,7 +127,11 @@ impl DraftComparison {
             missing_data: changes.missing_data,
             joining: changes.joining,
             leaving: changes.leaving,
-            clauses: changes.clauses.into_iter().map(ClauseComparison::from).collect(),
+            clauses: changes
+                .clauses
+                .into_iter()
+                .map(|(id, clause)| ClauseComparison::new(&id, clause))
+                .collect(),
             silent,
             not_compared: not_compared
                 .map(|(clause, reason)| ClauseNotCompared { clause: clause.to_string(), reason })
@@ -136,8 +141,8 @@ impl DraftComparison {
     }
 }
 
-impl From<(ClauseId, OfClause)> for ClauseComparison {
-    fn from((id, clause): (ClauseId, OfClause)) -> Self {
+impl ClauseComparison {
+    fn new(id: &ClauseId, clause: ClauseTotals) -> Self {
         let count = |change| number(clause.counts.get(&change).copied().unwrap_or_default());
         let missing = clause.missing.into_iter();
         Self {

@@ -22,7 +22,7 @@ use crate::findings::listing::exceptions;
 use crate::findings::service::{FindingFilter, FindingQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
-use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
+use crate::weekly::outlook::{CouncilRecords, EvaluatedCases, evaluate};
 use crate::weekly::store::{ACCEPTED_WITH, is_of_law};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -144,7 +144,14 @@ async fn current_finding(
         exceptions(&context.services, &context.council, &context.caller, question).await?;
     let (panels, window) =
         (CouncilRecords::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
-    let seen = evaluate(context, &panels, std::slice::from_ref(child), (window, today), Whom::All)?;
+    let seen = evaluate(
+        context,
+        &panels,
+        std::slice::from_ref(child),
+        window,
+        today,
+        EvaluatedCases::All,
+    )?;
     let progress = seen.first().and_then(|it| it.progress.as_ref());
     let accepted_with = new.accepted_until.and(progress).map(|it| json!(it.present.circumstances));
     let warnings = seen.into_iter().flat_map(|it| it.warnings).filter(|it| {
@@ -174,7 +181,7 @@ pub async fn get(
     Ok(report)
 }
 
-/// The name of the user who wrote a report.
+/// The name of the user who wrote a report, for display.
 pub(super) async fn author(
     context: &CouncilContext,
     id: ExceptionReportId,
@@ -183,7 +190,7 @@ pub(super) async fn author(
     Ok(Names::load(context, [], [], [user.clone()]).await?.by_reference(&user).map(str::to_owned))
 }
 
-/// Their id, from the audit log.
+/// The id of the user who wrote a report, from the audit log.
 pub(super) async fn writer(
     context: &CouncilContext,
     id: ExceptionReportId,

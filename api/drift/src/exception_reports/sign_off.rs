@@ -61,7 +61,7 @@ pub async fn sign(
         .chain(child.case.social_worker.clone())
         .collect();
     let names = Names::load(context, [], [], people).await?;
-    add_signature(context, &mut report, (&child.case, &names, &posts), new, signed_at)?;
+    add_signature(context, &mut report, &child.case, &names, &posts, new, signed_at)?;
     judge(context, &child, &mut report).await?;
     work.write(async move |unit| unit.update(report, None).await).await
 }
@@ -139,20 +139,16 @@ pub(super) fn may_sign(
     let own = posts.all().into_iter().filter_map(|it| Code::new(it).ok());
     any_of(report.sign_off.missing.iter().cloned().chain(own).map(|role| {
         let new = NewSignature { role, name: None, signed_at: None };
-        add_signature(
-            context,
-            &mut report.clone(),
-            (case, names, posts),
-            new,
-            context.services.now(),
-        )
+        add_signature(context, &mut report.clone(), case, names, posts, new, context.services.now())
     }))
 }
 
 fn add_signature(
     context: &CouncilContext,
     report: &mut ExceptionReport,
-    (case, names, posts): (&Case, &Names, &Posts<'_>),
+    case: &Case,
+    names: &Names,
+    posts: &Posts<'_>,
     new: NewSignature,
     signed_at: DateTime<Utc>,
 ) -> Result<(), ServiceError> {

@@ -1,4 +1,5 @@
-//! One person's signatures never count for two posts.
+//! Decides whether a signature on an exception report counts. One person's signatures never count for two posts, so
+//! that a second person always checks the report.
 
 use permanence_cases::record::Case;
 use permanence_panel::people::names::{Names, is_same_name};
@@ -6,8 +7,8 @@ use permanence_service::rights::Role;
 
 use super::record::{ExceptionReport, Signature};
 
-/// Decides whether a new signature counts, and sets aside earlier ones that it outranks. `names` has those of the child's
-/// social worker and of everybody who recorded a signature.
+/// Decides whether a new signature counts, and sets aside earlier signatures that it outranks. `names` has the names
+/// of the child's social worker and of everyone who recorded a signature.
 pub(super) fn weigh(report: &mut ExceptionReport, case: &Case, names: &Names, new: &mut Signature) {
     let worker = Role::SocialWorker.as_str();
     let is_workers_report = report.sign_off.missing.iter().any(|role| *role == worker)

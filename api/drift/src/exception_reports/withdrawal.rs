@@ -1,4 +1,5 @@
-//! A report is taken back, sent back to its writer, or replaced. It then counts nowhere, and no signature passes to another.
+//! Withdraws an exception report: it is taken back, sent back to its writer, or replaced by a new report. A withdrawn
+//! report does not count any more, and its signatures do not pass to another report.
 
 use permanence_cases::closure::refuse_closed_in_txn;
 use permanence_cases::facts::child::Child;
@@ -58,8 +59,8 @@ pub(super) async fn withdraw(
     write.await
 }
 
-/// The task stays with the child's social worker too, because the writer may have left or be a system. It lacks the reason,
-/// because more people read a task than a report.
+/// The task that asks a report's writer to correct it. The child's social worker has the task too, because the writer
+/// may have left or be a system. It omits the reason, because more people read a task than a report.
 async fn request_to_correct(
     context: &CouncilContext,
     report: &ExceptionReport,
@@ -109,7 +110,8 @@ pub(super) async fn replace_in_txn(
     Ok(())
 }
 
-/// An accepted delay does not stand for a report that is on its way to the panel.
+/// Whether a new report replaces an unfinished report on the same finding. A report that accepts a delay never
+/// replaces one that is on its way to the panel.
 fn supersedes(new: &ExceptionReport, old: &ExceptionReport) -> bool {
     let is_unfinished = match &old.withdrawal {
         Some(_) => correctable(old).is_ok(),
@@ -147,16 +149,16 @@ pub(super) fn correctable(report: &ExceptionReport) -> Result<(), ServiceError> 
     if awaits_correction { Ok(()) } else { in_force(report) }
 }
 
-/// A report that the panel has heard is a paper of that sitting.
+/// Refuses to withdraw a report that the panel has heard, because it is a paper of that sitting.
 pub(super) fn refuse_heard(report: &ExceptionReport, child: &Child) -> Result<(), ServiceError> {
     let is_paper = report.status != ExceptionReportStatus::AwaitingSignatures
         && report.accepted_until.is_none()
         && report.withdrawal.is_none();
     let mut decisions = child.records_of(RecordKind::Decision);
-    let is_heard = decisions.any(|it| {
-        it.record.text("requestType") == Some(REPORT)
-            && it.record.date >= report.as_of
-            && it.at >= report.created_at
+    let is_heard = decisions.any(|decision| {
+        decision.record.text("requestType") == Some(REPORT)
+            && decision.record.date >= report.as_of
+            && decision.at >= report.created_at
     });
     if is_paper && is_heard {
         let reason = "The panel has heard this report, so it stays as it is. Write a new one.";

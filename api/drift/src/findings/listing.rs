@@ -1,4 +1,5 @@
-//! Pages of findings, in the order of cases or of time limits.
+//! Lists the findings on overdue children page by page, sorted by case or by due date. It reads the cached results in
+//! `weekly/caseload/`.
 
 use std::ops::Bound;
 use std::sync::Arc;
@@ -13,7 +14,7 @@ use permanence_panel::people::names::Names;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 
 use super::service::{FindingCursor, FindingQuestion, FindingSort, ListedFinding, select};
-use crate::steps::Step;
+use crate::steps::ChosenStep;
 use crate::steps::sight::Sight;
 use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{ByTimeLimit, Group, merged};
@@ -23,10 +24,10 @@ use crate::weekly::caseload::{BATCH_SIZE, Selection};
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;
 
-/// A finding with its step; without one if it asks for nothing.
-pub struct Found {
+/// A finding with its next step. The step is `None` if the finding is only information.
+pub struct FindingWithStep {
     pub exception: ListedFinding,
-    pub step: Option<Step>,
+    pub step: Option<ChosenStep>,
 }
 
 /// Lists findings of drift, with cases that have no `details`. Also returns the cursor of the next page, if there is one.
@@ -46,7 +47,7 @@ pub async fn exceptions(
     Ok((page.into_iter().map(|it| it.exception).collect(), next))
 }
 
-/// The same with the step of each finding, as a reader may see it.
+/// A page of findings, each with its next step as the reader may see it.
 pub(super) async fn page_with_steps(
     context: &CouncilContext,
     question: &FindingQuestion,
@@ -60,14 +61,15 @@ pub(super) async fn page_with_steps(
 
 /// What the lists of drift say about one child.
 pub struct ChildDrift {
-    pub exceptions: Vec<Found>,
+    pub exceptions: Vec<FindingWithStep>,
     /// Whether an exception report can be made on the child.
     pub is_reportable: bool,
-    /// The child as the weekly list has them.
+    /// The child's entry in the weekly list.
     pub listed: Option<Arc<Entry>>,
 }
 
-/// The first page for a child who was loaded within the caller's scope, after their due work.
+/// The first page of findings on one child. The caller has loaded the child within the scope, and has run the child's
+/// due work.
 pub async fn findings_of_child(
     context: &CouncilContext,
     child: Child,
@@ -96,7 +98,7 @@ async fn page_of(
         page.iter().filter_map(|it| it.exception.case.social_worker.clone()).collect();
     let names = Names::load(context, [], [], workers).await?;
     let policy = context.policy(question.as_of)?;
-    for Found { exception: row, .. } in &mut page {
+    for FindingWithStep { exception: row, .. } in &mut page {
         let worker = row.case.social_worker.as_deref();
         row.worker_name = worker.and_then(|it| names.by_reference(it)).map(str::to_owned);
         let (clauses, matter) = (&row.finding.clauses, row.finding.matter.as_ref());
@@ -105,7 +107,7 @@ async fn page_of(
     Ok((page, next))
 }
 
-type FoundPage = (Vec<Found>, Option<FindingCursor>);
+type FoundPage = (Vec<FindingWithStep>, Option<FindingCursor>);
 
 async fn by_case(
     cases: &Selection<'_>,
@@ -116,13 +118,13 @@ async fn by_case(
         Some(FindingCursor::OfCase(id, named)) => (Bound::Included(id), *named),
         _ => (Bound::Unbounded, 0),
     };
-    let mut places = merged(cases.groups.iter().map(|group| &group.places), from).peekable();
-    let mut found: Vec<Found> = Vec::new();
+    let mut slots = merged(cases.groups.iter().map(|group| &group.slots), from).peekable();
+    let mut found: Vec<FindingWithStep> = Vec::new();
     let mut searched = 0;
     loop {
-        let some: Vec<_> = places.by_ref().take(BATCH_SIZE).collect();
+        let some: Vec<_> = slots.by_ref().take(BATCH_SIZE).collect();
         cases.evaluate(&some).await?;
-        for entry in some.iter().filter_map(|(_, place)| place.entry()) {
+        for entry in some.iter().filter_map(|(_, slot)| slot.entry()) {
             let skip = if from == Bound::Included(&entry.case.id) { named } else { 0 };
             let admitted =
                 entry.judged.findings.iter().filter_map(|it| admit(entry, it, question, sight));
@@ -139,7 +141,7 @@ async fn by_case(
             }
         }
         searched += some.len();
-        if places.peek().is_none() {
+        if slots.peek().is_none() {
             return Ok((found, None));
         }
         if searched >= MAX_SEARCHED {
@@ -182,13 +184,14 @@ async fn by_time_limit(
     );
     let page: Vec<_> = rest.by_ref().take(question.limit).collect();
     let last = page.last().filter(|_| rest.next().is_some());
-    let next = last.map(|(place, Found { exception: it, .. })| {
+    let next = last.map(|(place, FindingWithStep { exception: it, .. })| {
         FindingCursor::RanOut(it.finding.ran_out_on, it.case.id, *place)
     });
     Ok((page.into_iter().map(|(_, exception)| exception).collect(), next))
 }
 
-/// Whether `other` is a further limit in the matter of `finding` that began with its report or later, such as the next report.
+/// Whether `other` is a later time limit in the same matter as `finding`, which began on or after the day of its
+/// report. An example is the limit for the next report.
 fn succeeds(other: &Finding, finding: &Finding, reported_on: NaiveDate) -> bool {
     other.code != finding.code
         && other.matter.is_some()
@@ -203,7 +206,7 @@ fn admit(
     finding: &Finding,
     question: &FindingQuestion,
     sight: &Sight,
-) -> Option<Found> {
+) -> Option<FindingWithStep> {
     if !question.filter.admits(finding) {
         return None;
     }
@@ -226,5 +229,5 @@ fn admit(
         worker_name: None,
         request_types: Vec::new(),
     })?;
-    Some(Found { exception, step: entry.step_on(finding, sight).cloned() })
+    Some(FindingWithStep { exception, step: entry.step_on(finding, sight).cloned() })
 }

@@ -14,7 +14,7 @@ use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Route
 use permanence_service::CouncilContext;
 use uuid::Uuid;
 
-use super::listing::{self, Found};
+use super::listing::{self, FindingWithStep};
 use super::service;
 use super::service::{FindingFilter, FindingQuestion, FindingSort};
 use crate::steps::views::{NextStep, sight_of};
@@ -214,7 +214,7 @@ fn filter(query: &ListExceptions, mut named: Filters<'_>) -> Reply<FindingFilter
 }
 
 pub fn view(
-    Found { mut exception, step }: Found,
+    FindingWithStep { mut exception, step }: FindingWithStep,
     as_of: NaiveDate,
     policy: &Policy,
 ) -> ExceptionView {

@@ -138,7 +138,7 @@ async fn get_exception_summary(
 ) -> Reply<Json<ExceptionSummary>> {
     let reader = who.if_permitted::<scope::ExceptionsRead>().await?;
     let is_rounded = reader.is_none() || (who.reach().council && who.needs_rounding().await?);
-    // An exact number less the caller's own list would give the findings of a hidden child.
+    // With exact counts, a caller could subtract their own list and learn the findings of a hidden child.
     let reader = reader.filter(|_| !is_rounded);
     let context = reader.as_ref().map_or_else(|| who.context(), Authz::context)?;
     let CouncilContext { services, caller, council } = &context;

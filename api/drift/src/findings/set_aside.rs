@@ -16,7 +16,7 @@ use permanence_store::of_cases::distinct;
 
 use super::service::{FindingFilter, select};
 use super::store_set_aside::{Acceptance, acceptances, cases_with_cancelled_tasks};
-use crate::steps::store_dropped::{Dropped, dropped_tasks};
+use crate::steps::store_dropped::{DroppedTask, dropped_tasks};
 use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, SetAsideCounts};
 use crate::weekly::caseload::{BATCH_SIZE, Selection};
@@ -77,7 +77,7 @@ fn accepted(child: &Entry) -> impl Iterator<Item = &Reason> {
     child.now.accepted.iter().chain(&child.tracked.accepted)
 }
 
-fn add_dropped(all: &mut ByClause, task: &Dropped) {
+fn add_dropped(all: &mut ByClause, task: &DroppedTask) {
     for clause in &task.clauses {
         *all.entry(clause.clone()).or_default().dropped.entry(task.code.clone()).or_default() += 1;
     }
@@ -112,7 +112,8 @@ async fn in_period(
     Ok(all)
 }
 
-/// A report stores one finding, but accepts its whole row, and a long wait with its slow step. The list of its day has the others.
+/// The delays that the reports of one day accepted. A report stores one finding, but accepts all reasons of its row,
+/// so the weekly list of that day is evaluated to find the others.
 async fn delays_of(
     context: &CouncilContext,
     acceptances: &[Acceptance],

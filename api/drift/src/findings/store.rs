@@ -17,7 +17,7 @@ pub async fn cases_after(
     limit: i64,
 ) -> Result<Vec<Case>, StoreError> {
     let (mut found, mut after, mut limit) = (Vec::new(), after.map(CaseCursor::Created), limit);
-    // Callers take a short page for the last one, so each duplicate is replaced.
+    // Callers treat a short page as the last page, so read one more case for each duplicate that is left out.
     while limit > 0 {
         let page =
             CasePage { sort: CaseSort::Created, descending: false, after: after.as_ref(), limit };

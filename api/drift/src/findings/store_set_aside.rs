@@ -1,4 +1,5 @@
-//! Reads what staff have set aside, on open and closed cases.
+//! Reads the accepted delays and the cases with cancelled tasks, both open and closed, for the counts in
+//! `set_aside.rs`.
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
@@ -26,7 +27,7 @@ struct AcceptedFinding {
     clauses: Vec<ClauseId>,
 }
 
-/// Those of a period, without the ones that were taken back or corrected.
+/// The reports of a period that accept a delay, without those that were withdrawn.
 pub(super) async fn acceptances(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -46,7 +47,8 @@ pub(super) async fn acceptances(
         query
     })?;
     let mut all = Vec::new();
-    // A period without a first day begins before the dates that a database has.
+    // Filter here and not in SQL: a period without a first day begins before the earliest date that a database
+    // accepts.
     for (id, case_id, on, finding) in rows.into_iter().filter(|it| (from..=to).contains(&it.2)) {
         let AcceptedFinding { code, matter, clauses } = AcceptedFinding::deserialize(&finding.0)?;
         all.push(Acceptance { id, case_id, on, matter: matter.unwrap_or(code), clauses });

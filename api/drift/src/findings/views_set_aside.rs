@@ -96,13 +96,14 @@ impl SetAsideClause {
         Ok(all.into_iter().map(view).collect())
     }
 
-    /// All its numbers.
+    /// Every count in this view, for rounding.
     pub(super) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
         let of_tasks = self.tasks.iter_mut().map(|it| &mut it.dropped);
         [&mut self.accepted, &mut self.dropped, &mut self.overdue].into_iter().chain(of_tasks)
     }
 
-    /// The most often set aside first. It follows any rounding, or the order would give the exact numbers away.
+    /// Sorts the clauses, the most often set aside first. Call it after rounding, or the order would reveal the exact
+    /// numbers.
     pub(super) fn sort(all: &mut [Self]) {
         all.sort_by_key(|it| Reverse(it.accepted + it.dropped));
     }

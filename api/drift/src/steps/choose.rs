@@ -1,5 +1,7 @@
-//! Chooses the action of a step. Work that is under way comes first: write the report, sign it, book it, wait for the sitting,
-//! act on the decision.
+//! Chooses the action of the next step for one reason on the weekly list.
+//!
+//! Work that is already under way comes first, in this order: write the exception report, sign it, book it on the
+//! panel, wait for the sitting, act on the decision. Otherwise `of_rule.rs` or `of_server.rs` supplies the action.
 
 use chrono::Days;
 use permanence_cases::care_events::kinds::CareEventKind;
@@ -9,10 +11,10 @@ use permanence_core::contract::record::Record;
 use permanence_core::tasks::A_WEEK;
 use permanence_core::weekly::{AssessmentPart, Basis, Progress, Reason, Stage};
 
-use super::place::Place;
+use super::place::RecordingPlace;
 use super::remedy::PLAN_DAY_UNKNOWN;
-use super::work::{Booked, REPORT, Work, Written, is_among};
-use super::{Action, Given, UNLISTED_PLACEMENT, WhyBook, of_rule, of_server};
+use super::work::{ListedBooking, REPORT, ReportRef, VisibleWork, is_among};
+use super::{Action, StepInputs, UNLISTED_PLACEMENT, WhyBook, of_rule, of_server};
 
 const MATCH: &str = "permanent_fostering_match";
 const REVIEW_AFTER_RETURN: &str = "statutory_review_after_return_overdue";
@@ -21,34 +23,34 @@ const DISCHARGE: &str = "care_order_discharge";
 /// The warnings that end when a family is found.
 const SEARCHES: [&str; 2] = ["long_wait_for_family", "long_without_permanent_home"];
 
-/// It reads only its arguments, and no sentence.
-pub(super) fn choose(reason: &Reason, work: Work<'_>) -> Action {
-    let (given, part) = (work.given, reason.part);
-    let by_rule = || of_rule::action(reason, given);
+/// Chooses the action for a reason. The choice depends on codes and records, never on the wording of the reason.
+pub(super) fn choose(reason: &Reason, work: VisibleWork<'_>) -> Action {
+    let (inputs, part) = (work.inputs, reason.part);
+    let by_rule = || of_rule::action(reason, inputs);
     let action = match part {
         _ if reason.accepted_until.is_some() => reason.accepted_until.map(Action::LookAgain),
         AssessmentPart::Duty => under_way(reason, work).or_else(by_rule),
         AssessmentPart::DueSoon => match under_way(reason, work).or_else(by_rule) {
-            // A report needs a finding.
-            Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, given),
-            action => before_review(reason, given).or(action),
+            // A report cannot be written before the duty is overdue, because it needs a finding.
+            Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, inputs),
+            action => before_review(reason, inputs).or(action),
         },
         AssessmentPart::Unknown if reason.code == PLAN_DAY_UNKNOWN => {
-            given.remedies.of_reason(reason).map(Action::Supply)
+            inputs.remedies.of_reason(reason).map(Action::Supply)
         }
         AssessmentPart::Unknown if reason.basis == Basis::Records => {
-            Some(of_server::of_gap(reason, given))
+            Some(of_server::of_gap(reason, inputs))
         }
         AssessmentPart::Unknown if reason.code == UNLISTED_PLACEMENT => by_rule(),
-        AssessmentPart::Unknown => given.remedies.of_reason(reason).map(Action::Supply),
+        AssessmentPart::Unknown => inputs.remedies.of_reason(reason).map(Action::Supply),
         AssessmentPart::Warning => {
             let search = SEARCHES.contains(&reason.code.as_str()).then(|| of_search(work));
             let at_panel = search.flatten().or_else(|| for_panel(reason, work));
-            at_panel.or_else(|| of_server::of_warning(reason, given))
+            at_panel.or_else(|| of_server::of_warning(reason, inputs))
         }
-        AssessmentPart::Stage => of_search(work).or_else(|| of_server::of_stage(given)),
+        AssessmentPart::Stage => of_search(work).or_else(|| of_server::of_stage(inputs)),
     };
-    if let Some(Action::Record(Place::Tasks(codes))) = &action
+    if let Some(Action::Record(RecordingPlace::Tasks(codes))) = &action
         && let Some(task) = work.dropped(codes)
     {
         return Action::ReopenTask { task, is_late: part == AssessmentPart::Duty };
@@ -56,20 +58,21 @@ pub(super) fn choose(reason: &Reason, work: Work<'_>) -> Action {
     action.unwrap_or(Action::AsTheRuleSays)
 }
 
-fn under_way(reason: &Reason, work: Work<'_>) -> Option<Action> {
+fn under_way(reason: &Reason, work: VisibleWork<'_>) -> Option<Action> {
     let report = work.report_on(&reason.code);
-    let written = report.as_ref().and_then(Written::of);
+    let written = report.as_ref().and_then(ReportRef::of);
     if let Some((written, post)) = written.zip(report.as_ref().and_then(|it| it.awaits.clone())) {
         return Some(Action::SignReport(written, post));
     }
     if let Some(action) = of_postponed(reason, work) {
         return Some(action);
     }
-    let of_rule = match of_rule::action(reason, work.given) {
+    let of_rule = match of_rule::action(reason, work.inputs) {
         Some(Action::Book(requests, _)) => requests,
         _ => Vec::new(),
     };
-    let requests = match work.given.policy.requests_to_book(&reason.clauses, Some(&reason.matter)) {
+    let requests = match work.inputs.policy.requests_to_book(&reason.clauses, Some(&reason.matter))
+    {
         [] => &of_rule[..],
         stated => stated,
     };
@@ -80,8 +83,9 @@ fn under_way(reason: &Reason, work: Work<'_>) -> Option<Action> {
     }
     let is_signed = report.is_some_and(|it| it.is_signed_off);
     let Some(written) = written.filter(|_| is_signed && needs_report) else {
-        // Another booking would not end a row whose own rule asks for something else.
-        return after_refusal(&work.given.rule_of(reason)?.book_as, work).filter(|_| !needs_report);
+        // If the rule does not name a request to book, another booking would not resolve the reason.
+        return after_refusal(&work.inputs.rule_of(reason)?.book_as, work)
+            .filter(|_| !needs_report);
     };
     Some(match work.hearing_of(written) {
         Some(heard) => {
@@ -92,8 +96,9 @@ fn under_way(reason: &Reason, work: Work<'_>) -> Option<Action> {
     })
 }
 
-/// For a request that its sitting left undecided. `None` if its booking has left the agenda: a task then asks to move it.
-fn of_postponed(reason: &Reason, work: Work<'_>) -> Option<Action> {
+/// The action for a request that its sitting left undecided. `None` if its booking has left the agenda: a task then
+/// asks to move it.
+fn of_postponed(reason: &Reason, work: VisibleWork<'_>) -> Option<Action> {
     let held_on = reason.since.filter(|_| reason.code == REQUEST_OVERDUE)?;
     let (booked, record) = work.left_open_on(held_on)?;
     Some(match record.text("status")? {
@@ -102,22 +107,24 @@ fn of_postponed(reason: &Reason, work: Work<'_>) -> Option<Action> {
     })
 }
 
-fn before_finding(reason: &Reason, given: &Given<'_>) -> Option<Action> {
+fn before_finding(reason: &Reason, inputs: &StepInputs<'_>) -> Option<Action> {
     match reason.due_on?.succ_opt()? {
-        from if from > given.as_of => Some(Action::WaitToReport(from)),
-        _ => given.remedies.of_reason(reason).map(Action::Supply),
+        from if from > inputs.as_of => Some(Action::WaitToReport(from)),
+        _ => inputs.remedies.of_reason(reason).map(Action::Supply),
     }
 }
 
-/// The review after a return from adopters counts only in the last two weeks of its time.
-fn before_review(reason: &Reason, given: &Given<'_>) -> Option<Action> {
+/// Asks to wait if it is too early for the review after a return from adopters. That review counts only in the last
+/// two weeks before its due date.
+fn before_review(reason: &Reason, inputs: &StepInputs<'_>) -> Option<Action> {
     let from = reason.due_on?.checked_sub_days(Days::new(14))?;
-    (reason.code == REVIEW_AFTER_RETURN && from > given.as_of).then_some(Action::WaitToReview(from))
+    (reason.code == REVIEW_AFTER_RETURN && from > inputs.as_of)
+        .then_some(Action::WaitToReview(from))
 }
 
-fn at_panel(booked: Booked, work: Work<'_>) -> Action {
-    let is_late = booked.held_on.checked_add_days(A_WEEK) < Some(work.given.as_of);
-    match booked.held_on >= work.given.as_of {
+fn at_panel(booked: ListedBooking, work: VisibleWork<'_>) -> Action {
+    let is_late = booked.held_on.checked_add_days(A_WEEK) < Some(work.inputs.as_of);
+    match booked.held_on >= work.inputs.as_of {
         _ if work.is_recommended(booked) && is_late => Action::ObtainDecision(booked),
         _ if work.is_recommended(booked) => Action::WaitForDecision(booked),
         true => match work.carers_left_on(booked) {
@@ -129,22 +136,22 @@ fn at_panel(booked: Booked, work: Work<'_>) -> Action {
     }
 }
 
-fn after_refusal(requests: &[Code], work: Work<'_>) -> Option<Action> {
+fn after_refusal(requests: &[Code], work: VisibleWork<'_>) -> Option<Action> {
     let refusal = work.last_decided(requests, "unfavourable")?;
     Some(Action::Book(requests.to_vec(), WhyBook::Refused(refusal, work.in_words(refusal)?)))
 }
 
-/// For a warning of drift whose step needs the panel's agreement under this policy.
-fn for_panel(warning: &Reason, work: Work<'_>) -> Option<Action> {
+/// The action for a warning of drift whose remedy needs the panel's agreement under this policy.
+fn for_panel(warning: &Reason, work: VisibleWork<'_>) -> Option<Action> {
     let (request, why) = match warning.code.as_str() {
         "long_with_same_carer" => (MATCH, WhyBook::SameCarers),
-        "long_wait_for_family" if work.given.progress?.may_plan_fostering() => {
+        "long_wait_for_family" if work.inputs.progress?.may_plan_fostering() => {
             (MATCH, WhyBook::NoCarersYet)
         }
         "long_at_home_under_care_order" => (DISCHARGE, WhyBook::AtHome),
         _ => return None,
     };
-    let mut heard = work.given.policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
+    let mut heard = work.inputs.policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
     let requests = std::slice::from_ref(heard.find(|it| **it == *request)?);
     let is_agreed = work.last_decided(requests, "favourable").is_some();
     let booked = work.booked(|it| is_among(it, requests));
@@ -154,14 +161,15 @@ fn for_panel(warning: &Reason, work: Work<'_>) -> Option<Action> {
         .or_else(|| (!is_agreed).then(|| Action::Book(requests.to_vec(), why)))
 }
 
-/// For a child who waits for a family, if their plan is unknown to the council or their match is before the panel.
-fn of_search(work: Work<'_>) -> Option<Action> {
-    let given = work.given;
+/// The action for a child who waits for a family, if the plan has an option that the council does not have, or a match
+/// is booked on the panel.
+fn of_search(work: VisibleWork<'_>) -> Option<Action> {
+    let inputs = work.inputs;
     let is_looking =
         |it: &&Progress| it.stage == Stage::LookingForFamily && it.unreviewed_loss_on.is_none();
-    let option = given.progress.filter(is_looking)?.option.as_ref();
-    if option.is_some_and(|it| given.code_entry("options", it).is_none()) {
-        let place = given.remedies.place_of(CareEventKind::PermanencePlan);
+    let option = inputs.progress.filter(is_looking)?.option.as_ref();
+    if option.is_some_and(|it| inputs.code_entry("options", it).is_none()) {
+        let place = inputs.remedies.place_of(CareEventKind::PermanencePlan);
         return Some(Action::CorrectOption(place));
     }
     let is_match = |it: &Record| it.text("requestType").is_some_and(|it| it.ends_with("_match"));

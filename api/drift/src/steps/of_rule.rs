@@ -1,5 +1,5 @@
-//! The action that a rule of the law or the policy asks for. The rule states where it is recorded, or that follows from the
-//! facts that meet it.
+//! Finds the action that meets a rule of the law or the policy. A rule can state where its duty is recorded. Otherwise
+//! the place is derived from the facts that meet the rule.
 
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::condition::Condition;
@@ -12,26 +12,26 @@ use permanence_core::rulebook::{Policy, ProcessStep, RecordedIn, Rule};
 use permanence_core::weekly::Reason;
 use permanence_core::{Code, FactName};
 
-use super::place::{Place, is_set_by_name, panel_giving};
+use super::place::{RecordingPlace, is_set_by_name, panel_giving};
 use super::work::REPORT;
-use super::{Action, Given, WhyBook};
+use super::{Action, StepInputs, WhyBook};
 
-/// `None` if nothing says what ends the reason.
-pub(super) fn action(reason: &Reason, given: &Given<'_>) -> Option<Action> {
+/// The action that the reason's rule asks for; `None` if the rule does not show what would meet it.
+pub(super) fn action(reason: &Reason, inputs: &StepInputs<'_>) -> Option<Action> {
     if reason.code == REQUEST_OVERDUE {
         let codes = [BOOK_AGAIN, FIND_SITTING, NOT_REACHED].into_iter();
         let codes = codes.filter_map(|it| Code::new(it).ok());
-        return Some(Action::Record(Place::Tasks(codes.collect())));
+        return Some(Action::Record(RecordingPlace::Tasks(codes.collect())));
     }
-    let rule = given.rule_of(reason)?;
+    let rule = inputs.rule_of(reason)?;
     match &rule.book_as {
         requests if requests.iter().any(|it| *it == *REPORT) => Some(Action::WriteReport),
         requests if !requests.is_empty() => Some(Action::Book(requests.clone(), WhyBook::Rule)),
-        _ => rule.recorded_in().map_or_else(|| derived(rule, given), |it| stated(it, given)),
+        _ => rule.recorded_in().map_or_else(|| derived(rule, inputs), |it| stated(it, inputs)),
     }
 }
 
-/// The fact that a rule states as its place.
+/// The fact to set, if the rule's `recorded_in` names a fact.
 pub(super) fn stated_fact(rule: &Rule) -> Option<FactName> {
     match rule.recorded_in()? {
         RecordedIn::Fact(name) => Some(name),
@@ -39,26 +39,26 @@ pub(super) fn stated_fact(rule: &Rule) -> Option<FactName> {
     }
 }
 
-fn stated(place: RecordedIn, given: &Given<'_>) -> Option<Action> {
+fn stated(place: RecordedIn, inputs: &StepInputs<'_>) -> Option<Action> {
     Some(Action::Record(match place {
-        RecordedIn::Fact(name) => Place::Facts(vec![name]),
-        RecordedIn::Form(code) => Place::Forms(vec![code]),
+        RecordedIn::Fact(name) => RecordingPlace::Facts(vec![name]),
+        RecordedIn::Form(code) => RecordingPlace::Forms(vec![code]),
         RecordedIn::CareEvent(kind) => {
-            given.remedies.place_of(CareEventKind::parse(kind.as_str())?)
+            inputs.remedies.place_of(CareEventKind::parse(kind.as_str())?)
         }
-        RecordedIn::Tasks(codes) => Place::Tasks(codes),
-        RecordedIn::Tracker(code) => Place::Tracker(code),
-        RecordedIn::TrackerEntry(code) => Place::TrackerEntry(code),
-        RecordedIn::Decision(request) => Place::Decision(request),
+        RecordedIn::Tasks(codes) => RecordingPlace::Tasks(codes),
+        RecordedIn::Tracker(code) => RecordingPlace::Tracker(code),
+        RecordedIn::TrackerEntry(code) => RecordingPlace::TrackerEntry(code),
+        RecordedIn::Decision(request) => RecordingPlace::Decision(request),
         RecordedIn::ExceptionReport => return Some(Action::WriteReport),
         RecordedIn::AcceptedDelay => return Some(Action::AcceptDelay(None)),
     }))
 }
 
-/// The first record that gives one of the facts that meet the rule; otherwise a hearing of any request, or the facts that are
-/// set by name.
-fn derived(rule: &Rule, given: &Given<'_>) -> Option<Action> {
-    let policy = given.policy;
+/// Derives the action from the facts that meet the rule. In order of preference: write an exception report, add a
+/// record that supplies such a fact, book a hearing, or set the facts on the case.
+fn derived(rule: &Rule, inputs: &StepInputs<'_>) -> Option<Action> {
+    let policy = inputs.policy;
     let ways = ways_to_meet(rule, policy);
     let mut all = ways.iter().flatten();
     if all.clone().any(|name| is_from_reports(name, policy)) {
@@ -72,9 +72,9 @@ fn derived(rule: &Rule, given: &Given<'_>) -> Option<Action> {
     let by_name = || {
         let mut ways = ways.iter().filter(|it| !it.is_empty());
         let way = ways.find(|way| way.iter().all(|it| is_set_by_name(it, policy)))?;
-        Some(Action::Record(Place::Facts(way.iter().copied().cloned().collect())))
+        Some(Action::Record(RecordingPlace::Facts(way.iter().copied().cloned().collect())))
     };
-    let record = all.find_map(|name| Place::of_record(name, given));
+    let record = all.find_map(|name| RecordingPlace::of_record(name, inputs));
     record.map(Action::Record).or_else(heard_as).or_else(by_name)
 }
 
@@ -96,7 +96,7 @@ fn ways_to_meet<'a>(rule: &'a Rule, policy: &'a Policy) -> Vec<Vec<&'a FactName>
         Mechanism::Checklist(it) => it.given.iter().map(|it| vec![it]).collect(),
         _ => Vec::new(),
     };
-    // A step that comes again and again is met by starting its time anew.
+    // A recurring duty without such facts is met by recording its start again.
     if ways.is_empty() && rule.step != Some(ProcessStep::Once) {
         ways.extend(starts.drain(..).map(|it| vec![it]));
     }
@@ -107,9 +107,9 @@ fn ways_to_meet<'a>(rule: &'a Rule, policy: &'a Policy) -> Vec<Vec<&'a FactName>
     let mut starts: Vec<&FactName> = starts.into_iter().flat_map(sources).collect();
     // Each meeting or hearing of a series also starts the time for the next one.
     if matches!(&rule.rule, Mechanism::DueDate(due) if due.then_every.is_some()) {
-        starts.retain(|it| {
-            ![fact::PLANNING_MEETINGS, fact::REVIEWS].contains(&it.as_str())
-                && panel_giving(it, policy).is_none()
+        starts.retain(|start| {
+            ![fact::PLANNING_MEETINGS, fact::REVIEWS].contains(&start.as_str())
+                && panel_giving(start, policy).is_none()
         });
     }
     let expand = |way: Vec<&'a FactName>| match way.as_slice() {

@@ -1,4 +1,7 @@
-//! A step belongs to a post that can read its row and take it. If the rule names another post, a role that may has the step.
+//! Decides which role owns a step on the weekly list.
+//!
+//! The owner must be able to see the child's row and to take the action. If the post that the rule names cannot, the
+//! step goes to a role that can, and that role works with the named post.
 
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::posts::roles_in_post;
@@ -7,20 +10,21 @@ use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, TEAM_M
 use permanence_core::weekly::Reason;
 use permanence_service::rights::{Right, Role, reach};
 
-use super::place::Place;
-use super::{Action, Given};
+use super::place::RecordingPlace;
+use super::{Action, StepInputs};
 
+/// The role that takes a step, and the post that it works with.
 pub(super) struct Owner {
     pub role: String,
     /// The post with whom the owner takes the step.
     pub with: Option<String>,
-    /// Whether a restriction may hide the child from that post.
+    /// Whether a restriction may hide the child from the post `with`.
     pub may_be_hidden: bool,
-    /// Whether only that post can take the step.
+    /// Whether only the post `with` can take the step, so that the owner has to ask it.
     pub only_asks: bool,
 }
 
-pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
+pub(super) fn of(action: &Action, reason: &Reason, inputs: &StepInputs<'_>) -> Owner {
     let named = match action {
         Action::SignReport(_, post) => post.as_str(),
         Action::CheckBooking(..) => SOCIAL_WORKER,
@@ -28,20 +32,21 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
             PANEL_ADMINISTRATOR
         }
         // The administrator also has the task when a sync stops.
-        _ if action.place() == Some(&Place::Feed) => PANEL_ADMINISTRATOR,
+        _ if action.place() == Some(&RecordingPlace::Feed) => PANEL_ADMINISTRATOR,
         Action::Confirm
         | Action::AcceptDelay(Some(_))
         | Action::ReopenTask { is_late: true, .. } => TEAM_MANAGER,
         _ => reason.owner.as_ref().map_or(SOCIAL_WORKER, Code::as_str),
     };
     let can = |post: &&str| {
-        let mut roles = roles_in_post(given.policy, post).filter_map(Role::parse);
+        let mut roles = roles_in_post(inputs.policy, post).filter_map(Role::parse);
         roles.any(|role| has(role, Right::ExceptionsRead) && may_take(role, action))
     };
     // Only the administrator may record what another post has done.
     let is_of_post = matches!(
         action,
-        Action::SignReport(..) | Action::Record(Place::Tracker(_) | Place::Decision(_))
+        Action::SignReport(..)
+            | Action::Record(RecordingPlace::Tracker(_) | RecordingPlace::Decision(_))
     );
     let others = match is_of_post {
         true => &[PANEL_ADMINISTRATOR][..],
@@ -49,9 +54,9 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
     };
     let able = [named].into_iter().chain(others.iter().copied()).find(can).unwrap_or(named);
     // A restriction hides the child from every post that the case does not name.
-    let is_hidden = given.child.case.restricted && able != SOCIAL_WORKER;
+    let is_hidden = inputs.child.case.restricted && able != SOCIAL_WORKER;
     let (role, partner) = if is_hidden { (SOCIAL_WORKER, able) } else { (able, named) };
-    // The others ask for no one's work, or only for data.
+    // Waiting needs no partner, and supplying data needs one only on a restricted case.
     let is_shared = match action {
         Action::WaitForPanel(_)
         | Action::WaitForDecision(_)
@@ -61,7 +66,8 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         Action::Supply(_) => is_hidden,
         _ => true,
     };
-    let is_task = matches!(action, Action::Record(Place::Tasks(_)) | Action::ReopenTask { .. });
+    let is_task =
+        matches!(action, Action::Record(RecordingPlace::Tasks(_)) | Action::ReopenTask { .. });
     Owner {
         only_asks: is_hidden && (is_of_post || is_task || !may_take(Role::SocialWorker, action)),
         role: role.to_owned(),
@@ -76,21 +82,26 @@ fn has(role: Role, right: Right) -> bool {
 
 fn may_take(role: Role, action: &Action) -> bool {
     let right = match (action, action.place()) {
-        (_, Some(Place::CareEvent(CareEventKind::Review)))
+        (_, Some(RecordingPlace::CareEvent(CareEventKind::Review)))
             if role == Role::IndependentReviewingOfficer =>
         {
             return true;
         }
         (Action::ReopenCase | Action::CloseCase, _)
-        | (_, Some(Place::CareEvent(_) | Place::Case | Place::Facts(_))) => Right::CasesWrite,
-        (_, Some(Place::Forms(_))) => Right::FormsWrite,
-        (Action::ReopenTask { .. }, _) | (_, Some(Place::Tasks(_))) => Right::ActionsWrite,
-        (_, Some(Place::Tracker(_) | Place::TrackerEntry(_))) => Right::TrackersWrite,
+        | (
+            _,
+            Some(RecordingPlace::CareEvent(_) | RecordingPlace::Case | RecordingPlace::Facts(_)),
+        ) => Right::CasesWrite,
+        (_, Some(RecordingPlace::Forms(_))) => Right::FormsWrite,
+        (Action::ReopenTask { .. }, _) | (_, Some(RecordingPlace::Tasks(_))) => Right::ActionsWrite,
+        (_, Some(RecordingPlace::Tracker(_) | RecordingPlace::TrackerEntry(_))) => {
+            Right::TrackersWrite
+        }
         (
             Action::RecordDecision(_) | Action::RecordRecommendation(_) | Action::ObtainDecision(_),
             _,
         )
-        | (_, Some(Place::Decision(_))) => Right::PanelRecord,
+        | (_, Some(RecordingPlace::Decision(_))) => Right::PanelRecord,
         (Action::WriteReport | Action::SignReport(..), _) => Right::ExceptionsWrite,
         (Action::AcceptDelay(_) | Action::Confirm, _) => Right::ExceptionsAccept,
         (Action::Book(..), _) => Right::PanelBook,
@@ -100,8 +111,8 @@ fn may_take(role: Role, action: &Action) -> bool {
 }
 
 impl Action {
-    /// Where the step is recorded, if it is a record.
-    pub(super) fn place(&self) -> Option<&Place> {
+    /// Where the action is recorded, if it consists of adding or correcting a record.
+    pub(super) fn place(&self) -> Option<&RecordingPlace> {
         match self {
             Self::Record(place) | Self::Correct(place) | Self::CorrectOption(place) => Some(place),
             Self::Supply(supply) => Some(&supply.place),

@@ -1,4 +1,5 @@
-//! Where staff record something, and which place gives a fact.
+//! The places in which staff record that a step is done, such as a form, a task or the care history, and the search
+//! for the place that supplies a given fact.
 
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::contract::fact;
@@ -8,14 +9,15 @@ use permanence_core::vocabulary::Supplier;
 use permanence_core::{Code, FactName};
 use serde_json::Value;
 
-use super::Given;
+use super::StepInputs;
 
-/// In the order of preference, if several places give a fact: the policy's own form comes before a general record.
+/// Where staff record something. If several places supply a fact, the earlier variant is preferred: the policy's own
+/// form comes before a general record.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum RecordingPlace {
     /// Any one of these forms.
     Forms(Vec<Code>),
-    /// The child's open task with one of these codes; with no code, any action that the panel set.
+    /// The child's open task with one of these codes; without codes, any task that the panel set.
     Tasks(Vec<Code>),
     /// A new entry on this tracker.
     Tracker(Code),
@@ -31,14 +33,14 @@ pub(super) enum Place {
     Decision(Code),
     /// The case's own fields.
     Case,
-    /// These facts, which staff set by name.
+    /// These facts, which staff set directly on the case.
     Facts(Vec<FactName>),
 }
 
-impl Place {
+impl RecordingPlace {
     /// The record from which a fact is read; `None` if there is none that staff could simply add, as for an order of the court.
-    pub(super) fn of_record(name: &FactName, given: &Given<'_>) -> Option<Self> {
-        let policy = given.policy;
+    pub(super) fn of_record(name: &FactName, inputs: &StepInputs<'_>) -> Option<Self> {
+        let policy = inputs.policy;
         let entries = |kind: RecordKind| {
             let all = policy.rulebook.recorded.iter();
             all.filter(move |it| it.from == kind && it.fact.as_ref() == Some(name))
@@ -48,7 +50,7 @@ impl Place {
         let event = || {
             let stated = named(RecordKind::CareEvent, "kind");
             let stated = stated.and_then(|it| CareEventKind::parse(it.first()?.as_str()));
-            stated.or_else(|| event_giving(name, policy)).map(|it| given.remedies.place_of(it))
+            stated.or_else(|| event_giving(name, policy)).map(|it| inputs.remedies.place_of(it))
         };
         (some(forms_read_for(name, policy)).map(Self::Forms))
             .or_else(|| named(RecordKind::FollowUp, "code").map(Self::Tasks))
@@ -58,7 +60,7 @@ impl Place {
     }
 }
 
-/// Whether the rulebook has a statutory review complete the tasks with this code.
+/// Whether, under this rulebook, recording a statutory review completes the tasks with this code.
 #[must_use]
 pub fn is_done_by_review(task: &str, policy: &Policy) -> bool {
     policy.rulebook.recorded.iter().any(|entry| {
@@ -90,17 +92,17 @@ fn forms(policy: &Policy, gives: impl Fn(&Form) -> bool) -> Vec<Code> {
 
 /// The types of request of the panel from whose hearings a fact is read, if a hearing of any of them gives it.
 pub(super) fn panel_giving<'a>(name: &FactName, policy: &'a Policy) -> Option<&'a [Code]> {
-    let is_of_hearings = |it: &&Recorded| {
-        (it.from, it.fact.as_ref()) == (RecordKind::Decision, Some(name))
-            && it.only.get("outside_panel") == Some(&Value::Bool(false))
-            && codes(it, "request_type").is_empty()
+    let is_of_hearings = |entry: &&Recorded| {
+        (entry.from, entry.fact.as_ref()) == (RecordKind::Decision, Some(name))
+            && entry.only.get("outside_panel") == Some(&Value::Bool(false))
+            && codes(entry, "request_type").is_empty()
     };
     let named = codes(policy.rulebook.recorded.iter().find(is_of_hearings)?, "panel");
     let panel = policy.rulebook.panels.iter().find(|it| named.contains(&it.code))?;
     Some(&panel.request_types)
 }
 
-/// Whether nothing gives a fact unless staff set it by name.
+/// Whether staff have to set a fact directly on the case, because no record supplies it.
 pub(super) fn is_set_by_name(name: &FactName, policy: &Policy) -> bool {
     let dictionary = policy.dictionary();
     let supplier = dictionary.vocabulary().supplier(name.as_str());
@@ -110,7 +112,7 @@ pub(super) fn is_set_by_name(name: &FactName, policy: &Policy) -> bool {
         && policy.rulebook.recorded.iter().all(|it| it.fact.as_ref() != Some(name))
 }
 
-/// The other facts are about a request, a sitting or the case's own fields.
+/// Whether a fact is about the child, and not about a request, a sitting or the case's own fields.
 fn is_of_child(name: &FactName) -> bool {
     !fact::OF_THE_OCCASION.contains(&name.as_str()) && !fact::OF_CASE.contains(&name.as_str())
 }
@@ -134,11 +136,11 @@ fn is_read_by(form: &Form, entry: &Recorded, name: &FactName) -> bool {
     if named.is_empty() { has_field(form, field) } else { named.contains(&form.code) }
 }
 
-/// Only for a fact that the child has by being on the tracker.
-fn tracker(entry: &Recorded, policy: &Policy) -> Option<Place> {
+/// The tracker from which an entry of `recorded` reads its fact, if joining the tracker is enough to supply that fact.
+fn tracker(entry: &Recorded, policy: &Policy) -> Option<RecordingPlace> {
     let first = || policy.rulebook.trackers.first().map(|it| it.code.clone());
     let code = codes(entry, "tracker").into_iter().next().or_else(first)?;
-    entry.member.as_ref().is_none_or(|it| *it == "date").then_some(Place::Tracker(code))
+    entry.member.as_ref().is_none_or(|it| *it == "date").then_some(RecordingPlace::Tracker(code))
 }
 
 /// The kind of event from which the server itself takes a fact.

@@ -1,4 +1,5 @@
-//! Says what to send or record for a child under missing data, and where. That depends on the source of the child's records.
+//! Tells staff how to supply the data that a child's records lack, and where. The advice depends on where the records
+//! come from: staff, a sync or imported files.
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::kinds::CareEventKind::{self, Episode, PermanencePlan, Review};
@@ -12,51 +13,51 @@ use permanence_core::weekly::Reason;
 use permanence_core::{FactName, Finding};
 use permanence_returns::format::Table;
 
-use super::place::Place;
+use super::place::RecordingPlace;
 
-/// The code of the gap that a plan has no day.
+/// The code of the reason for a plan whose date is unknown.
 pub(crate) const PLAN_DAY_UNKNOWN: &str = "plan_day_unknown";
 
-/// The codes of the question about a child whom their source has dropped: the files, and a sync.
+/// The codes of the reasons for a child who has disappeared from the files, and from a sync.
 pub(crate) const ABSENT: [&str; 2] = ["not_in_files", "not_in_sync"];
 
-type Remedy = (&'static str, Place);
+type Remedy = (&'static str, RecordingPlace);
 
 const SYNC_PLANS: Remedy = (
     "Record the plan in the child's care history, or have the sync send every plan and declare the plans complete.",
-    Place::CareEvent(PermanencePlan),
+    RecordingPlace::CareEvent(PermanencePlan),
 );
 const SYNC_REVIEWS: Remedy = (
     "Record the review in the child's care history, or have the sync send every review and declare the reviews complete.",
-    Place::CareEvent(Review),
+    RecordingPlace::CareEvent(Review),
 );
 
-/// How a child's records arrive.
+/// The state of a child's sources, from which the advice on missing data is chosen.
 #[derive(Clone, Copy)]
 pub(crate) struct Remedies {
     complete: Completeness,
     /// Whether no record says that the first episode is the start of care.
     lacks_start: bool,
-    /// Whether the episodes end in a doubt, so that newer files would show no more.
+    /// Whether the end of the last episode is contradictory, so that newer files alone would not help.
     ends_in_doubt: bool,
     /// Whether an SSD extract has the child.
     is_in_ssd: bool,
     /// Whether the extracts that still come have the table of assessments.
     has_assessments: bool,
-    /// Whether the child's source has dropped them, so that newer data alone would show no more.
+    /// Whether the child has disappeared from the source, so that newer data alone would not help.
     pub is_absent: bool,
     /// Whether a feed has sent nothing of the child for so long that the council may have ended it.
     pub has_quiet_feed: bool,
 }
 
-/// What settles a finding that cannot be known.
+/// The data to supply for a finding that cannot be decided.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Supply {
     /// Where to begin.
-    pub place: Place,
+    pub place: RecordingPlace,
     /// What to do about the facts that come from records.
     pub sentences: Vec<&'static str>,
-    /// The facts that staff set by name.
+    /// The facts that staff have to set directly on the case.
     pub facts: Vec<FactName>,
 }
 
@@ -79,8 +80,9 @@ impl Remedies {
         }
     }
 
-    /// An event belongs in the case system if files or a sync bring all events of its kind.
-    pub(super) fn place_of(self, kind: CareEventKind) -> Place {
+    /// Where to record an event: in the case system if files or a sync bring all events of its kind, otherwise on this
+    /// server.
+    pub(super) fn place_of(self, kind: CareEventKind) -> RecordingPlace {
         let current = match kind {
             Episode | CareEventKind::PlacedForAdoption => Some(self.complete.episodes),
             Review => self.complete.reviews,
@@ -89,17 +91,17 @@ impl Remedies {
             _ => None,
         };
         match current.map(|it| it.source) {
-            Some(Source::Sync | Source::Files) => Place::CaseSystem(Some(kind)),
-            Some(Source::Staff) | None => Place::CareEvent(kind),
+            Some(Source::Sync | Source::Files) => RecordingPlace::CaseSystem(Some(kind)),
+            Some(Source::Staff) | None => RecordingPlace::CareEvent(kind),
         }
     }
 
-    /// `None` if the reason names no missing fact.
+    /// What to supply for a reason; `None` if the reason names no missing fact.
     pub(super) fn of_reason(self, reason: &Reason) -> Option<Supply> {
         let mut first = None;
         let mut sentences = Vec::new();
         let mut facts = Vec::new();
-        // That is a setting of the server, and no fact of the case.
+        // `TRACKED_FROM` is a setting of the server, so staff cannot supply it on a case.
         for name in reason.missing.iter().filter(|it| snake(it) != ProcessStep::TRACKED_FROM) {
             match self.remedy(name, reason.known_to) {
                 Some((sentence, place)) => {
@@ -109,17 +111,17 @@ impl Remedies {
                 None => facts.extend(FactName::new(snake(name)).ok()),
             }
         }
-        let by_name = (!facts.is_empty()).then(|| Place::Facts(facts.clone()));
+        let by_name = (!facts.is_empty()).then(|| RecordingPlace::Facts(facts.clone()));
         Some(Supply { place: first.or(by_name)?, sentences, facts })
     }
 
-    /// `None` for a fact that staff set by name.
+    /// The advice for one missing fact; `None` if staff have to set it directly on the case.
     fn remedy(self, name: &str, known_to: Option<NaiveDate>) -> Option<Remedy> {
         if name == Finding::NEWER_DATA {
             return Some(self.for_newer_data(known_to));
         }
         let in_episode = |here, there| match self.place_of(Episode) {
-            place @ Place::CareEvent(_) => (here, place),
+            place @ RecordingPlace::CareEvent(_) => (here, place),
             place => (there, place),
         };
         Some(match snake(name).as_str() {
@@ -128,7 +130,7 @@ impl Remedies {
             }
             fact::OPTION_CHOSEN_ON => self.for_dated_plan(),
             fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => self.for_plan(),
-            fact::DATE_OF_BIRTH => ("Record the date of birth on the case.", Place::Case),
+            fact::DATE_OF_BIRTH => ("Record the date of birth on the case.", RecordingPlace::Case),
             "legal_status" => in_episode(
                 "Give the present episode its legal status in the child's care history.",
                 "Give the present episode its legal status in the case system.",
@@ -147,26 +149,26 @@ impl Remedies {
         match episodes.source {
             _ if self.is_absent => (
                 "Have the case system send this child again. If they are not in care, close the case.",
-                Place::Feed,
+                RecordingPlace::Feed,
             ),
             Source::Sync if self.has_quiet_feed && known_to >= episodes.to => (
                 "Have the case system send this child in its sync. If the sync has stopped for good, ask your IT service to end the data feed.",
-                Place::Feed,
+                RecordingPlace::Feed,
             ),
             Source::Sync if known_to >= episodes.to => {
-                ("Have the case system send this child in its sync.", Place::Feed)
+                ("Have the case system send this child in its sync.", RecordingPlace::Feed)
             }
             Source::Sync if ends_with_plans || is_synced(reviews) => SYNC_PLANS,
             Source::Sync => SYNC_REVIEWS,
             _ if self.ends_in_doubt => (
                 "Correct the end of the last episode in the case system, and have the files imported again.",
-                Place::CaseSystem(Some(Episode)),
+                RecordingPlace::CaseSystem(Some(Episode)),
             ),
             _ if self.has_quiet_feed => (
                 "Have newer files imported. If the extracts have stopped for good, ask your IT service to end the data feed.",
-                Place::Feed,
+                RecordingPlace::Feed,
             ),
-            _ => ("Have newer files imported.", Place::Feed),
+            _ => ("Have newer files imported.", RecordingPlace::Feed),
         }
     }
 
@@ -184,7 +186,7 @@ impl Remedies {
             Source::Sync if !is_synced(self.complete.reviews) => return SYNC_REVIEWS,
             _ => "Record the earlier reviews of this time in care in the child's care history.",
         };
-        (sentence, Place::CareEvent(Review))
+        (sentence, RecordingPlace::CareEvent(Review))
     }
 
     fn for_plan(self) -> Remedy {
@@ -199,19 +201,19 @@ impl Remedies {
             Source::Sync if !is_synced(plans) => return SYNC_PLANS,
             _ => return self.for_dated_plan(),
         };
-        (sentence, Place::CareEvent(PermanencePlan))
+        (sentence, RecordingPlace::CareEvent(PermanencePlan))
     }
 
-    /// Files do not have the day of a plan that they have not shown begin.
+    /// The advice for a plan without a date. Files supply that date only if the plan appeared between two extracts.
     fn for_dated_plan(self) -> Remedy {
         match is_synced(self.complete.plans) {
             true => (
                 "Record the plan with its day and its option in the case system.",
-                Place::CaseSystem(Some(PermanencePlan)),
+                RecordingPlace::CaseSystem(Some(PermanencePlan)),
             ),
             false => (
                 "Record the plan with its day and its option in the child's care history.",
-                Place::CareEvent(PermanencePlan),
+                RecordingPlace::CareEvent(PermanencePlan),
             ),
         }
     }
@@ -221,7 +223,7 @@ fn is_synced(kind: Option<Current>) -> bool {
     kind.is_some_and(|it| it.source == Source::Sync)
 }
 
-/// What settles a fact that every episode should have.
+/// The advice for a missing legal status or placement, which every episode should have.
 pub(crate) fn remedy_of_episode(name: &str) -> Option<&'static str> {
     match name {
         "legal_status" => Some("Give the present episode its legal status."),

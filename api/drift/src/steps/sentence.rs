@@ -1,4 +1,5 @@
-//! The sentence of a step. It names facts, forms and posts by their labels.
+//! Writes the text of a step for staff: what to do, where to record it, and with whom. Facts, forms and posts are
+//! named by their labels.
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
@@ -8,7 +9,7 @@ use permanence_service::codes::{in_sentence, label};
 use permanence_service::rights::Role;
 
 use super::owner::Owner;
-use super::place::Place;
+use super::place::RecordingPlace;
 use super::remedy::Supply;
 use super::{Action, WhyBook};
 
@@ -31,18 +32,18 @@ pub(super) fn of(action: &Action, reason: &Reason, owner: &Owner, policy: &Polic
 fn of_action(action: &Action, reason: &Reason, policy: &Policy) -> String {
     let stated = reason.next_step.as_deref();
     let own = match (reason.part, action) {
-        // The sentence of a rule takes for granted that its duty is not done.
+        // The rule's own sentence assumes that the duty is not done, which is unknown here.
         (AssessmentPart::Unknown, Action::AsTheRuleSays) if reason.basis != Basis::Records => {
             "Check whether it applies, and supply the missing data."
         }
         _ => stated.unwrap_or("Do what the clause requires, and record it."),
     };
-    let at = |sentence: Option<&str>, verb: &str, place: &Place| match (
+    let at = |sentence: Option<&str>, verb: &str, place: &RecordingPlace| match (
         sentence,
         of_place(verb, place, policy),
         place,
     ) {
-        (None, _, Place::Tasks(_)) => "Do the child's open task for this.".to_owned(),
+        (None, _, RecordingPlace::Tasks(_)) => "Do the child's open task for this.".to_owned(),
         (Some(sentence), Some(place), _) => format!("{sentence} {place}"),
         (None, Some(place), _) => place,
         (_, None, _) => sentence.unwrap_or(own).to_owned(),
@@ -111,25 +112,27 @@ fn of_action(action: &Action, reason: &Reason, policy: &Policy) -> String {
     }
 }
 
-/// `None` if the step's own sentence names the place.
-fn of_place(verb: &str, place: &Place, policy: &Policy) -> Option<String> {
+/// The sentence that says where to record the step; `None` if the step's own sentence names the place.
+fn of_place(verb: &str, place: &RecordingPlace, policy: &Policy) -> Option<String> {
     let tracker = |code: &Code| quoted(&tracker_title(code, policy));
     Some(match place {
-        Place::Forms(codes) => {
+        RecordingPlace::Forms(codes) => {
             let titles = codes.iter().map(|it| quoted(&form_title(it, policy))).join(" or ");
             format!("Use the form {titles}.")
         }
-        Place::Tasks(_) => "This is one of the child's open tasks.".to_owned(),
-        Place::Tracker(code) => format!("Use the tracker {}.", tracker(code)),
-        Place::TrackerEntry(code) => format!("{verb} in the child's entry on {}.", tracker(code)),
-        Place::CareEvent(_) => format!("{verb} in the child's care history."),
-        Place::CaseSystem(_) => format!("{verb} in the case system."),
-        Place::Decision(_) => format!("{verb} as a decision outside panel."),
-        Place::Case => format!("{verb} on the case."),
-        Place::Facts(names) => {
+        RecordingPlace::Tasks(_) => "This is one of the child's open tasks.".to_owned(),
+        RecordingPlace::Tracker(code) => format!("Use the tracker {}.", tracker(code)),
+        RecordingPlace::TrackerEntry(code) => {
+            format!("{verb} in the child's entry on {}.", tracker(code))
+        }
+        RecordingPlace::CareEvent(_) => format!("{verb} in the child's care history."),
+        RecordingPlace::CaseSystem(_) => format!("{verb} in the case system."),
+        RecordingPlace::Decision(_) => format!("{verb} as a decision outside panel."),
+        RecordingPlace::Case => format!("{verb} on the case."),
+        RecordingPlace::Facts(names) => {
             format!("{verb} on the case, under {}.", labels(names, " and ", policy))
         }
-        Place::Feed => return None,
+        RecordingPlace::Feed => return None,
     })
 }
 

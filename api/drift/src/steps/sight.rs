@@ -1,5 +1,7 @@
-//! A step never shows a booking, a decision, a task or a report that its reader may not see. Such a reader gets the step that would apply
-//! without those records.
+//! Picks the version of a step that a reader may see.
+//!
+//! A step must not reveal a booking, a decision, a task or a report that is hidden from its reader. Such a reader gets
+//! the step that would apply without those records.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
@@ -9,10 +11,10 @@ use permanence_service::access::sealed::Seal;
 use permanence_store::CaseScope;
 use permanence_store::ids::{AnyId, BookingId};
 
-use super::work::Seen;
-use super::{Action, Step, WhyBook};
+use super::work::Visibility;
+use super::{Action, ChosenStep, WhyBook};
 
-/// What one reader of findings sees of the work on them.
+/// Which of the records behind steps one reader may see.
 #[derive(Debug, Clone)]
 pub struct Sight {
     /// The cases whose bookings and decisions the reader sees.
@@ -21,13 +23,13 @@ pub struct Sight {
 }
 
 impl Sight {
-    /// For a command, whose user has all records.
+    /// Sees all records. It is for the command line, whose user has the whole database.
     #[must_use]
     pub fn whole() -> Self {
         Self { panels: CaseScope::all(), seal: Seal::nothing() }
     }
 
-    /// `of_panels` is the same reader with the permission `panel.read`, if they have it.
+    /// What `reader` may see. `of_panels` is the same caller under the permission `panel.read`, if they have it.
     #[must_use]
     pub fn of(reader: &Caller, of_panels: Option<&Caller>) -> Self {
         let panels = of_panels.map(|it| it.scope.clone()).unwrap_or_default();
@@ -36,10 +38,11 @@ impl Sight {
 
     /// The step on this case as the reader may see it.
     #[must_use]
-    pub fn shown<'a>(&self, mut step: &'a Step, case: &Case) -> &'a Step {
+    pub fn shown<'a>(&self, mut step: &'a ChosenStep, case: &Case) -> &'a ChosenStep {
         let has_panels = is_in_scope(&self.panels, case);
-        while let Some((seen, otherwise)) = &step.otherwise
-            && ((*seen == Seen::Panels && !has_panels) || self.is_sealed(&step.action, case))
+        while let Some((visibility, otherwise)) = &step.otherwise
+            && ((*visibility == Visibility::Panels && !has_panels)
+                || self.is_sealed(&step.action, case))
         {
             step = otherwise;
         }

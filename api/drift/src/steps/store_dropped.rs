@@ -15,9 +15,9 @@ use permanence_store::schema::{decisions, follow_ups};
 use permanence_store::{Conn, Document, Moment, StoreError, of_cases};
 use serde::Deserialize as _;
 
-/// A task that a person has cancelled, of a decision that is in force or of none.
+/// A task that a person has cancelled. The tasks of withdrawn decisions are not included.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Dropped {
+pub(crate) struct DroppedTask {
     pub id: TaskId,
     pub code: Code,
     pub on: NaiveDate,
@@ -25,16 +25,17 @@ pub(crate) struct Dropped {
     /// Whether the child has a later task with this code, which took its place.
     pub is_replaced: bool,
     /// The codes of the child's open tasks.
-    pub beside: Vec<Code>,
+    pub open_codes: Vec<Code>,
 }
 
-impl Dropped {
-    /// The latest dropped task with one of these codes, unless the child has an open one.
+impl DroppedTask {
+    /// The latest dropped task with one of these codes, unless it was replaced or the child has an open task with such
+    /// a code.
     pub(super) fn instead_of_open<'a>(all: &'a [Self], codes: &[Code]) -> Option<&'a Self> {
-        let is_last_word = |it: &&Self| {
-            codes.contains(&it.code)
-                && !it.is_replaced
-                && !it.beside.iter().any(|open| codes.contains(open))
+        let is_last_word = |task: &&Self| {
+            codes.contains(&task.code)
+                && !task.is_replaced
+                && !task.open_codes.iter().any(|open| codes.contains(open))
         };
         all.iter().filter(is_last_word).max_by_key(|it| it.id)
     }
@@ -46,7 +47,7 @@ pub(crate) async fn dropped_tasks(
     council: &CouncilCode,
     cases: &[CaseId],
     as_of: NaiveDate,
-) -> Result<HashMap<CaseId, Vec<Dropped>>, StoreError> {
+) -> Result<HashMap<CaseId, Vec<DroppedTask>>, StoreError> {
     use follow_ups::dsl;
     type Row = (Option<CaseId>, TaskId, String, Option<DecisionId>, Document, Document, Moment);
     let columns = (
@@ -72,19 +73,19 @@ pub(crate) async fn dropped_tasks(
     let others = others.select((dsl::case_id, dsl::id, dsl::code, dsl::status));
     let others: Vec<(Option<CaseId>, TaskId, String, String)> =
         of_cases!(conn, council, cases, follow_ups, others);
-    let mut all: HashMap<CaseId, Vec<Dropped>> = HashMap::new();
+    let mut all: HashMap<CaseId, Vec<DroppedTask>> = HashMap::new();
     for (case, id, name, decision, clauses, _, at) in rows {
         let Some(case) = case.filter(|_| decision.is_none_or(|it| !withdrawn.contains(&it))) else {
             continue;
         };
         let own = others.iter().filter(|(of, ..)| *of == Some(case));
         let open = own.clone().filter(|(.., status)| status == TaskState::Open.as_str());
-        all.entry(case).or_default().push(Dropped {
+        all.entry(case).or_default().push(DroppedTask {
             id,
             on: local_day(at.utc()),
             clauses: Vec::deserialize(&clauses.0)?,
             is_replaced: own.clone().any(|(_, other, same, _)| *other > id && *same == name),
-            beside: open.map(|(_, _, name, _)| code(name.clone())).collect::<Result<_, _>>()?,
+            open_codes: open.map(|(_, _, name, _)| code(name.clone())).collect::<Result<_, _>>()?,
             code: code(name)?,
         });
     }

@@ -1,55 +1,56 @@
-//! The steps that only a child's own page has: what would let a clause be checked, and where a plan is endorsed.
+//! Builds the steps that appear only on a child's overview: how to supply the facts that an unchecked clause needs,
+//! and which forms record the endorsement of a plan.
 
 use permanence_core::code::snake;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::Reason;
 use permanence_core::{Code, FactName};
 
-use super::place::{Place, forms_giving, is_set_by_name};
+use super::place::{RecordingPlace, forms_giving, is_set_by_name};
 use super::sentence::form_title;
 use super::views::StepForm;
-use super::{Action, Given, Step, of_rule};
+use super::{Action, ChosenStep, StepInputs, of_rule};
 
 /// The shared facts that say that a plan was endorsed.
 const ENDORSEMENTS: [&str; 3] = ["endorsing_review_on", "plan_endorsed", "endorsed_by_role"];
 
-impl Step {
-    /// Where staff record one of the facts that a reason lacks; `None` if no one can record any of them.
-    pub(crate) fn to_supply(reason: &Reason, given: &Given<'_>) -> Option<Self> {
+impl ChosenStep {
+    /// A step to record one of the facts that a reason lacks; `None` if staff cannot record any of them.
+    pub(crate) fn to_supply(reason: &Reason, inputs: &StepInputs<'_>) -> Option<Self> {
         let names = || reason.missing.iter().filter_map(|it| FactName::new(snake(it)).ok());
         let by_name = || {
-            let name = names().find(|it| is_set_by_name(it, given.policy))?;
-            Some(Place::Facts(vec![name]))
+            let name = names().find(|it| is_set_by_name(it, inputs.policy))?;
+            Some(RecordingPlace::Facts(vec![name]))
         };
-        let mut records = names().filter_map(|it| Place::of_record(&it, given));
+        let mut records = names().filter_map(|it| RecordingPlace::of_record(&it, inputs));
         let place = records.find(is_always_there).or_else(by_name)?;
-        match given.remedies.of_reason(reason).filter(|it| !it.sentences.is_empty()) {
+        match inputs.remedies.of_reason(reason).filter(|it| !it.sentences.is_empty()) {
             // Files do not bring all that the case system has, such as the day of a plan.
-            Some(supply) if matches!(place, Place::CaseSystem(_)) => {
-                Some(Self::new(Action::Supply(supply), reason, given))
+            Some(supply) if matches!(place, RecordingPlace::CaseSystem(_)) => {
+                Some(Self::new(Action::Supply(supply), reason, inputs))
             }
-            _ => Some(Self::only_at(place, reason, given)),
+            _ => Some(Self::only_at(place, reason, inputs)),
         }
     }
 
-    /// Where staff record what the reason's rule asks for.
-    pub(crate) fn to_meet(reason: &Reason, given: &Given<'_>) -> Option<Self> {
-        match of_rule::action(reason, given)? {
+    /// A step to record or book what the reason's rule asks for.
+    pub(crate) fn to_meet(reason: &Reason, inputs: &StepInputs<'_>) -> Option<Self> {
+        match of_rule::action(reason, inputs)? {
             Action::Record(place) if is_always_there(&place) => {
-                Some(Self::only_at(place, reason, given))
+                Some(Self::only_at(place, reason, inputs))
             }
-            action @ Action::Book(..) => Some(Self::new(action, reason, given)),
+            action @ Action::Book(..) => Some(Self::new(action, reason, inputs)),
             _ => None,
         }
     }
 
-    /// The sentence of the rule is left out, because it says that the work is not done.
-    fn only_at(place: Place, reason: &Reason, given: &Given<'_>) -> Self {
-        Self::new(Action::Record(place), &Reason { next_step: None, ..reason.clone() }, given)
+    /// A step that names only the place. The rule's sentence is left out, because it claims that the work is not done.
+    fn only_at(place: RecordingPlace, reason: &Reason, inputs: &StepInputs<'_>) -> Self {
+        Self::new(Action::Record(place), &Reason { next_step: None, ..reason.clone() }, inputs)
     }
 
     pub(crate) fn is_form(&self) -> bool {
-        matches!(self.action.place(), Some(Place::Forms(_)))
+        matches!(self.action.place(), Some(RecordingPlace::Forms(_)))
     }
 }
 
@@ -68,7 +69,7 @@ impl StepForm {
     }
 }
 
-/// A clause that is not checked creates no task.
-const fn is_always_there(place: &Place) -> bool {
-    !matches!(place, Place::Tasks(_))
+/// Whether a place exists even if its clause is not checked. A task does not, because such a clause creates no tasks.
+const fn is_always_there(place: &RecordingPlace) -> bool {
+    !matches!(place, RecordingPlace::Tasks(_))
 }

@@ -10,10 +10,10 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::values::texts;
 use uuid::Uuid;
 
-use super::place::Place;
+use super::place::RecordingPlace;
 use super::sentence::form_title;
 use super::sight::Sight;
-use super::{Action, Step, WhyBook};
+use super::{Action, ChosenStep, WhyBook};
 
 /// What kind of step comes next. Treat an unknown kind like `as_the_rule_says`.
 #[dto(code)]
@@ -158,7 +158,7 @@ pub struct StepForm {
     pub title: String,
 }
 
-/// What the caller of a request sees of the work that steps follow.
+/// Which bookings, decisions, tasks and reports the steps may show to the caller of a request.
 ///
 /// # Errors
 /// Any error of the store.
@@ -169,7 +169,7 @@ pub(crate) async fn sight_of(who: &Authz<scope::ExceptionsRead>) -> Reply<Sight>
 
 impl NextStep {
     #[must_use]
-    pub fn new(step: &Step, policy: &Policy) -> Self {
+    pub fn new(step: &ChosenStep, policy: &Policy) -> Self {
         let kind = StepKind::of(&step.action);
         let fact = |name: &FactName| StepFact {
             name: name.camel(),
@@ -201,7 +201,8 @@ impl NextStep {
         }
         let by_name = match &step.action {
             Action::Supply(supply) => supply.facts.as_slice(),
-            Action::Record(Place::Facts(names)) | Action::Correct(Place::Facts(names)) => names,
+            Action::Record(RecordingPlace::Facts(names))
+            | Action::Correct(RecordingPlace::Facts(names)) => names,
             _ => step.or_fact.as_slice(),
         };
         view.facts = by_name.iter().map(fact).collect();
@@ -238,20 +239,23 @@ impl NextStep {
         }
     }
 
-    fn add_place(&mut self, place: &Place, policy: &Policy) {
+    fn add_place(&mut self, place: &RecordingPlace, policy: &Policy) {
         let form =
             |code: &Code| StepForm { code: code.to_string(), title: form_title(code, policy) };
         match place {
-            Place::Forms(codes) => self.forms = codes.iter().map(form).collect(),
-            Place::Tasks(codes) => self.task_codes = texts(codes),
-            Place::Tracker(code) | Place::TrackerEntry(code) => {
+            RecordingPlace::Forms(codes) => self.forms = codes.iter().map(form).collect(),
+            RecordingPlace::Tasks(codes) => self.task_codes = texts(codes),
+            RecordingPlace::Tracker(code) | RecordingPlace::TrackerEntry(code) => {
                 self.tracker = Some(code.to_string());
             }
-            Place::CareEvent(kind) | Place::CaseSystem(Some(kind)) => {
+            RecordingPlace::CareEvent(kind) | RecordingPlace::CaseSystem(Some(kind)) => {
                 self.event_kinds = vec![kind.as_str().to_owned()];
             }
-            Place::Decision(request) => self.request_types = vec![request.to_string()],
-            Place::CaseSystem(None) | Place::Feed | Place::Case | Place::Facts(_) => {}
+            RecordingPlace::Decision(request) => self.request_types = vec![request.to_string()],
+            RecordingPlace::CaseSystem(None)
+            | RecordingPlace::Feed
+            | RecordingPlace::Case
+            | RecordingPlace::Facts(_) => {}
         }
     }
 }
@@ -282,18 +286,18 @@ impl StepKind {
         }
     }
 
-    const fn of_place(place: &Place) -> Self {
+    const fn of_place(place: &RecordingPlace) -> Self {
         match place {
-            Place::Forms(_) => Self::SubmitForm,
-            Place::Tasks(_) => Self::CompleteTask,
-            Place::Tracker(_) => Self::RecordTrackerEntry,
-            Place::TrackerEntry(_) => Self::UpdateTrackerEntry,
-            Place::CareEvent(_) => Self::RecordEvent,
-            Place::CaseSystem(_) => Self::CorrectCaseSystem,
-            Place::Feed => Self::SendData,
-            Place::Decision(_) => Self::RecordUrgentDecision,
-            Place::Case => Self::UpdateCase,
-            Place::Facts(_) => Self::RecordFact,
+            RecordingPlace::Forms(_) => Self::SubmitForm,
+            RecordingPlace::Tasks(_) => Self::CompleteTask,
+            RecordingPlace::Tracker(_) => Self::RecordTrackerEntry,
+            RecordingPlace::TrackerEntry(_) => Self::UpdateTrackerEntry,
+            RecordingPlace::CareEvent(_) => Self::RecordEvent,
+            RecordingPlace::CaseSystem(_) => Self::CorrectCaseSystem,
+            RecordingPlace::Feed => Self::SendData,
+            RecordingPlace::Decision(_) => Self::RecordUrgentDecision,
+            RecordingPlace::Case => Self::UpdateCase,
+            RecordingPlace::Facts(_) => Self::RecordFact,
         }
     }
 

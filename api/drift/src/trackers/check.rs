@@ -1,4 +1,5 @@
-//! What the rules on tracking say about an entry today.
+//! Checks a tracker entry against the council's rules on tracking, as of today. The findings are returned with the
+//! entry.
 
 use chrono::NaiveDate;
 use permanence_cases::assessment::Assessment;
@@ -12,8 +13,8 @@ use serde_json::{Map, Value};
 
 use super::service::{NewEntry, child_facts};
 
-/// What the rules read of an entry, before or after it is stored.
-pub(super) struct Entered<'a> {
+/// The fields of a tracker entry that the rules read, before or after it is stored.
+pub(super) struct EntryFields<'a> {
     case_id: CaseId,
     section: Option<&'a Code>,
     added_by: Option<&'a Code>,
@@ -21,7 +22,7 @@ pub(super) struct Entered<'a> {
     last_feedback_on: Option<NaiveDate>,
 }
 
-impl<'a> From<&'a NewEntry> for Entered<'a> {
+impl<'a> From<&'a NewEntry> for EntryFields<'a> {
     fn from(new: &'a NewEntry) -> Self {
         Self {
             case_id: new.case_id,
@@ -33,7 +34,7 @@ impl<'a> From<&'a NewEntry> for Entered<'a> {
     }
 }
 
-impl<'a> From<&'a TrackerEntry> for Entered<'a> {
+impl<'a> From<&'a TrackerEntry> for EntryFields<'a> {
     fn from(entry: &'a TrackerEntry) -> Self {
         Self {
             case_id: entry.case_id,
@@ -45,8 +46,9 @@ impl<'a> From<&'a TrackerEntry> for Entered<'a> {
     }
 }
 
-impl Entered<'_> {
-    /// `None` if the rules cannot be asked: the entry can still be read and changed.
+impl EntryFields<'_> {
+    /// The findings on the entry; `None` if the rules cannot be evaluated, so that the entry can still be read and
+    /// changed.
     pub(super) async fn check(&self, context: &CouncilContext) -> Option<Assessment> {
         self.ask(context).await.ok()
     }

@@ -15,8 +15,8 @@ use permanence_store::{Conn, StoreError};
 /// Maximum number of decisions that an entry shows.
 const MAX_DECISIONS: usize = 200;
 
-/// A decision in force, with its words.
-pub struct Followed {
+/// A decision in force, with a sentence that summarises it.
+pub struct FollowedDecision {
     pub(super) decision: Decision,
     pub(super) request_type: Option<String>,
     pub(super) summary: String,
@@ -26,11 +26,12 @@ pub struct Followed {
 #[derive(Default)]
 pub struct FollowedDecisions {
     trackers: Vec<Code>,
-    all: Vec<Followed>,
+    all: Vec<FollowedDecision>,
 }
 
 impl FollowedDecisions {
-    /// `reader` is the caller with their permission to read decisions, if they have it.
+    /// Loads the decisions for some entries. `reader` is the caller under the permission to read decisions; without
+    /// it, nothing is loaded.
     pub async fn load(
         reader: Option<&CouncilContext>,
         entries: &[TrackerEntry],
@@ -39,7 +40,7 @@ impl FollowedDecisions {
             .await
     }
 
-    /// The same for children on these trackers.
+    /// Loads the decisions for children, each given with the code of their tracker.
     pub(super) async fn of_children(
         reader: Option<&CouncilContext>,
         children: Vec<(&Code, CaseId)>,
@@ -61,7 +62,7 @@ impl FollowedDecisions {
         };
         let (all, requests) = context.work().shown(read).await?;
         let decided = all.into_iter().filter(|it| !requests.only_recommends(it));
-        let followed = |decision: Decision| Followed {
+        let followed = |decision: Decision| FollowedDecision {
             request_type: requests.request_type(&decision),
             summary: Wording::of(context, &decision, false).summary,
             decision,
@@ -69,19 +70,20 @@ impl FollowedDecisions {
         Ok(Self { trackers, all: decided.map(followed).collect() })
     }
 
-    /// Those of the child's time on the tracker; of too many, the latest.
-    pub(super) fn of(&self, entry: &TrackerEntry) -> Vec<&Followed> {
+    /// The decisions from the child's time on the tracker: the latest [`MAX_DECISIONS`], oldest first.
+    pub(super) fn of(&self, entry: &TrackerEntry) -> Vec<&FollowedDecision> {
         if !self.trackers.contains(&entry.tracker) {
             return Vec::new();
         }
         let own = self.all.iter().filter(|it| shows(entry, &it.decision));
-        let mut latest: Vec<&Followed> = own.rev().take(MAX_DECISIONS).collect();
+        let mut latest: Vec<&FollowedDecision> = own.rev().take(MAX_DECISIONS).collect();
         latest.reverse();
         latest
     }
 }
 
-/// A decision that is recorded late, or corrected to an earlier day, finds the child on the tracker already.
+/// Whether an entry shows a decision. One that was recorded after the child joined is shown even if it is dated
+/// earlier.
 fn shows(entry: &TrackerEntry, decision: &Decision) -> bool {
     let is_recorded_since = !is_history(decision) && decision.created_at >= entry.created_at;
     decision.case_id == entry.case_id

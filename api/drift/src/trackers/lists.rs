@@ -14,7 +14,7 @@ use permanence_store::ids::{CaseId, TrackerEntryId};
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::{Map, Value};
 
-/// In the schema of a field: it has the day of the last meeting that looked at the child.
+/// The schema keyword that marks a field as holding the date of the last meeting that considered the child.
 const MEETING_DAY: &str = "x-meeting-day";
 
 /// A section of a tracker, with its number of entries.

@@ -105,7 +105,7 @@ pub async fn transfer(
         sheet.set(name.as_str(), Some(value.clone()));
     }
     let answer = context.ask(Capability::Tracking, moved_on, sheet.into_facts()).await?;
-    // The policy is about children who belong on the tracker.
+    // Skip the policy only when removing a child who was added by mistake: its rules are for children who belong here.
     if transfer.to != Destination::Off || !joined_in_error(context, &child, &entry)? {
         refuse_blocked([&answer], "/toSection")?;
     }

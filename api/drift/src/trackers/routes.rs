@@ -21,7 +21,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::check::Entered;
+use super::check::EntryFields;
 use super::decisions::FollowedDecisions;
 use super::lists::{EntryPage, SectionCount};
 use super::service::NewEntry;
@@ -266,7 +266,7 @@ async fn record_tracker_entry(
         added_by: optional_code("/addedBy", body.added_by.as_ref())?,
         content: body.content,
     };
-    let check = Entered::from(&new).check(&context).await;
+    let check = EntryFields::from(&new).check(&context).await;
     let policy = context.policy(new.joined_on.unwrap_or_else(|| context.services.today()))?;
     let tracker = service::tracker_of(policy, new.tracker.as_ref()).map(|it| it.code.clone());
     let child = tracker.iter().map(|it| (it, new.case_id)).collect();
@@ -335,7 +335,7 @@ pub(crate) async fn tagged(
     let followed = FollowedDecisions::load(reader(who).await?.as_ref(), entries).await?;
     let mut view = TrackerEntryView::new(entry, &names, &followed);
     if entry.left_on.is_none() {
-        view.check = Entered::from(entry).check(context).await;
+        view.check = EntryFields::from(entry).check(context).await;
     }
     Ok(Tagged::computed(view, entry.version))
 }

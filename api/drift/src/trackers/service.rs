@@ -96,7 +96,7 @@ async fn open_in_txn(
     Ok(open.into_iter().filter(|it| !seal.hides(it.id.untyped())).collect())
 }
 
-/// Also returns whether the tracker follows decisions.
+/// Validates a new entry and builds it. Also returns whether its tracker follows decisions.
 async fn plan(
     context: &CouncilContext,
     new: NewEntry,
@@ -203,8 +203,8 @@ pub async fn feed_back(
     }
     refuse_before_child(&child.case, feedback.given_on, "/givenOn")?;
     refuse_blank(&feedback.text, "/text", "Write the feedback.")?;
-    let is_same = |it: &Feedback| {
-        (it.given_on, &it.given_by, &it.text)
+    let is_same = |stored: &Feedback| {
+        (stored.given_on, &stored.given_by, &stored.text)
             == (feedback.given_on, &feedback.given_by, &feedback.text)
     };
     if entry.feedback.iter().any(is_same) {

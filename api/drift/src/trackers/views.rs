@@ -15,7 +15,7 @@ use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::decisions::{Followed, FollowedDecisions};
+use super::decisions::{FollowedDecision, FollowedDecisions};
 
 /// A child's entry on a tracker.
 #[dto(from(entry: &TrackerEntry, names: &Names, followed: &FollowedDecisions))]
@@ -127,7 +127,7 @@ impl TrackerEntryView {
 }
 
 /// A decision on a tracker.
-#[dto(from(followed: &Followed))]
+#[dto(from(followed: &FollowedDecision))]
 pub struct TrackedDecision {
     /// Id of the decision.
     #[value(followed.decision.id.into())]

@@ -1,4 +1,5 @@
-//! What was agreed for each child on a server: the actions that a person typed, if they are open or were lately done or dropped.
+//! Loads the tasks that people have agreed for the children on the weekly list. These are tasks that a person or the
+//! panel set, and that are open or were lately done or dropped.
 
 use std::collections::HashMap;
 
@@ -17,15 +18,15 @@ use permanence_store::ids::{CaseId, PersonId};
 use super::lists::Weekly;
 use super::notes::{Note, Notes};
 
-/// A meeting that is held once a month still sees what was done since the last one.
+/// How long a closed task is still shown: long enough for a monthly meeting to see what was done.
 const DONE_IS_SHOWN: Days = Days::new(35);
 
-/// The actions of each child, the earliest due date first.
+/// The agreed tasks of each child, the earliest due date first.
 #[derive(Default)]
-pub(super) struct Agreed(HashMap<CaseId, Vec<Task>>);
+pub(super) struct AgreedTasks(HashMap<CaseId, Vec<Task>>);
 
-impl Agreed {
-    /// Those on these cases. `context` has the reader's scope for the records of panels.
+impl AgreedTasks {
+    /// Loads the agreed tasks of these cases. `context` has the caller's scope for the records of panels.
     pub(super) async fn load(
         context: &CouncilContext,
         ids: Vec<CaseId>,
@@ -35,7 +36,9 @@ impl Agreed {
         let read = context.work().shown(async move |conn, caller, seal| {
             let mut all =
                 recent_actions_of_cases(conn, &caller.council, &caller.scope, &ids, from).await?;
-            all.retain(|it| is_typed(it) && !is_taken_back(it) && !seal.hides(it.id.untyped()));
+            all.retain(|it| {
+                is_set_by_person(it) && !is_taken_back(it) && !seal.hides(it.id.untyped())
+            });
             Ok::<_, StoreError>(all)
         });
         Ok(Self(read.await?.into_iter().filter_map(|it| Some((it.case_id?, it))).into_group_map()))
@@ -49,7 +52,7 @@ impl Agreed {
         self.0.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// The next action of each child, for the weekly page.
+    /// The next open task of each child, as a note for the weekly page.
     pub(super) fn notes(&self, lists: &Weekly, names: &Names, policy: &Policy) -> Notes {
         let notes = lists.children().filter_map(|child| {
             let next = self.of(child.case.id).iter().find(|it| it.status == TaskState::Open)?;
@@ -59,24 +62,25 @@ impl Agreed {
     }
 }
 
-fn is_typed(action: &Task) -> bool {
-    let is_about_booking = action.details.other.contains_key(ABOUT_BOOKING);
-    (action.code == *OTHER_ACTION && !is_about_booking) || action.details.set_by_panel == Some(true)
+fn is_set_by_person(task: &Task) -> bool {
+    let is_about_booking = task.details.other.contains_key(ABOUT_BOOKING);
+    (task.code == *OTHER_ACTION && !is_about_booking) || task.details.set_by_panel == Some(true)
 }
 
-/// Whether the server or the person who asked for it has cancelled it. Neither is news for a meeting.
-fn is_taken_back(action: &Task) -> bool {
-    let by = &action.details.cancelled_by;
-    action.status == TaskState::Cancelled && (by.is_none() || *by == action.details.asked_by)
+/// Whether the task was cancelled by the server, or by the person who asked for it. A meeting does not need to see
+/// that.
+fn is_taken_back(task: &Task) -> bool {
+    let by = &task.details.cancelled_by;
+    task.status == TaskState::Cancelled && (by.is_none() || *by == task.details.asked_by)
 }
 
-pub(super) fn note(action: &Task, names: &Names, policy: &Policy) -> Note {
-    let assignee = action.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
-    let post = action.responsible_role.as_ref().map(|it| label(policy, it.as_str()));
-    let text = action.details.description.clone();
+pub(super) fn note(task: &Task, names: &Names, policy: &Policy) -> Note {
+    let assignee = task.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
+    let post = task.responsible_role.as_ref().map(|it| label(policy, it.as_str()));
+    let text = task.details.description.clone();
     Note {
-        text: text.unwrap_or_else(|| label(policy, action.code.as_str())),
+        text: text.unwrap_or_else(|| label(policy, task.code.as_str())),
         who: assignee.or(post).unwrap_or_default(),
-        by: action.due_on,
+        by: task.due_on,
     }
 }

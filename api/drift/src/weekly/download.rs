@@ -1,4 +1,5 @@
-//! One list of a server as a workbook: its children with what was agreed for them, and a sheet that says which list it is.
+//! Writes one of the weekly lists as a workbook for download. One sheet has the children with their agreed tasks, and
+//! a second describes the list and its filters.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -8,7 +9,7 @@ use permanence_pages::{Cell, Sheet, WorkbookError, titled_workbook};
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::record::{Task, TaskState};
 
-use super::agreed::{Agreed, note};
+use super::agreed::{AgreedTasks, note};
 use super::changes::Changes;
 use super::lists::{Row, Weekly};
 use super::meeting::RowChoice;
@@ -24,10 +25,10 @@ pub(super) struct Download<'a> {
     pub filters: Option<String>,
     /// `None` if the server had no records on the earlier day.
     pub changes: Option<&'a Changes<'a>>,
-    pub agreed: &'a Agreed,
-    /// Those of the people who do the agreed actions.
+    pub agreed: &'a AgreedTasks,
+    /// The names of the people to whom the agreed tasks are assigned.
     pub assignees: &'a Names,
-    /// Free text can name people, so it is written only with names.
+    /// How children are named, if at all. Free text can name people, so it is left out if this is `None`.
     pub names: Option<NameStyle>,
 }
 
@@ -65,23 +66,23 @@ impl Download<'_> {
         let at = at.unwrap_or(sheet.head.len());
         sheet.head.insert(at, "Agreed");
         for (cells, row) in sheet.rows.iter_mut().zip(self.rows) {
-            let actions = self.agreed.of(row.child.case.id).iter();
-            let open_first = actions.sorted_by_key(|it| it.status != TaskState::Open);
-            cells.insert(at, text(&open_first.map(|it| self.action(it)).join("\n")));
+            let tasks = self.agreed.of(row.child.case.id).iter();
+            let open_first = tasks.sorted_by_key(|it| it.status != TaskState::Open);
+            cells.insert(at, text(&open_first.map(|it| self.task(it)).join("\n")));
         }
         sheet
     }
 
-    fn action(&self, action: &Task) -> String {
-        let agreed: Note = note(action, self.assignees, self.policy());
+    fn task(&self, task: &Task) -> String {
+        let agreed: Note = note(task, self.assignees, self.policy());
         let on = |words: &str, day: NaiveDate| format!("{words} {}. ", long_date(day));
-        let state = match action.status {
+        let state = match task.status {
             TaskState::Open if agreed.is_late(self.lists.window.as_of) => {
                 agreed.by.map(|day| on("Late: due", day))
             }
             TaskState::Open => agreed.by.map(|day| on("By", day)),
-            TaskState::Cancelled => Some(on("Dropped on", action.changed_on())),
-            _ => action.completed_on.map(|day| on("Done on", day)),
+            TaskState::Cancelled => Some(on("Dropped on", task.changed_on())),
+            _ => task.completed_on.map(|day| on("Done on", day)),
         };
         let words = match self.names {
             Some(_) => [agreed.who, agreed.text].iter().filter(|it| !it.is_empty()).join(": "),

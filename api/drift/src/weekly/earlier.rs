@@ -21,27 +21,27 @@ use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
-use super::lists::Compared;
-use super::outlook::{CouncilRecords, Evaluated, Whom, evaluate};
+use super::lists::ChangesSince;
+use super::outlook::{CouncilRecords, Evaluated, EvaluatedCases, evaluate};
 use super::snapshot::Listed;
 use super::sources::not_used;
-use super::store::{Past, ReportOn, past_at};
+use super::store::{EarlierState, ReportOn, past_at};
 use super::tracked::Tracked;
 use crate::weekly::caseload::entry::Entry;
 
 /// The records of a case as JSON, by kind and id.
 type Documents = BTreeMap<(String, Option<AnyId>), String>;
 
-/// What is new and what is resolved for some children since `day`.
+/// Finds the new and the resolved reasons of these children since `day`.
 ///
-/// The earlier list follows from today's records if the council had none on that day, or if the list that it is compared
-/// with, of `as_of`, is in the past too.
+/// The earlier list is rebuilt from the audit log. Today's records are used instead if the council had no records on
+/// `day`, or if `as_of` is in the past too.
 pub(crate) async fn compare(
     context: &CouncilContext,
     entries: Vec<Arc<Entry>>,
     day: NaiveDate,
     as_of: NaiveDate,
-) -> Result<HashMap<CaseId, Arc<Compared>>, ServiceError> {
+) -> Result<HashMap<CaseId, Arc<ChangesSince>>, ServiceError> {
     let ids: Vec<CaseId> = entries.iter().map(|entry| entry.case.id).collect();
     let rewinds = as_of >= context.services.today();
     let load = context.work().list(async move |conn, caller| {
@@ -58,20 +58,24 @@ pub(crate) async fn compare(
         let children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         let window = Window { as_of: day, weeks: 0 };
         let today = if is_rewound { day } else { context.services.today() };
-        let seen = evaluate(context, &panels, &children, (window, today), Whom::Listed)?;
-        let before: HashMap<CaseId, (&Child, Evaluated)> =
-            children.iter().zip(seen).map(|(child, seen)| (child.case.id, (child, seen))).collect();
+        let evaluated =
+            evaluate(context, &panels, &children, window, today, EvaluatedCases::Listed)?;
+        let before: HashMap<CaseId, (&Child, Evaluated)> = children
+            .iter()
+            .zip(evaluated)
+            .map(|(child, evaluated)| (child.case.id, (child, evaluated)))
+            .collect();
         let compared = |entry: &Arc<Entry>| {
-            let seen = before.get(&entry.case.id).filter(|(_, it)| it.is_listed);
-            let progress = seen.and_then(|(_, it)| it.progress.as_ref());
+            let evaluated = before.get(&entry.case.id).filter(|(_, it)| it.is_listed);
+            let progress = evaluated.and_then(|(_, it)| it.progress.as_ref());
             let reports = ReportOn::in_force(&entry.reports, progress, day);
-            let then = seen.map(|(_, it)| it.assess(window, &reports)).unwrap_or_default();
-            let listed = seen.map(|(child, it)| {
+            let then = evaluated.map(|(_, it)| it.assess(window, &reports)).unwrap_or_default();
+            let listed = evaluated.map(|(child, it)| {
                 let mut then = then.clone();
                 then.unknown.extend(not_used(child, &it.outlook.situation));
                 Listed::of(&Tracked::of(it, &then, window, &reports), &then)
             });
-            let compared = Compared {
+            let compared = ChangesSince {
                 new: entry.now.new_since(&then),
                 resolved: match entry.is_accounted_for {
                     true => entry.now.resolved_since(&then, day),
@@ -86,7 +90,7 @@ pub(crate) async fn compare(
     compute.await
 }
 
-/// Whether a case had not ended on a day. One whose import was undone never began.
+/// Whether a case was not yet closed on a day. A case whose import was undone was never open.
 pub(crate) fn was_open(case: &Case, day: NaiveDate) -> bool {
     let is_undone = case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
     case.status == CaseStatus::Open || (!is_undone && case.closed_on.is_some_and(|on| on > day))
@@ -103,7 +107,7 @@ async fn rewind(
     conn: &mut Conn,
     council: &CouncilCode,
     children: Vec<Child>,
-    past: &Past,
+    past: &EarlierState,
 ) -> Result<Vec<Child>, StoreError> {
     let ids = children.iter().map(|child| child.case.id);
     let changed: Vec<CaseId> = ids.filter(|id| past.changed.contains(id)).collect();

@@ -16,9 +16,9 @@ use super::store::joint_bookings;
 
 /// What the records of a child say about siblings.
 #[derive(Default)]
-pub(crate) struct Kin {
+pub(crate) struct SiblingLinks {
     group: Option<String>,
-    /// Each record of a sibling, with the council's id for that person.
+    /// The id of each sibling event, with the council's reference for that sibling.
     people: Vec<(AnyId, String)>,
 }
 
@@ -29,11 +29,12 @@ enum Link<'a> {
     Item(ItemId),
 }
 
-/// Leads from each child to a sibling, and in the end to the one who stands for the family.
+/// The families, as a union-find structure: each child points to a sibling, and the last child of the chain identifies
+/// the family.
 #[derive(Default)]
 pub(super) struct Families(HashMap<CaseId, CaseId>);
 
-impl Kin {
+impl SiblingLinks {
     pub(super) fn of(sheet: &Sheet<'_>) -> Self {
         let events =
             sheet.child.events.iter().filter(|it| it.kind == CareEventKind::Sibling.as_str());
@@ -49,7 +50,8 @@ impl Kin {
 }
 
 impl Families {
-    /// A child with sealed records stands alone, because a sibling would show the birth family.
+    /// Groups the children of the lists into families. A child with sealed records is left out, because a sibling
+    /// would reveal the birth family.
     pub(super) async fn load(
         context: &CouncilContext,
         lists: &Weekly,
@@ -81,7 +83,7 @@ impl Families {
         std::iter::successors(Some(child), |it| self.0.get(it).copied()).last().unwrap_or(child)
     }
 
-    /// Moves each child up to their first sibling.
+    /// Reorders rows so that siblings directly follow the first child of their family.
     pub(super) fn together<T>(&self, rows: Vec<T>, child: impl Fn(&T) -> CaseId) -> Vec<T> {
         let mut places = HashMap::new();
         let placed = rows

@@ -9,7 +9,7 @@ use permanence_service::codes::in_sentence;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::lists::Entry;
-use super::reader::Reader;
+use super::own_work::OwnWork;
 
 /// Which children a request is about.
 #[dto(query)]
@@ -44,7 +44,7 @@ impl ChildFilters {
     /// The test of the filters other than `team` and `social_worker`, which apply before a child is evaluated.
     pub(super) fn test<'a>(
         &'a self,
-        reader: Option<&'a Reader>,
+        reader: Option<&'a OwnWork>,
     ) -> Option<impl Fn(&Entry) -> bool + 'a> {
         let narrows =
             !self.stage.is_empty() || self.without_worker || self.without_team || self.mine;

@@ -1,4 +1,5 @@
-//! How grave a reason is. The first sheet, the lists for a meeting and a child's overview all have this order.
+//! Ranks the reasons on the weekly list by how serious they are. The first sheet of the weekly page, the lists for a
+//! meeting and a child's overview all use this order.
 
 use chrono::{NaiveDate, TimeDelta};
 use itertools::Itertools as _;
@@ -14,14 +15,15 @@ pub(super) const RULE: &str = "Breaches of the law come first, by kind: where th
 pub(super) const BY_GRAVITY: [ListKind; 4] =
     [ListKind::Overdue, ListKind::WaitingLongest, ListKind::DueSoon, ListKind::Questions];
 
-/// The same for a person's own work, in which a step with a date comes before a long wait.
+/// The order of the lists for a person's own work, in which a duty that is due soon comes before a long wait.
 pub(super) const BY_DEADLINE: [ListKind; 4] =
     [ListKind::Overdue, ListKind::DueSoon, ListKind::WaitingLongest, ListKind::Questions];
 
-/// The lists that follow those.
+/// The lists that come last in both orders.
 const LAST: [ListKind; 3] = [ListKind::MissingData, ListKind::Accepted, ListKind::Tracker];
 
-/// The place of a reason by [`RULE`]; the smallest comes first.
+/// The sort key of a reason under [`RULE`]: its list, its basis, its kind, and the child's rank. The smallest comes
+/// first.
 pub(super) type Urgency = (usize, Option<Basis>, usize, Rank);
 
 /// The matters or findings of the law in a manager's words, the gravest first: where the child lives, then the plan, then its reviews.
@@ -40,7 +42,7 @@ const BREACHES: [(&str, &str); 12] = [
     ("fostering_match", "Long-term match without due steps"),
 ];
 
-/// The place of a duty among the breaches. Those of the policy come last.
+/// The sort key of an overdue duty: its basis, and its position in [`BREACHES`]. Duties of the policy come last.
 pub(super) fn gravity(reason: &Reason) -> (Basis, usize) {
     (
         reason.basis,
@@ -62,7 +64,7 @@ pub(super) fn delay(reason: &Reason, as_of: NaiveDate) -> Option<String> {
     Some(format!("{bound}{}", length(reason.due_on?, as_of)))
 }
 
-/// The place of a child by [the order of the first sheet](super::words::ORDER_OF_WAITING).
+/// The sort key of a child in [the order of the first sheet](super::words::ORDER_OF_WAITING).
 pub(super) fn order_of_wait(child: &Entry, main: &Reason, as_of: NaiveDate) -> (usize, Rank) {
     let tracked = &child.tracked;
     let wait = tracked.wait.as_ref();
@@ -76,7 +78,8 @@ pub(super) fn order_of_wait(child: &Entry, main: &Reason, as_of: NaiveDate) -> (
 }
 
 impl Entry {
-    /// The reasons of all lists but `tracker`, each once and with its list. A duty or a gap that is asked as a question is only that.
+    /// The child's reasons, each once and with its list; the stage is left out. A duty or a gap that is shown as a
+    /// question appears only on the list of questions.
     pub(super) fn listed_reasons(&self) -> impl Iterator<Item = (ListKind, &Reason)> {
         let (now, tracked) = (&self.now, &self.tracked);
         let all = [

@@ -1,4 +1,4 @@
-//! The lists of children.
+//! The kinds of list that the weekly list consists of, and their labels.
 
 use permanence_api_macros::dto;
 use strum::VariantArray;

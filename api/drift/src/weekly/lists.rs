@@ -1,4 +1,6 @@
-//! The assessed children of a council as lists: their rows, their order and their counts.
+//! [`Weekly`], the result of evaluating a council's children: the rows of each list, their order and their counts.
+//!
+//! The rows are sorted and cached for each group of cases (see `caseload/`), and merged here when a list is read.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Bound;
@@ -17,14 +19,15 @@ use super::families::Families;
 use super::gravity::order_of_wait;
 pub use super::kinds::ListKind;
 pub use super::missing::MissingFact;
-use super::missing::{Counts, EARLIER_STEPS, missing_facts};
+use super::missing::{EARLIER_STEPS, MissingCounts, missing_facts};
 use super::snapshot::{Listed, Snapshot, counts_in};
 use super::sources::is_absence;
-use crate::steps::Step;
+use crate::steps::ChosenStep;
 use crate::steps::sight::Sight;
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
 
+/// All weekly lists for one request.
 pub struct Weekly {
     pub window: Window,
     /// The day with which `new` and `resolved` compare; without it they are empty.
@@ -35,25 +38,25 @@ pub struct Weekly {
     pub is_complete: bool,
     /// Number of rows that the newest files and syncs could not use. Their children may be on no list.
     pub refused_rows: usize,
-    /// What the reader sees of the work that the steps follow.
+    /// Which bookings, decisions and reports the steps may show to the reader.
     pub(super) sight: Sight,
     pub(super) families: Families,
     /// The names of the social workers. Only a server's figures and downloads have them.
     pub(super) names: Names,
     /// The cases into which a duplicate was merged after the day `since`.
     pub(super) merged: HashSet<CaseId>,
-    parts: Vec<Arc<Lists>>,
+    parts: Vec<Arc<GroupLists>>,
 }
 
 /// The lists of one group of children.
 #[derive(Default)]
-pub(crate) struct Lists {
+pub(crate) struct GroupLists {
     rows: BTreeMap<ListKind, BTreeMap<(Rank, String), ListedChild>>,
-    missing: Counts,
+    missing: MissingCounts,
     /// Every case, also those on no list.
     all: Vec<ListedChild>,
     stages: BTreeMap<Stage, usize>,
-    unseen: BTreeSet<&'static str>,
+    unavailable: BTreeSet<&'static str>,
     /// The number of children for whom each clause was not checked.
     unchecked: BTreeMap<ClauseId, usize>,
     overdue_in_law: usize,
@@ -67,15 +70,15 @@ pub(crate) struct Lists {
 #[derive(Clone)]
 struct ListedChild {
     child: Arc<Entry>,
-    compared: Option<Arc<Compared>>,
+    compared: Option<Arc<ChangesSince>>,
 }
 
 /// What has changed for a child since an earlier day.
 #[derive(Default)]
-pub(crate) struct Compared {
+pub(crate) struct ChangesSince {
     pub(super) new: Vec<Reason>,
     pub(super) resolved: Vec<Reason>,
-    /// `None` without the records of that day.
+    /// What the lists showed for the child on that day; `None` if the council had no records then.
     pub(super) before: Option<Listed>,
 }
 
@@ -93,7 +96,7 @@ impl Weekly {
     pub(super) fn new(
         window: Window,
         since: Option<NaiveDate>,
-        parts: Vec<Arc<Lists>>,
+        parts: Vec<Arc<GroupLists>>,
         sight: Sight,
         dictionary: &Dictionary,
         is_untracked_step: impl Fn(&ClauseId) -> bool,
@@ -116,7 +119,7 @@ impl Weekly {
 
     /// The step of one of a child's reasons, as the reader may see it; `None` for a reason of an earlier day.
     #[must_use]
-    pub fn step<'a>(&self, child: &'a Entry, reason: &Reason) -> Option<&'a Step> {
+    pub fn step<'a>(&self, child: &'a Entry, reason: &Reason) -> Option<&'a ChosenStep> {
         child.step(reason, &self.sight)
     }
 
@@ -136,7 +139,8 @@ impl Weekly {
         all.filter_map(|(_, it)| it.row(list, self.window.as_of, usual(list))).take(limit).collect()
     }
 
-    /// The rows of a list with only the reasons that lack a fact. For missing data, also those that are not checked.
+    /// The rows of a list, limited to the reasons that lack `fact`. The list of missing data then also includes the
+    /// reasons that count as not checked.
     pub fn lacking(&self, list: ListKind, fact: &str) -> Vec<Row<'_>> {
         let keep = |_: &Entry, reason: &Reason| reason.missing.iter().any(|it| it == fact);
         match list {
@@ -168,7 +172,7 @@ impl Weekly {
         self.waiting_with_lost_homes(usize::MAX)
     }
 
-    /// The same with at most this many of the children who have lost a home.
+    /// The rows of [`Weekly::waiting`], with at most `max` of the children who have lost a permanent home.
     pub(super) fn waiting_with_lost_homes(&self, max: usize) -> Vec<Row<'_>> {
         let (mut rows, as_of) = (self.rows(ListKind::WaitingLongest), self.window.as_of);
         rows.sort_by_key(|row| order_of_wait(row.child, row.main, as_of));
@@ -177,19 +181,19 @@ impl Weekly {
         self.families.together(rows, |row| row.child.case.id)
     }
 
-    /// A row for each child for whom a function picks reasons, in no order.
+    /// A row for each child for whom `pick` returns any reasons, unsorted.
     pub(super) fn rows_with<'a>(
         &'a self,
         pick: impl Fn(&'a Entry) -> Vec<&'a Reason>,
     ) -> Vec<Row<'a>> {
-        let row = |it: &'a ListedChild| {
-            let mut reasons = pick(&it.child).into_iter();
+        let row = |listed: &'a ListedChild| {
+            let mut reasons = pick(&listed.child).into_iter();
             let (main, rank) = (reasons.next()?, Rank::by_day(None));
             Some(Row {
-                child: &it.child,
+                child: &listed.child,
                 main,
                 further: reasons.collect(),
-                is_new: it.is_new(),
+                is_new: listed.is_new(),
                 rank,
             })
         };
@@ -214,15 +218,15 @@ impl Weekly {
     }
 
     pub fn snapshot(&self) -> Snapshot {
-        let listed = |it: &Entry| Listed {
-            last_row: it.last_row.as_deref().cloned(),
-            ..Listed::of(&it.tracked, &it.now)
+        let listed = |entry: &Entry| Listed {
+            last_row: entry.last_row.as_deref().cloned(),
+            ..Listed::of(&entry.tracked, &entry.now)
         };
         let all = self.children().map(|it| (&*it.case.reference, listed(it)));
         Snapshot { known_to: self.known_to(), ..Snapshot::of(self.window.as_of, all) }
     }
 
-    /// That of the day `since`, if the council had records then.
+    /// The snapshot of the day `since`, if the council had records then.
     pub(super) fn earlier(&self) -> Option<Snapshot> {
         let mut known = self
             .children_and_earlier()
@@ -232,9 +236,9 @@ impl Weekly {
         Some(Snapshot::of(self.since?, known))
     }
 
-    /// What the warnings need and no file shows.
-    pub(super) fn unseen(&self) -> BTreeSet<&'static str> {
-        self.parts.iter().flat_map(|part| &part.unseen).copied().collect()
+    /// Descriptions of the data that the warnings need and that no file contains.
+    pub(super) fn unavailable(&self) -> BTreeSet<&'static str> {
+        self.parts.iter().flat_map(|part| &part.unavailable).copied().collect()
     }
 
     /// The clauses that were not checked, each with its number of children.
@@ -256,7 +260,7 @@ impl Weekly {
         self.of(list).map(BTreeMap::len).sum()
     }
 
-    /// The figures of the first sheet, in the order of their names.
+    /// The headline figures, in the order of `FIGURES`.
     pub(super) fn figures(&self) -> [usize; 6] {
         std::array::from_fn(|at| self.parts.iter().filter_map(|part| part.figures.get(at)).sum())
     }
@@ -289,12 +293,12 @@ impl Weekly {
     }
 }
 
-impl Lists {
+impl GroupLists {
     pub(super) fn of(group: &Group, as_of: NaiveDate, compares: bool) -> Self {
         let mut lists = Self::default();
-        for place in group.places.values() {
-            let Some(child) = place.entry() else { continue };
-            let compared = place.compared.get().filter(|_| compares).cloned();
+        for slot in group.slots.values() {
+            let Some(child) = slot.entry() else { continue };
+            let compared = slot.compared.get().filter(|_| compares).cloned();
             let listed = ListedChild { child: Arc::clone(child), compared };
             for &list in ListKind::VARIANTS {
                 if let Some(row) = listed.row(list, as_of, usual(list)) {
@@ -318,14 +322,14 @@ impl Lists {
         figures.for_each(|(sum, counts)| *sum += usize::from(counts));
         self.known_to = self.known_to.max(child.situation.known_to.filter(|_| child.is_listed));
         self.missing.add(child);
-        self.unseen.extend(&child.tracked.unseen);
-        self.unseen.extend(child.unchecked.has_earlier_step.then_some(EARLIER_STEPS));
+        self.unavailable.extend(&child.tracked.unavailable);
+        self.unavailable.extend(child.unchecked.has_earlier_step.then_some(EARLIER_STEPS));
         for clause in &child.unchecked.clauses {
             *self.unchecked.entry(clause.clone()).or_default() += 1;
         }
         if let Some(progress) = &child.tracked.progress {
             *self.stages.entry(progress.stage).or_default() += 1;
-            // A dropped child has a question, and says nothing of the age of the data.
+            // A child who has disappeared from the data has a question, and does not make the data count as old.
             if let Some(day) = child.tracked.all_known_to.filter(|_| !child.is_absent()) {
                 *self.last_days.entry(day).or_default() += 1;
             }
@@ -333,7 +337,7 @@ impl Lists {
     }
 }
 
-/// Which reasons a list has: what is not checked is no missing data.
+/// The default filter on the reasons of a list: a reason that counts as not checked is not shown as missing data.
 fn usual(list: ListKind) -> impl Fn(&Entry, &Reason) -> bool {
     move |child, reason| list != ListKind::MissingData || !child.unchecked.has_reason(reason)
 }
@@ -391,7 +395,7 @@ impl<'a> Row<'a> {
         !self.child.unchecked.has_fact(fact) && !self.child.unchecked.has_reason(self.main)
     }
 
-    /// Its place on the list. The reference breaks ties, so that the same files always give the same order.
+    /// The row's sort key. The reference breaks ties, so that the same files always give the same order.
     pub fn key(&self) -> (Rank, &'a str) {
         (self.rank, &self.child.case.reference)
     }

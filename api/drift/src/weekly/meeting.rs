@@ -1,4 +1,5 @@
-//! Chooses the rows of a request: in a list's own order, or as a meeting needs them, with the gravest child and reason first.
+//! Selects and sorts the rows that a request for the weekly list asks for. They are in the list's own order, or in the
+//! order for a meeting, with the most serious child and reason first.
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
@@ -8,9 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use super::gravity::{self, BY_DEADLINE, BY_GRAVITY, Urgency};
 use super::lists::{Entry, ListKind, Row, Weekly};
-use super::reader::Reader;
+use super::own_work::OwnWork;
 
-/// The place of a row, which is also its cursor. It ends with the child's reference.
+/// The sort key of a row, which is also its cursor. It ends with the child's reference.
 #[derive(PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(super) enum RowKey {
@@ -24,11 +25,12 @@ pub(super) struct RowChoice<'a> {
     pub list: ListKind,
     pub fact: Option<&'a str>,
     pub matter: Option<&'a str>,
-    /// Only for the list `to_do`.
-    pub reader: Option<&'a Reader>,
+    /// The caller's own children and posts. It is set only for the list `to_do`.
+    pub reader: Option<&'a OwnWork>,
     pub policy: &'a Policy,
     pub sibling_of: Option<CaseId>,
-    /// `matter` and `sibling_of` need this order, and its rows have their siblings.
+    /// Whether the most serious rows come first. The filters `matter` and `sibling_of` need this order, and only its
+    /// rows name their siblings.
     pub is_by_gravity: bool,
 }
 
@@ -85,14 +87,14 @@ impl Weekly {
             let mut own = own.sorted_by_key(|(urgency, _)| *urgency);
             let (urgency, main) = own.next()?;
             (row.main, row.further) = (main, own.map(|(_, it)| it).collect());
-            let is_colleagues = self.is_readers(child, main, choice) == Some(false);
+            let is_colleagues = self.is_own_step(child, main, choice) == Some(false);
             Some((RowKey::Gravity(is_colleagues, urgency, child.case.reference.clone()), row))
         });
         placed.sorted_by(|one, other| one.0.cmp(&other.0)).collect()
     }
 
-    /// Whether the step of a reason is for the reader; `None` unless the list is theirs.
-    pub(super) fn is_readers(
+    /// Whether the caller owns the step of a reason; `None` unless the list is the caller's own `to_do`.
+    pub(super) fn is_own_step(
         &self,
         child: &Entry,
         reason: &Reason,
@@ -119,7 +121,7 @@ impl Weekly {
             }
             ListKind::ToDo => {
                 let own = on(&|list, it| {
-                    list != ListKind::Accepted && self.is_readers(child, it, choice) == Some(true)
+                    list != ListKind::Accepted && self.is_own_step(child, it, choice) == Some(true)
                 });
                 match own.is_empty() && choice.reader.is_some_and(|it| it.has_child(&child.case)) {
                     true => on(&|list, _| list == ListKind::Overdue),

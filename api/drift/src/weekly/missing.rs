@@ -14,7 +14,7 @@ use super::sources::{CONSISTENT_RECORDS, VALID_DATA};
 use crate::steps::remedy::remedy_of_episode;
 use crate::weekly::caseload::entry::Entry;
 
-/// As words that can follow "Not checked:".
+/// Describes a council's earlier steps, in words that can follow "Not checked:".
 pub(super) const EARLIER_STEPS: &str =
     "the council's own steps that were due before it began to record them here";
 
@@ -29,7 +29,7 @@ pub struct MissingFact {
     /// What to write in an imported table; `None` if only other records can supply it.
     pub expected_form: Option<String>,
     pub children: usize,
-    /// Those of them for whom no source can show it.
+    /// How many of these `children` have no source that could supply the fact.
     pub not_checked: usize,
     /// The clauses that cannot be checked.
     pub clauses: BTreeSet<ClauseId>,
@@ -37,7 +37,7 @@ pub struct MissingFact {
 
 /// The counts of one group of children, by fact.
 #[derive(Default)]
-pub(super) struct Counts(BTreeMap<String, Count>);
+pub(super) struct MissingCounts(BTreeMap<String, Count>);
 
 #[derive(Default)]
 struct Count {
@@ -46,13 +46,13 @@ struct Count {
     clauses: BTreeSet<ClauseId>,
 }
 
-impl Counts {
+impl MissingCounts {
     pub(super) fn add(&mut self, child: &Entry) {
         let mut counted = BTreeSet::new();
         for reason in &child.now.unknown {
             for name in &reason.missing {
                 let is_hidden = child.unchecked.has_fact(name);
-                // Any other fact would not settle a matter that is not checked.
+                // If a matter is not checked, supplying its other facts would not settle it, so they are not counted.
                 if is_hidden || !child.unchecked.has_reason(reason) {
                     let (count, is_first) =
                         (self.0.entry(name.clone()).or_default(), counted.insert(name));
@@ -67,7 +67,7 @@ impl Counts {
 
 /// The facts of all groups, the most frequent first.
 pub(super) fn missing_facts<'a>(
-    groups: impl Iterator<Item = &'a Counts>,
+    groups: impl Iterator<Item = &'a MissingCounts>,
     dictionary: &Dictionary,
     is_untracked_step: impl Fn(&ClauseId) -> bool,
 ) -> Vec<MissingFact> {
@@ -89,7 +89,7 @@ pub(super) fn missing_facts<'a>(
 }
 
 impl MissingFact {
-    /// Number of children who are on the list of missing data for it.
+    /// The number of children who are on the list of missing data because of this fact.
     pub const fn with_missing_data(&self) -> usize {
         self.children - self.not_checked
     }

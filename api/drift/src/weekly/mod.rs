@@ -1,7 +1,14 @@
-//! The weekly list: one row for each child who needs action, and the lists beside it.
+//! The weekly list: one row for each child who needs attention, and the lists beside it.
 //!
-//! "Due soon" evaluates today's facts for a later day, so it works for every rule. Last week's list is computed from the audit
-//! log, so it needs no job on that day.
+//! A *reason* says why a child is on a list, and a *matter* is its subject, such as the statutory review. A reason is
+//! an overdue *duty* of the law or the policy, a *warning* that the child has waited too long, or a *question* about
+//! records that look wrong.
+//!
+//! `outlook.rs` evaluates the rules, `caseload/` caches the results, `lists.rs` sorts them into lists, and `page/`,
+//! `sheet.rs` and the views present them.
+//!
+//! "Due soon" evaluates today's facts for a later day, so it works for every rule. Last week's list is computed from
+//! the audit log, so it needs no job on that day.
 
 mod agreed;
 pub(crate) mod caseload;
@@ -17,9 +24,9 @@ mod meeting;
 mod missing;
 pub mod notes;
 pub(crate) mod outlook;
+mod own_work;
 pub mod page;
 pub mod picture;
-mod reader;
 mod refused;
 pub mod routes;
 mod routes_figures;

@@ -1,4 +1,7 @@
-//! What people have agreed for a child. Without a server it comes from last week's report, as do accepted delays.
+//! Notes on what was agreed for a child, and accepted delays, for the weekly page.
+//!
+//! `permanence report` runs without a server, so it reads both from what people typed into last week's report. On a
+//! server, the notes come from tasks.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +17,8 @@ use super::lists::Entry;
 use super::snapshot::{Listed, Snapshot};
 use super::store::ReportOn;
 
-/// What was agreed for a child. Its day is no accepted delay, and hides no one.
+/// What was agreed for a child, with who does it and by when. Unlike an accepted delay, a note does not take the child
+/// off a list.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Note {
     pub text: String,
@@ -29,7 +33,7 @@ impl Note {
     }
 }
 
-/// By the child's reference.
+/// The notes, by the child's reference.
 pub type Notes = BTreeMap<String, Note>;
 
 /// A delay that a workbook accepts. It counts like an exception report.
@@ -37,9 +41,9 @@ pub type Notes = BTreeMap<String, Note>;
 #[serde(rename_all = "camelCase")]
 pub struct Delay {
     pub reference: String,
-    /// The matters of its row.
+    /// The matters of the row in which the delay was accepted.
     pub matters: Vec<Code>,
-    /// Those that were late in law in that row; `None` if it is from a report of version 1.3 or earlier.
+    /// The `matters` that were overdue under the law; `None` if the delay is from a report of version 1.3 or earlier.
     #[serde(default)]
     pub of_law: Option<Vec<Code>>,
     pub text: String,
@@ -59,7 +63,8 @@ pub struct Carried<'a> {
 }
 
 impl Carried<'_> {
-    /// Gives a child's row of list 8 the past that a server would have stored. Returns what the next report needs of it.
+    /// Adds to a child's row of Annex A list 8 the history that earlier reports saw, as a server would have stored it.
+    /// Returns the row to carry to the next report.
     pub(super) fn remember(&self, child: &mut Child) -> Option<LastRow> {
         let last = listed(self.earlier, child).and_then(|it| it.last_row.as_ref());
         let list = Table::AnnexAList8.name();
@@ -90,7 +95,7 @@ fn listed<'a>(report: Option<&'a Snapshot>, child: &Child) -> Option<&'a Listed>
     report?.children.get(&child.case.reference)
 }
 
-/// The last review date of a delay that is accepted on a day.
+/// The latest review date that is allowed for a delay which is accepted `on` a day.
 #[must_use]
 pub fn latest_review_date(on: NaiveDate) -> NaiveDate {
     on.checked_add_months(Months::new(12)).unwrap_or(on)

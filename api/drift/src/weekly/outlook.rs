@@ -1,4 +1,7 @@
-//! Asks the law and the policy about children: on the day of the list, and at the end of its window.
+//! Evaluates the law, the council's policy and the warnings of drift for the children on the weekly list.
+//!
+//! Each child is evaluated twice: for the day of the list, and for the end of the window that "due soon" looks ahead
+//! to.
 
 use std::collections::BTreeSet;
 
@@ -22,11 +25,11 @@ use permanence_service::fact_sheet::not_accepted;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::earlier::was_open;
-use super::families::Kin;
+use super::families::SiblingLinks;
 use super::service::assess;
 use super::sources::{absence, gap_in_episode, question};
 use super::store::ReportOn;
-use super::unchecked::{Reach, Unchecked, take_earlier_steps};
+use super::unchecked::{SourceReach, Unchecked, take_earlier_steps};
 use super::undated;
 use crate::steps::remedy::Remedies;
 
@@ -36,9 +39,9 @@ pub(crate) struct Evaluated {
     pub progress: Option<Progress>,
     pub wait: Option<Wait>,
     pub warnings: Vec<Finding>,
-    /// What the warnings need and no file shows.
-    pub unseen: Vec<&'static str>,
-    pub kin: Kin,
+    /// Descriptions of the data that the warnings need and that no file contains.
+    pub unavailable: Vec<&'static str>,
+    pub kin: SiblingLinks,
     pub unchecked: Unchecked,
     pub timeline: Timeline,
     pub all_known_to: Option<NaiveDate>,
@@ -61,7 +64,7 @@ impl Evaluated {
     }
 }
 
-/// What the council's other records add to the questions of a day.
+/// The records of the whole council that the evaluation of a child needs, loaded once for a batch of children.
 pub(crate) struct CouncilRecords {
     calendar: Calendar,
     overdue: OverdueRequests,
@@ -96,34 +99,37 @@ impl CouncilRecords {
     }
 }
 
-/// Whom the rules are asked about.
+/// Which children the rules are evaluated for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Whom {
+pub(crate) enum EvaluatedCases {
     All,
-    /// The others get no findings. Most closed cases are among them.
+    /// Only the children whom the lists include. The others, such as most closed cases, get no findings.
     Listed,
 }
 
-/// One for each child, in the same order, as it is seen on the day `today`. It is computed on the current thread.
+/// Evaluates the children on the current thread, and returns the results in the same order. `today` is the day on
+/// which their records are read.
 pub(crate) fn evaluate(
     context: &CouncilContext,
     CouncilRecords { calendar, overdue, syncs }: &CouncilRecords,
     children: &[Child],
-    (window, today): (Window, NaiveDate),
-    whom: Whom,
+    window: Window,
+    today: NaiveDate,
+    whom: EvaluatedCases,
 ) -> Result<Vec<Evaluated>, ServiceError> {
     let (council, policy) = (&context.council, context.policy(window.as_of)?);
     let practice = Practice::of(policy).ok_or(EvaluateError::ServerFault)?;
     let asked =
-        children.iter().map(|child| questions(council, policy, calendar, child, (window, today)));
+        children.iter().map(|child| questions(council, policy, calendar, child, window, today));
     let mut asked: Vec<ChildQuestions> = asked.collect::<Result<_, _>>()?;
     if let Ok(name) = FactName::new(ProcessStep::WITH_EARLIER) {
         for child in &mut asked {
             child.now.question.facts.insert(name.clone(), FactValue::Boolean(true));
         }
     }
-    let is_asked =
-        |child: &ChildQuestions| child.is_listed || (whom == Whom::All && !child.is_carer);
+    let is_asked = |child: &ChildQuestions| {
+        child.is_listed || (whom == EvaluatedCases::All && !child.is_carer)
+    };
     let listed = asked.iter().filter(|it| is_asked(it));
     let now: Vec<&Asked> = listed.clone().map(|it| &it.now).collect();
     let ahead: Vec<&Asked> = listed.map(|it| &it.ahead).filter(|_| window.weeks > 0).collect();
@@ -131,7 +137,7 @@ pub(crate) fn evaluate(
     let mut now = council.evaluate_several_here(wanted, &now)?.into_iter();
     let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
     let (needs_day, chosen_on) = (undated::needs_day(policy), camel(fact::OPTION_CHOSEN_ON));
-    let seen = asked.into_iter().zip(children).map(|(mut child, Child { case, .. })| {
+    let evaluated = asked.into_iter().zip(children).map(|(mut child, Child { case, .. })| {
         let of = |answer: Option<[Answer; 1]>| answer.map(|[it]| it.findings).unwrap_or_default();
         let (mut findings, ahead) = match is_asked(&child) {
             true => (of(now.next()), of(ahead.next())),
@@ -141,7 +147,7 @@ pub(crate) fn evaluate(
         let earlier = take_earlier_steps(&child.now.question, &mut findings);
         let mut unchecked = child.unchecked(&findings, policy);
         unchecked.add_earlier_steps(&earlier);
-        if whom == Whom::All {
+        if whom == EvaluatedCases::All {
             unchecked.earlier = earlier;
         }
         let is_named = || findings.iter().any(|it| it.missing.contains(&chosen_on));
@@ -166,7 +172,7 @@ pub(crate) fn evaluate(
         Evaluated {
             warnings: warnings.collect(),
             wait: progress.as_ref().map(|it| practice.wait(it, facts, &timeline, window.as_of)),
-            unseen: progress
+            unavailable: progress
                 .iter()
                 .flat_map(|it| Practice::not_checked(it, facts, &timeline, window.as_of))
                 .chain(is_counted.then_some(undated::NOT_CHECKED))
@@ -184,28 +190,28 @@ pub(crate) fn evaluate(
             is_listed: child.is_listed,
         }
     });
-    Ok(seen.collect())
+    Ok(evaluated.collect())
 }
 
-/// What the list asks about a child.
+/// The policy questions about one child, with what their results are combined with.
 pub(crate) struct ChildQuestions {
     pub situation: Situation,
     /// The facts whose values the dictionary does not accept.
     pub rejected: BTreeSet<FactName>,
-    /// On the day of the list.
+    /// The question for the day of the list.
     pub now: Asked,
-    /// At the end of its window.
+    /// The question for the end of the list's window.
     pub ahead: Asked,
     timeline: Timeline,
-    reach: Reach,
-    kin: Kin,
+    reach: SourceReach,
+    kin: SiblingLinks,
     all_known_to: Option<NaiveDate>,
     care: CareState,
     of_records: Vec<Reason>,
     remedies: Remedies,
     absent: Option<Absent>,
     is_listed: bool,
-    /// No rule about children is asked about a carer.
+    /// Whether the case is a carer's, to which no rule about children applies.
     is_carer: bool,
 }
 
@@ -215,17 +221,19 @@ impl ChildQuestions {
     }
 
     pub(crate) fn unchecked(&self, findings: &[Finding], policy: &Policy) -> Unchecked {
-        self.reach.unchecked((&self.now.question, findings), &self.rejected, policy)
+        self.reach.unchecked(&self.now.question, findings, &self.rejected, policy)
     }
 }
 
-/// The questions to an edition, with the facts of its dictionary and the council's settings.
+/// Builds the questions about a child for one edition of the policy, with the facts of its dictionary and the
+/// council's settings.
 pub(crate) fn questions(
     council: &Council,
     policy: &Policy,
     calendar: &Calendar,
     child: &Child,
-    (window, today): (Window, NaiveDate),
+    window: Window,
+    today: NaiveDate,
 ) -> Result<ChildQuestions, ServiceError> {
     let sheet = child.open_work(policy.dictionary(), window.as_of)?;
     let (mut facts, rejected) = sheet.facts_and_rejected();
@@ -254,8 +262,8 @@ pub(crate) fn questions(
         rejected,
         now,
         ahead,
-        reach: Reach::of(&sheet),
-        kin: Kin::of(&sheet),
+        reach: SourceReach::of(&sheet),
+        kin: SiblingLinks::of(&sheet),
         all_known_to: sheet.all_known_to(),
         care,
         of_records,

@@ -5,7 +5,8 @@ use permanence_core::care::{self, Home, LegalStatus, PlacementGroup};
 use permanence_core::weekly::length;
 use permanence_pages::timeline::{Span, SpanKind, Timeline, WHOLE};
 
-/// `None` if no time in care is on record. Without a date of birth the picture begins with the first.
+/// The timeline as a picture; `None` if no time in care is on record. Without a date of birth, it begins with the
+/// first time in care.
 pub fn picture(
     timeline: &care::Timeline,
     born: Option<NaiveDate>,
@@ -32,11 +33,11 @@ pub fn picture(
         spans
             .extend(time.placements.iter().map(|it| span(of_home(it), it.started_on, it.ended_on)));
     }
-    let statuses = last.legal_statuses.iter().map(|it| {
+    let statuses = last.legal_statuses.iter().map(|period| {
         format!(
             "{} for {}",
-            it.status.fact().replace('_', " "),
-            length(it.started_on, it.ended_on.unwrap_or(as_of))
+            period.status.fact().replace('_', " "),
+            length(period.started_on, period.ended_on.unwrap_or(as_of))
         )
     });
     let statuses = statuses.reduce(|all, next| format!("{all}, then {next}"));

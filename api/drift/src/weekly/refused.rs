@@ -1,4 +1,5 @@
-//! Counts the rows that the newest data lost. A new child whose only row is among them has no case, and so is on no list.
+//! Counts the rows that the newest imports and syncs refused, for a caution on the weekly list. A new child whose only
+//! row was refused has no case, and so is on no list.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +12,7 @@ use super::store_refused::{latest_imports, latest_syncs, refusals};
 /// The requests of a sync that are at most this far apart belong to one run.
 const ONE_RUN: TimeDelta = TimeDelta::minutes(30);
 
-/// The number for the whole council. Each table counts as the last import that had it left it.
+/// The number of refused rows for the whole council. For each table, only its latest import counts.
 pub(super) async fn refused_rows(context: &CouncilContext) -> Result<usize, ServiceError> {
     let read = context.work().list(async |conn, caller| {
         let imports = latest_imports(conn, &caller.council).await?;

@@ -13,8 +13,8 @@ use uuid::Uuid;
 use super::filters::ChildFilters;
 use super::lists::{ListKind, Weekly};
 use super::meeting::RowChoice;
+use super::own_work::OwnWork;
 use super::page::NameStyle;
-use super::reader::Reader;
 use super::routes_filters::{lists_of, reader_of};
 use super::routes_forms::{missing_facts, page_of_rows, weekly_page, workbook};
 use super::views_answer::WeeklyAnswer;
@@ -166,7 +166,7 @@ impl ListOverdueChildren {
         self.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares))
     }
 
-    fn choice<'a>(&'a self, reader: Option<&'a Reader>, policy: &'a Policy) -> RowChoice<'a> {
+    fn choice<'a>(&'a self, reader: Option<&'a OwnWork>, policy: &'a Policy) -> RowChoice<'a> {
         let list = self.list();
         RowChoice {
             list,

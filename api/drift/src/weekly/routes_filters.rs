@@ -1,4 +1,5 @@
-//! Gives the weekly list, its figures and its changes the lists of the children that a request is about.
+//! Applies a request's filters on children, and loads the lists. The routes for the weekly list, its figures and its
+//! changes share this.
 
 use chrono::NaiveDate;
 use permanence_core::weekly::Window;
@@ -8,7 +9,7 @@ use permanence_http::problem::Problem;
 
 use super::filters::ChildFilters;
 use super::lists::Weekly;
-use super::reader::Reader;
+use super::own_work::OwnWork;
 use super::service::{has_open, weekly_of_some};
 use crate::steps::views::sight_of;
 
@@ -16,9 +17,9 @@ use crate::steps::views::sight_of;
 pub(super) async fn reader_of(
     who: &Authz<scope::ExceptionsRead>,
     is_needed: bool,
-) -> Reply<Option<Reader>> {
+) -> Reply<Option<OwnWork>> {
     match is_needed {
-        true => Ok(Some(Box::pin(Reader::load(&who.context()?, who.principal().clone())).await?)),
+        true => Ok(Some(Box::pin(OwnWork::load(&who.context()?, who.principal().clone())).await?)),
         false => Ok(None),
     }
 }
@@ -27,7 +28,7 @@ pub(super) async fn reader_of(
 pub(super) async fn lists_of(
     who: &Authz<scope::ExceptionsRead>,
     filters: &ChildFilters,
-    reader: Option<&Reader>,
+    reader: Option<&OwnWork>,
     window: Window,
     since: Option<NaiveDate>,
 ) -> Reply<Weekly> {

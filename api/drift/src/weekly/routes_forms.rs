@@ -9,7 +9,7 @@ use permanence_panel::tasks::requests::{News, count_news};
 use permanence_service::rights::{Right, Role};
 use permanence_store::ids::CaseId;
 
-use super::agreed::Agreed;
+use super::agreed::AgreedTasks;
 use super::changes::Changes;
 use super::download::Download;
 use super::filters::ChildFilters;
@@ -38,7 +38,7 @@ pub(super) async fn page_of_rows(
     let cases = || rows.iter().map(|(_, row)| &row.child.case);
     let agreed = agreed(who, cases().map(|it| it.id).collect()).await?;
     let workers: Vec<String> = cases().filter_map(|it| it.social_worker.clone()).collect();
-    // The cases of the lists lack the people whom they name.
+    // The cached cases lack their `details`, which have the people whom they name.
     let is_officer = context.caller.rights.has_role(Role::IndependentReviewingOfficer);
     let whole: Vec<CaseId> = cases().map(|it| it.id).filter(|_| is_officer).collect();
     let names = Names::load(&context, whole, agreed.assignees(), workers).await?;
@@ -115,10 +115,10 @@ pub(super) async fn missing_facts(
 }
 
 /// The agreed actions on these cases that the caller may read as tasks.
-async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<Agreed> {
+async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<AgreedTasks> {
     match who.if_permitted::<scope::PanelRead>().await?.filter(|_| !ids.is_empty()) {
-        Some(reader) => Ok(Box::pin(Agreed::load(&reader.context()?, ids)).await?),
-        None => Ok(Agreed::default()),
+        Some(reader) => Ok(Box::pin(AgreedTasks::load(&reader.context()?, ids)).await?),
+        None => Ok(AgreedTasks::default()),
     }
 }
 

@@ -19,9 +19,9 @@ use super::caseload::Selection;
 use super::caseload::group::Group;
 use super::families::Families;
 use super::filters::ChildFilters;
-use super::lists::{Lists, Weekly};
+use super::lists::{GroupLists, Weekly};
 use super::notes::Carried;
-use super::reader::Reader;
+use super::own_work::OwnWork;
 use super::refused::refused_rows;
 use super::store::{ReportOn, case_ids, is_of_law, merged_since};
 use crate::steps::sight::Sight;
@@ -57,11 +57,11 @@ pub async fn weekly(
     lists(context, &cases, &question).await
 }
 
-/// The same, for only the children whom a request's filters admit.
+/// Like [`weekly`], but only for the children who pass a request's filters.
 pub(super) async fn weekly_of_some(
     context: &CouncilContext,
     filters: &ChildFilters,
-    reader: Option<&Reader>,
+    reader: Option<&OwnWork>,
     window: Window,
     since: Option<NaiveDate>,
 ) -> Result<Weekly, ServiceError> {
@@ -135,7 +135,7 @@ pub async fn weekly_after(
     Ok(lists)
 }
 
-/// Adds what the week's changes, the cautions and the names of the workers need.
+/// Loads what the figures and changes need beyond the lists: merged cases, refused rows and the names of workers.
 pub(super) async fn add_for_figures(
     context: &CouncilContext,
     lists: &mut Weekly,
@@ -172,13 +172,14 @@ async fn lists(
     question: &WeeklyQuestion,
 ) -> Result<Weekly, ServiceError> {
     let (window, since) = (question.window, question.since);
-    let sort = |group: &Group| Lists::of(group, window.as_of, since.is_some());
+    let sort = |group: &Group| GroupLists::of(group, window.as_of, since.is_some());
     let parts = match since {
         Some(_) => cases.sums(|sums| &sums.compared_lists, sort).await?,
         None => cases.sums(|sums| &sums.lists, sort).await?,
     };
     let policy = context.policy(window.as_of)?;
-    // A server stores a day with its first import, and `permanence report` does not.
+    // A server starts to track the council's steps with its first import. `permanence report` has no such day unless
+    // it is set.
     let is_untracked_step = |clause: &ClauseId| {
         context.services.store.is_temporary()
             && !context.council.has_tracking_day()
@@ -206,7 +207,8 @@ pub(crate) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) ->
         is_of_law(&finding.clauses) && others.any(|it| !is_of_law(&it.clauses))
     };
     Assessment::of(outlook, window, |finding| {
-        // If a workbook does not say which of the two it accepted, it counts for the policy alone.
+        // A matter can be overdue under both the law and the policy. If a workbook does not say which it accepted,
+        // only the policy's delay is accepted.
         let clear = reports.iter().filter(|it| it.is_of_law.is_some() || !is_under_both(finding));
         latest_report(finding, window, clear)
     })

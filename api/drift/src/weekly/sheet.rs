@@ -1,4 +1,5 @@
-//! A list of children as a sheet for people to read. `permanence report` and a server's download both write it here.
+//! Writes a list of children as a sheet of a workbook, and defines its columns. `permanence report` and a server's
+//! download both use it.
 
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Progress, WaitState, length};
@@ -19,9 +20,9 @@ pub const AGE: &str = "Age";
 pub struct SheetWriter<'a> {
     pub lists: &'a Weekly,
     pub policy: &'a Policy,
-    /// With it, each sheet has the column [`KNOWN_AS`].
+    /// How children are named. If it is set, each sheet has the column [`KNOWN_AS`].
     pub names: Option<NameStyle>,
-    /// They say who is new on a list.
+    /// The changes since the earlier list, which fill the column "New".
     pub changes: Option<&'a Changes<'a>>,
 }
 
@@ -64,19 +65,20 @@ const OWNER: Column = ("Owner", |it| {
 const FURTHER: Column = ("Further reasons", |it| text(&further(it.row).join(" ")));
 const KNOWN_TO: Column =
     ("Data up to", |it| it.row.main.known_to.or(it.child.situation.known_to).into());
-/// With it a reader can restore the order after sorting.
+/// The row's number, with which a reader can restore the order after sorting.
 const RANK: Column = ("Rank", |it| Cell::Number(it.rank));
-const NEW: Column = ("New", |it| {
-    let is_new = |all: &Changes<'_>| it.row.reasons().any(|reason| all.is_new(it.child, reason));
-    text(if it.writer.changes.is_some_and(is_new) { "New" } else { "" })
+const NEW: Column = ("New", |line| {
+    let is_new =
+        |all: &Changes<'_>| line.row.reasons().any(|reason| all.is_new(line.child, reason));
+    text(if line.writer.changes.is_some_and(is_new) { "New" } else { "" })
 });
 
 const STAGE: Column = ("Stage", |it| it.of_stage(|own| text(own.stage.label())));
 const SINCE: Column = ("In stage since", |it| it.of_stage(|own| own.known_since().into()));
-const TIME: Column = ("Time in stage", |it| {
-    it.of_stage(|own| {
+const TIME: Column = ("Time in stage", |line| {
+    line.of_stage(|own| {
         let bound = if own.may_be_later { "up to " } else { "" };
-        let time = own.since.map(|day| length(day, it.writer.lists.window.as_of));
+        let time = own.since.map(|day| length(day, line.writer.lists.window.as_of));
         time.map(|time| format!("{bound}{time}")).as_ref().into()
     })
 });
@@ -88,9 +90,9 @@ const PROGRESS: [Column; 5] = [STAGE, SINCE, IN_CARE, PLAN, REVIEW];
 const WAIT: [Column; 3] = [
     ("Without a permanent home", |it| it.child.tracked.wait.as_ref().map(|own| &own.words).into()),
     ("Days without", |it| number(it.child.tracked.wait.as_ref().map(|own| own.days))),
-    ("Permanent home", |it| {
-        text(match it.child.tracked.state() {
-            _ if it.child.tracked.is_settled() => "Yes",
+    ("Permanent home", |line| {
+        text(match line.child.tracked.state() {
+            _ if line.child.tracked.is_settled() => "Yes",
             Some(WaitState::HasHome) => "Has a home, but still waits",
             Some(WaitState::Unconfirmed) => "To be confirmed",
             Some(WaitState::Independent) => "Preparing for independence",

@@ -1,4 +1,5 @@
-//! The children and the figures of one day, as far as a later comparison needs them. A server rebuilds it, and a report carries it.
+//! A [`Snapshot`] of the weekly list: the children and figures of one day, for comparison with a later list. A server
+//! rebuilds it from the audit log; `permanence report` stores it in each report.
 
 use std::collections::BTreeMap;
 
@@ -28,7 +29,8 @@ pub struct Snapshot {
     pub known_to: Option<NaiveDate>,
     /// The children who were in care or had a matter, by reference.
     pub children: BTreeMap<String, Listed>,
-    /// If not, it has only those with a matter, as a page does, or a workbook before version 1.2.
+    /// Whether it has every child in care. One from a page, or from a workbook before version 1.2, has only the
+    /// children with a matter.
     #[serde(skip)]
     pub has_all: bool,
     /// In the order of [`FIGURES`].
@@ -102,7 +104,7 @@ impl Snapshot {
         Self { figures: Some(figures), has_all: true, ..snapshot }
     }
 
-    /// Those of a child's matters that were late in law; `None` if the report does not say.
+    /// Which of these `matters` of a child were overdue under the law; `None` if the report does not say.
     #[must_use]
     pub fn of_law(&self, reference: &str, matters: &[Code]) -> Option<Vec<Code>> {
         let all = &self.children.get(reference)?.matters;

@@ -11,17 +11,18 @@ use permanence_service::codes::words;
 
 use crate::steps::remedy::{ABSENT, PLAN_DAY_UNKNOWN, remedy_of_episode};
 
-/// The codes of the gaps in the present episode and plan. They are missing data and no questions, because a whole file may lack the column.
+/// The codes of the reasons for an unknown legal status, placement or plan date. They are listed as missing data and
+/// not as questions, because a whole file may lack the column.
 pub(super) const GAPS: [&str; 3] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN, PLAN_DAY_UNKNOWN];
 const LEGAL_STATUS_UNKNOWN: &str = "legal_status_unknown";
 const PLACEMENT_UNKNOWN: &str = "placement_unknown";
 
-/// The name under which the missing facts have the values that a sync could not use.
+/// The name under which the list of missing facts counts synced values that could not be used.
 pub(super) const VALID_DATA: &str = "validData";
-/// The same for reviews and plans that do not fit the other records.
+/// The name under which it counts reviews and plans that contradict the other records.
 pub(super) const CONSISTENT_RECORDS: &str = "consistentRecords";
 
-/// That the child's source has dropped them.
+/// The reason for a child who has disappeared from the files or the sync.
 pub(super) fn absence(absent: &Absent, situation: &Situation) -> Option<Reason> {
     let [of_files, of_sync] = ABSENT;
     let (code, lack) = match absent.from {
@@ -37,12 +38,12 @@ pub(super) fn absence(absent: &Absent, situation: &Situation) -> Option<Reason> 
     )
 }
 
-/// Whether a reason is that question.
+/// Whether a reason was made by [`absence`].
 pub(super) fn is_absence(reason: &Reason) -> bool {
     ABSENT.contains(&reason.code.as_str())
 }
 
-/// That the present episode lacks one of the [`Sheet::gaps_in_episode`](permanence_cases::facts::sheet::Sheet::gaps_in_episode).
+/// The reason for a fact that the present episode lacks, as found by `Sheet::gaps_in_episode`.
 pub(super) fn gap_in_episode(name: &str, situation: &Situation) -> Option<Reason> {
     let [code, what] = match name {
         fact::PLACEMENT_TYPE => [PLACEMENT_UNKNOWN, "placement"],
@@ -60,7 +61,7 @@ pub(crate) fn question(doubt: Doubt, situation: &Situation) -> Option<Reason> {
     situation.gap(doubt.code(), fact, doubt.message(), doubt.next_step())
 }
 
-/// That the last sync sent values which could not be used.
+/// The reason for a child whose last sync sent values that could not be used.
 pub(crate) fn not_used(child: &Child, situation: &Situation) -> Option<Reason> {
     let imported = details_of(&child.case).ok()?.imported;
     let unread = imported.running_syncs().flat_map(|(_, sent)| &sent.unread);

@@ -1,4 +1,5 @@
-//! The step of each reason of a child.
+//! Computes and holds the next step for each of a child's reasons on the weekly list. `crate::steps` chooses the
+//! single steps.
 
 use permanence_core::evaluation::Severity;
 use permanence_core::weekly::{Assessment, AssessmentPart, Basis, Practice, Reason};
@@ -6,7 +7,7 @@ use permanence_core::{Certainty, Code, Effect, Finding};
 
 use super::lists::ListKind;
 use super::tracked::Tracked;
-use crate::steps::{Given, Step};
+use crate::steps::{ChosenStep, StepInputs};
 
 /// The reasons of a child on all lists.
 #[derive(Clone, Copy)]
@@ -23,37 +24,37 @@ struct StepOfReason {
     part: AssessmentPart,
     matter: Code,
     code: Code,
-    step: Step,
+    step: ChosenStep,
 }
 
 impl Steps {
-    pub(super) fn of(reasons: Reasons<'_>, given: &Given<'_>) -> Self {
+    pub(super) fn of(reasons: Reasons<'_>, inputs: &StepInputs<'_>) -> Self {
         let mut steps = Self::default();
         for reason in reasons.without_stage() {
-            steps.add(reason, Step::of(reason, given));
+            steps.add(reason, ChosenStep::of(reason, inputs));
         }
         if let Some(stage) = &reasons.tracked.stage {
             let pressing = reasons.tracked.pressing(reasons.now).and_then(|it| steps.get(it));
-            let step = Step::of_stage(stage, pressing, given);
+            let step = ChosenStep::of_stage(stage, pressing, inputs);
             steps.add(stage, step);
         }
         steps
     }
 
-    /// A reason that is also asked as a question has one step.
-    pub(super) fn get(&self, reason: &Reason) -> Option<&Step> {
+    /// The step of a reason. A reason that is also shown as a question has the same step on both lists.
+    pub(super) fn get(&self, reason: &Reason) -> Option<&ChosenStep> {
         let wanted = (reason.part, &reason.matter, &reason.code);
         self.0.iter().find(|it| (it.part, &it.matter, &it.code) == wanted).map(|it| &it.step)
     }
 
-    fn add(&mut self, reason: &Reason, step: Step) {
+    fn add(&mut self, reason: &Reason, step: ChosenStep) {
         let (matter, code) = (reason.matter.clone(), reason.code.clone());
         self.0.push(StepOfReason { part: reason.part, matter, code, step });
     }
 }
 
 impl<'a> Reasons<'a> {
-    /// The reason that has a finding of the law or the policy; `None` if it asks for nothing.
+    /// The reason that represents a finding of the law or the policy; `None` if the finding is only information.
     pub(super) fn of_finding(self, finding: &Finding) -> Option<&'a Reason> {
         let Assessment { overdue, accepted, unknown, .. } = self.now;
         let is_unknown = finding.certainty == Certainty::CannotBeKnown;
@@ -76,7 +77,8 @@ impl<'a> Reasons<'a> {
             .chain(tracked.accepted.iter().map(|it| (it, ListKind::Accepted)))
     }
 
-    /// The other questions repeat a duty or a gap.
+    /// Every reason but the stage, once. Questions other than warnings are left out, because they repeat a duty or a
+    /// gap.
     fn without_stage(self) -> impl Iterator<Item = &'a Reason> {
         let Self { now, tracked } = self;
         let asked = tracked.questions.iter().filter(|it| it.part == AssessmentPart::Warning);

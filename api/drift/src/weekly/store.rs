@@ -1,4 +1,5 @@
-//! Reads what has changed in a council since an earlier time, the exception reports on its cases, and what links cases.
+//! The queries of the weekly list: which cases have changed since an earlier time, the exception reports on cases,
+//! joint bookings of siblings, and merges.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -18,21 +19,21 @@ use permanence_store::{Conn, Document, Moment, StoreError, of_cases, on};
 use serde::Deserialize;
 
 /// A council's records at an earlier time.
-pub(super) struct Past {
+pub(super) struct EarlierState {
     pub(super) at: DateTime<Utc>,
     /// The periods that the imports covered then.
     pub(super) coverage: Arc<Coverage>,
-    /// Those of the cases in question with a record that has changed since.
+    /// The requested cases in which a record has changed since.
     pub(super) changed: HashSet<CaseId>,
 }
 
-/// `None` if the council had no case at that time.
+/// Reads the state of the council at an earlier time; `None` if it had no case then.
 pub(super) async fn past_at(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
     at: DateTime<Utc>,
-) -> Result<Option<Past>, StoreError> {
+) -> Result<Option<EarlierState>, StoreError> {
     let changes = || {
         audit_events::table
             .filter(audit_events::council.eq(council.as_str()))
@@ -52,7 +53,7 @@ pub(super) async fn past_at(
     let rows: Vec<(Option<CaseId>, Moment)> = on!(conn, load(of_cases))?;
     let changed = rows.into_iter().filter_map(|(id, when)| id.filter(|_| when.utc() >= at));
     let coverage = Arc::new(import_coverage_at(conn, council, at).await?);
-    Ok(Some(Past { at, coverage, changed: changed.collect() }))
+    Ok(Some(EarlierState { at, coverage, changed: changed.collect() }))
 }
 
 /// An exception report, as far as lists of findings need it.
@@ -61,13 +62,15 @@ pub struct ReportOn {
     pub id: ExceptionReportId,
     pub code: Code,
     pub dates: Reported,
-    /// Those of the child on its day, as far as they are known.
+    /// The child's circumstances on the day of the report, as far as they are known.
     circumstances: Circumstances,
-    /// `None` for a note, whose `code` is that of a whole matter.
-    about: Option<Topic>,
+    /// The finding that the report is on. `None` for a delay from a workbook, whose `code` is then the code of a
+    /// matter.
+    about: Option<ReportedFinding>,
     /// Whether it was made on a finding of the law; `None` if it is from a workbook that does not say.
     pub(super) is_of_law: Option<bool>,
-    /// Such a report explains nothing, and its acceptance has ended. It still ends those before it, so that none comes back unseen.
+    /// A withdrawn report explains nothing, and its acceptance has ended. It still supersedes earlier reports, so that
+    /// an old acceptance does not return unnoticed.
     pub(crate) is_withdrawn: bool,
 }
 
@@ -80,7 +83,7 @@ struct Withdrawn {
 /// What a report keeps of its finding beside the code.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct Topic {
+struct ReportedFinding {
     clauses: Vec<ClauseId>,
     matter: Option<Code>,
     ran_out_on: Option<NaiveDate>,
@@ -101,7 +104,7 @@ impl ReportOn {
         Self { id, code, dates, circumstances, about: None, is_of_law, is_withdrawn: false }
     }
 
-    /// If it accepts a delay: what has happened to the child since, so that it no longer does.
+    /// The change in the child's circumstances that has ended this report's acceptance of a delay early, if any.
     pub(crate) fn overtaken_by(
         &self,
         child: Option<&Progress>,
@@ -129,16 +132,18 @@ impl ReportOn {
         self.names(finding) && (self.is_of_law != Some(false) || !is_of_law(&finding.clauses))
     }
 
-    /// Its dates for a finding. A missing booking is listed before its limit runs out, and a report on it then counts from that day.
+    /// The report's dates as they count for a finding. A missing booking is listed before its time limit runs out; a
+    /// report on it then counts from the end of the limit.
     pub(crate) fn dates_for(&self, finding: &Finding) -> Reported {
         let own = self.about.as_ref().and_then(|it| it.ran_out_on);
         let same = own.filter(|day| finding.ran_out_on == Some(*day));
         Reported { on: same.map_or(self.dates.on, |day| day.max(self.dates.on)), ..self.dates }
     }
 
-    /// Unrelated clauses can raise findings with the same code.
+    /// Whether the report is on this finding. The code alone is not enough, because unrelated clauses can use the same
+    /// code.
     fn names(&self, finding: &Finding) -> bool {
-        let Some(Topic { clauses, matter, .. }) = &self.about else {
+        let Some(ReportedFinding { clauses, matter, .. }) = &self.about else {
             return self.code == *finding.matter.as_ref().unwrap_or(&finding.code);
         };
         self.code == finding.code
@@ -182,7 +187,8 @@ pub async fn reports_on(
     for (case_id, id, flag, finding, on, until, withdrawal) in rows.into_iter().rev() {
         let withdrawn = withdrawal.map(|it| Withdrawn::deserialize(&it.0)).transpose()?;
         let accepted_until = until.map(|day| withdrawn.as_ref().map_or(day, |it| day.min(it.on)));
-        let (dates, about) = (Reported { on, accepted_until }, Topic::deserialize(&finding.0)?);
+        let (dates, about) =
+            (Reported { on, accepted_until }, ReportedFinding::deserialize(&finding.0)?);
         let kept = finding.0.get("evidence").and_then(|it| it.get(ACCEPTED_WITH));
         let circumstances = kept.map(Circumstances::deserialize).transpose()?.unwrap_or_default();
         let is_of_law = Some(is_of_law(&about.clauses));

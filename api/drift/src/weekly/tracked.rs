@@ -1,4 +1,5 @@
-//! What the list by stage and the weekly page say about a child: the stage, the warnings of drift, and the questions about the record.
+//! [`Tracked`]: what the weekly list shows about a child beyond overdue duties. That is the stage on the way to a
+//! permanent home, the warnings of drift, and the questions about the records.
 
 use chrono::NaiveDate;
 use permanence_core::Finding;
@@ -22,18 +23,18 @@ const MOVES: &str = "repeated_moves";
 
 #[derive(Default)]
 pub struct Tracked {
-    /// `None` unless the child is in care.
+    /// The child's stage and plan; `None` unless the child is in care.
     pub progress: Option<Progress>,
     pub wait: Option<Wait>,
     /// The order with which the child left care last time, if it gave them a permanent home.
     pub(crate) earlier_order: Option<&'static str>,
-    /// What the warnings need and no file shows.
-    pub(crate) unseen: Vec<&'static str>,
+    /// Descriptions of the data that the warnings need and that no file contains.
+    pub(crate) unavailable: Vec<&'static str>,
     /// The last day of the oldest data on which the child's results depend.
     pub(crate) all_known_to: Option<NaiveDate>,
     /// The stage as a reason.
     pub(crate) stage: Option<Reason>,
-    /// The warnings, the most telling first.
+    /// The warnings of drift, the most important first.
     pub(crate) waiting: Vec<Reason>,
     /// The first day of the longest of these waits.
     pub(crate) waiting_since: Option<NaiveDate>,
@@ -41,46 +42,48 @@ pub struct Tracked {
     pub(crate) accepted: Vec<Reason>,
     /// Probable gaps in the record.
     pub(crate) questions: Vec<Reason>,
-    /// Only for a child whom the weekly page names.
+    /// The drawn timeline. It is made only for a child whom the weekly page names.
     pub(crate) picture: Option<Box<Timeline>>,
 }
 
 impl Tracked {
-    /// `now` is the assessment under the law and the policy.
+    /// Builds it from a child's evaluation. `now` is the assessment under the law and the policy.
     pub(crate) fn of(
-        seen: &Evaluated,
+        evaluated: &Evaluated,
         now: &Assessment,
         window: Window,
         reports: &[ReportOn],
     ) -> Self {
         let Assessment { overdue: mut warnings, mut accepted, .. } =
-            assess_warnings(seen, window, reports);
+            assess_warnings(evaluated, window, reports);
         for reasons in [&mut warnings, &mut accepted] {
-            reasons
-                .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
+            reasons.sort_by_key(|reason| {
+                evaluated.warnings.iter().position(|it| it.code == reason.code)
+            });
             for reason in reasons {
                 reason.part = AssessmentPart::Warning;
             }
         }
         let (asked, waiting): (Vec<_>, Vec<_>) =
             warnings.into_iter().partition(|it| it.matter == Practice::SAME_CARER);
-        let open = seen.warnings.iter().filter(|it| waiting.iter().any(|own| own.code == it.code));
+        let open =
+            evaluated.warnings.iter().filter(|it| waiting.iter().any(|own| own.code == it.code));
         let mut tracked = Self {
-            stage: seen.progress.as_ref().and_then(Progress::reason),
-            progress: seen.progress.clone(),
-            wait: seen.wait.clone(),
-            earlier_order: earlier_order(seen),
-            unseen: seen.unseen.clone(),
-            all_known_to: seen.all_known_to,
+            stage: evaluated.progress.as_ref().and_then(Progress::reason),
+            progress: evaluated.progress.clone(),
+            wait: evaluated.wait.clone(),
+            earlier_order: earlier_order(evaluated),
+            unavailable: evaluated.unavailable.clone(),
+            all_known_to: evaluated.all_known_to,
             waiting_since: open.filter_map(|it| it.since).min(),
             waiting,
             accepted,
-            questions: [questions(seen.progress.as_ref(), now), asked].concat(),
+            questions: [questions(evaluated.progress.as_ref(), now), asked].concat(),
             picture: None,
         };
         if tracked.is_named(now) {
-            let born = seen.outlook.situation.date_of_birth;
-            tracked.picture = picture(&seen.timeline, born, window.as_of).map(Box::new);
+            let born = evaluated.outlook.situation.date_of_birth;
+            tracked.picture = picture(&evaluated.timeline, born, window.as_of).map(Box::new);
         }
         tracked
     }
@@ -91,7 +94,8 @@ impl Tracked {
         self.waiting.first().or(now.overdue.first()).or(asked)
     }
 
-    /// The warning that is the same delay as the whole wait, unless that wait is news in itself.
+    /// The warning about one slow step, such as the wait for adopters, that explains the child's long overall wait.
+    /// `None` if the child has lost a home, because that is the explanation then.
     pub(super) fn slow_step(&self) -> Option<&Reason> {
         let is_step = |it: &&Reason| it.matter != Practice::WHOLE_WAIT && it.matter != MOVES;
         self.waiting.iter().find(is_step).filter(|_| !self.has_lost_home())
@@ -102,7 +106,7 @@ impl Tracked {
         !(self.waiting.is_empty() && self.questions.is_empty() && now.overdue.is_empty())
     }
 
-    /// `None` unless the child is in care.
+    /// The child's present circumstances; `None` unless the child is in care.
     pub(crate) fn present(&self) -> Option<&Present> {
         self.progress.as_ref().map(|it| &it.present)
     }
@@ -157,9 +161,10 @@ impl Tracked {
     }
 }
 
-/// The whole wait and a slow step are the same delay, so a report on one counts for the other.
-fn assess_warnings(seen: &Evaluated, window: Window, reports: &[ReportOn]) -> Assessment {
-    let warnings = &seen.warnings[..];
+/// Sorts the warnings into open and accepted. The overall wait and a slow step within it are the same delay, so a
+/// report on either counts for both.
+fn assess_warnings(evaluated: &Evaluated, window: Window, reports: &[ReportOn]) -> Assessment {
+    let warnings = &evaluated.warnings[..];
     let is =
         |finding: &Finding, matter: &str| finding.matter.as_ref().is_some_and(|it| it == matter);
     let outlook = Outlook { findings: warnings.to_vec(), ..Outlook::default() };
@@ -178,25 +183,25 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
         (it.stage == Stage::Settled || it.is_settling) && it.has_plan != Some(true)
     });
     let no_plan =
-        now.overdue.iter().filter(|it| is_settled && it.matter == PLAN).map(|it| Reason {
+        now.overdue.iter().filter(|it| is_settled && it.matter == PLAN).map(|duty| Reason {
             message: "No plan is recorded, although the placement is long-term. Was one agreed?"
                 .to_owned(),
-            ..it.clone()
+            ..duty.clone()
         });
     let gaps = now
         .unknown
         .iter()
         .filter(|it| it.basis == Basis::Records && !GAPS.contains(&it.code.as_str()))
         .cloned();
-    let unlisted = now.unknown.iter().filter(|it| it.code == UNLISTED_PLACEMENT).map(|it| Reason {
+    let unlisted = now.unknown.iter().filter(|it| it.code == UNLISTED_PLACEMENT).map(|reason| Reason {
         message: "The child is under 16, in a type of placement that the law does not list. Is it lawful?".to_owned(),
-        ..it.clone()
+        ..reason.clone()
     });
     unlisted.chain(gaps).chain(no_plan).collect()
 }
 
-fn earlier_order(seen: &Evaluated) -> Option<&'static str> {
-    match seen.timeline.times_in_care().iter().rfind(|it| it.ended_on.is_some())?.end? {
+fn earlier_order(evaluated: &Evaluated) -> Option<&'static str> {
+    match evaluated.timeline.times_in_care().iter().rfind(|it| it.ended_on.is_some())?.end? {
         end if end.is_adoption() => Some("an adoption order"),
         end if end.is_special_guardianship() => Some("a special guardianship order"),
         EndReason::ChildArrangementsOrder => Some("a child arrangements order"),

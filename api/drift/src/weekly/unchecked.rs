@@ -1,5 +1,8 @@
-//! Distinguishes missing facts from unchecked ones. The council's own earlier steps are only counted, and so is what files cannot
-//! show. A limit of the law always names its child.
+//! Decides whether an unknown fact is *missing data* or *not checked*.
+//!
+//! Missing data puts the child on a list, because staff can supply it. A fact is only counted as not checked if the
+//! child's files cannot contain it, or if its step was due before the council began to record steps here. A time limit
+//! of the law always lists the child.
 
 use std::collections::BTreeSet;
 
@@ -22,12 +25,12 @@ use super::undated;
 const OF_REVIEWS: [&str; 3] =
     [fact::REVIEWS, fact::FIRST_STATUTORY_REVIEW_ON, "short_breaks_reviewed_on"];
 
-/// What the sources of a child can show, beside episodes and the council's own steps.
+/// Which kinds of fact a child's sources can supply, besides episodes and the council's own steps.
 #[derive(Clone, Copy)]
-pub(super) struct Reach {
+pub(super) struct SourceReach {
     plans: bool,
     matches: bool,
-    /// A return must not have the reviews of short breaks (its check 399).
+    /// False for short breaks that only the statutory return shows: its validation rule 399 forbids their reviews.
     reviews: bool,
     /// Whether files are the source of the child's episodes.
     is_from_files: bool,
@@ -44,17 +47,17 @@ pub(super) struct Reach {
 pub(crate) struct Unchecked {
     /// The facts that no source shows, by their names in the API.
     facts: Vec<String>,
-    /// The matters in which every doubt comes from such a fact.
+    /// The matters that are undecided only because of these `facts`.
     matters: Vec<Code>,
     /// The clauses of the findings that depend on such a fact, or on an earlier step.
     pub(super) clauses: BTreeSet<ClauseId>,
     /// Whether a step was due before the council began to record its steps.
     pub(super) has_earlier_step: bool,
-    /// The findings on those steps. The lists of a whole council do not keep them.
+    /// The findings on those earlier steps. They are kept only when single children are evaluated.
     pub(super) earlier: Vec<Finding>,
 }
 
-impl Reach {
+impl SourceReach {
     pub(super) fn of(sheet: &Sheet<'_>) -> Self {
         let mut listed = sheet.child.listed.iter().flat_map(|list| &list.facts);
         let is_in_returns_only = sheet.child.listed.is_empty()
@@ -74,20 +77,22 @@ impl Reach {
         }
     }
 
-    /// Whether the child's plan has no day, and is not one of the council's first day.
+    /// Whether the child's plan has no date, and began after the council's first day on this server.
     pub(super) fn has_later_undated_plan(self, facts: &Facts) -> bool {
         undated::is_after_first_day(self.undated_plan_from, facts) == Some(true)
     }
 
-    /// Whether it is one of that day.
+    /// Whether the child's plan has no date, and may have existed on the council's first day.
     pub(super) fn has_earlier_undated_plan(self, facts: &Facts) -> bool {
         undated::is_after_first_day(self.undated_plan_from, facts) == Some(false)
     }
 
-    /// `rejected` are the facts with a stored value that cannot be used: those are missing.
+    /// Sorts out the findings that count as not checked. `rejected` are the facts with a stored value that cannot be
+    /// used; they always count as missing data.
     pub(super) fn unchecked(
         self,
-        (question, findings): (&Question, &[Finding]),
+        question: &Question,
+        findings: &[Finding],
         rejected: &BTreeSet<FactName>,
         policy: &Policy,
     ) -> Unchecked {
@@ -169,7 +174,8 @@ impl Reach {
     }
 }
 
-/// Takes out the findings on the one-off steps that were due before the council's day for steps. They are only counted.
+/// Removes and returns the findings on one-off steps that were due before the council began to record its steps. They
+/// are only counted.
 pub(super) fn take_earlier_steps(question: &Question, findings: &mut Vec<Finding>) -> Vec<Finding> {
     let (has_day, day) = (
         question.facts.date(ProcessStep::TRACKED_FROM).is_some(),
@@ -178,7 +184,8 @@ pub(super) fn take_earlier_steps(question: &Question, findings: &mut Vec<Finding
     findings.extract_if(.., |it| has_day && it.missing.contains(&day)).collect()
 }
 
-/// The first day of a deadline that is known to run. It is missing even if no source shows it, or the child would be on no list.
+/// The missing fact from which a deadline counts, if the rule asks to report it. It is missing data even if no source
+/// can supply it, or the child would be on no list.
 fn missing_start<'a>(finding: &'a Finding, policy: &Policy) -> Option<&'a String> {
     finding.missing.iter().filter(|_| finding.due_on.is_none()).find(|name| {
         finding.clauses.iter().flat_map(|id| policy.rules_of(id)).any(|rule| {

@@ -1,5 +1,7 @@
-//! A plan that began after the council's first day, on a day that no record has. The policy's clauses on plans cannot start for it,
-//! so the child is named. The undated plans of the first day are only counted.
+//! Handles imported permanence plans whose date is unknown, so that the policy's time limits for them cannot start.
+//!
+//! If such a plan began after the council's first day on this server, the child is listed under missing data. Older
+//! plans are only counted as not checked.
 
 use chrono::NaiveDate;
 use permanence_core::care::{Teller, Timeline};
@@ -12,7 +14,7 @@ use permanence_core::{Capability, FactName, Facts};
 
 use crate::steps::remedy::PLAN_DAY_UNKNOWN;
 
-/// As words that can follow "Not checked:".
+/// Describes the older plans, in words that can follow "Not checked:".
 pub(super) const NOT_CHECKED: &str = "the policy's time limits for plans whose day is not known";
 
 /// The earliest day on which the child's undated plan is taken to have begun; `None` unless an import has such a plan.
@@ -20,9 +22,9 @@ pub(super) fn earliest_day(timeline: &Timeline) -> Option<NaiveDate> {
     let (time, (plan, earlier)) = (timeline.in_care()?, timeline.plans().split_last()?);
     let first = plan.entries.first().filter(|_| plan.is_undated() && plan.ended_on.is_none())?;
     match first.by {
-        // The day is the start of the row.
+        // An SSD extract has the date on which the plan's row starts.
         Teller::Ssd => Some(first.on),
-        // The day is only that of the list.
+        // Annex A has only the date of the list, so use the earliest day that the other records allow.
         Teller::AnnexA => {
             let changed_on = earlier.last().and_then(|it| it.ended_on).filter(|on| *on < first.on);
             let after_none = first.none_until.and_then(|on| on.succ_opt());

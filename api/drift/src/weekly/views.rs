@@ -16,7 +16,7 @@ use permanence_panel::tasks::record::{Task, TaskState};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::agreed::{Agreed, note};
+use super::agreed::{AgreedTasks, note};
 use super::caseload::entry::Entry;
 use super::gravity::{breach, delay};
 use super::lists::{ListKind, Row, Weekly};
@@ -25,9 +25,9 @@ use super::notes::Note;
 use super::words::{Basis, plan};
 use crate::steps::sight::Sight;
 use crate::steps::views::NextStep;
-use crate::steps::{Step, UNLISTED_PLACEMENT};
+use crate::steps::{ChosenStep, UNLISTED_PLACEMENT};
 
-/// Maximum number of agreed actions in a row.
+/// Maximum number of agreed tasks in a row.
 const MAX_AGREED: usize = 200;
 
 /// A child on the weekly list.
@@ -164,7 +164,7 @@ pub struct AgreedAction {
 }
 
 /// A reason for which a child is on a list: the findings of law and policy on one matter.
-#[dto(from(reason: &Reason, step: Option<&Step>, list: ListKind, (child, own): (&Entry, ListKind), as_of: NaiveDate, policy: &Policy))]
+#[dto(from(reason: &Reason, step: Option<&ChosenStep>, list: ListKind, (child, own): (&Entry, ListKind), as_of: NaiveDate, policy: &Policy))]
 pub struct OverdueReason {
     /// The reason in one sentence. On the list `resolved` it is that of the day `since`.
     #[rule(len(1, 4000))]
@@ -267,7 +267,8 @@ impl OverdueReason {
 
     /// A reason as its own list shows it.
     pub(super) fn of(
-        (child, reason): (&Entry, &Reason),
+        child: &Entry,
+        reason: &Reason,
         sight: &Sight,
         as_of: NaiveDate,
         policy: &Policy,
@@ -283,7 +284,7 @@ impl OverdueChild {
         lists: &Weekly,
         choice: &RowChoice<'_>,
         names: &Names,
-        agreed: &Agreed,
+        agreed: &AgreedTasks,
     ) -> Self {
         let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
         let RowChoice { list, policy, .. } = *choice;
@@ -335,7 +336,7 @@ impl OverdueChild {
             plan: progress.and_then(|it| Some(it.option.as_ref()?.to_string())),
             last_review_on: progress.and_then(|it| it.last_review_on),
             waiting_for: row.child.tracked.waiting_for(),
-            is_my_step: lists.is_readers(row.child, row.main, choice),
+            is_my_step: lists.is_own_step(row.child, row.main, choice),
             agreed: open.next(),
             further_agreed: open.collect(),
             agreed_and_done: actions(TaskState::Completed).collect(),
@@ -367,7 +368,7 @@ impl AgreedAction {
     }
 }
 
-/// A breach has a manager's words, and any other reason the name of its matter.
+/// The title of a reason: the plain name of a breach of the law, or else the label of its matter.
 pub(super) fn title(reason: &Reason, own: ListKind) -> String {
     let is_late = matches!(own, ListKind::Overdue | ListKind::Accepted | ListKind::Resolved);
     match Basis::of(reason) == Basis::Law && (is_late || reason.code == UNLISTED_PLACEMENT) {

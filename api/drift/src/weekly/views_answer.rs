@@ -1,4 +1,5 @@
-//! The forms of the weekly list: a page of rows, a workbook, the weekly page, or the missing facts as a table to fill in.
+//! The formats in which the weekly list is returned: a page of JSON rows, a workbook, the weekly page, or the missing
+//! facts as a table to fill in.
 
 use actix_web::body::BoxBody;
 use actix_web::http::header::CONTENT_DISPOSITION;

@@ -23,7 +23,8 @@ pub struct ChildStep {
     pub needs_action: bool,
 }
 
-/// The first day by which one of the child's rows asks for a statutory review. A row without a day asks for it now.
+/// The earliest due date among the child's steps that ask for a statutory review. A step without a due date asks for
+/// it at once.
 #[must_use]
 pub fn review_asked_by(
     child: &Entry,
@@ -40,7 +41,8 @@ impl ChildStep {
     /// The reasons of all lists, the gravest first.
     #[must_use]
     pub fn all(child: &Entry, sight: &Sight, as_of: NaiveDate, policy: &Policy) -> Vec<Self> {
-        // As on the first sheet, a slow step explains the whole wait, and has the step for both.
+        // As on the weekly page, the warning about a slow step explains the overall wait, and its next step serves
+        // both.
         let slow = child.tracked.slow_step();
         let is_explained = |it: &Reason| {
             slow.is_some() && it.matter == Practice::WHOLE_WAIT && it.accepted_until.is_none()
@@ -57,13 +59,15 @@ impl ChildStep {
         let mut steps: Vec<Self> = Vec::new();
         for (reason, needs_action) in listed.chain(unchecked.map(|it| (it, false))) {
             let joins = slow.filter(|_| is_explained(reason));
-            let reason = OverdueReason::of((child, reason), sight, as_of, policy);
-            let is_same = |it: &&mut Self| match joins {
-                Some(slow) => {
-                    it.further_reasons.iter().chain([&it.reason]).any(|one| slow.code == *one.code)
-                }
+            let reason = OverdueReason::of(child, reason, sight, as_of, policy);
+            let is_same = |step: &&mut Self| match joins {
+                Some(slow) => step
+                    .further_reasons
+                    .iter()
+                    .chain([&step.reason])
+                    .any(|one| slow.code == *one.code),
                 None => {
-                    (it.needs_action, &it.reason.next_step, &it.reason.responsible_role)
+                    (step.needs_action, &step.reason.next_step, &step.reason.responsible_role)
                         == (needs_action, &reason.next_step, &reason.responsible_role)
                 }
             };

@@ -252,7 +252,7 @@ impl WeeklyFigures {
 }
 
 impl BreachCount {
-    /// From sorted reasons, each with its own list.
+    /// Counts the breaches of each kind. The reasons must be sorted, and each comes with its list.
     fn of<'a>(reasons: impl Iterator<Item = (ListKind, &'a Reason)>) -> Vec<Self> {
         let kinds = reasons.map(|(own, reason)| {
             let list = if own == ListKind::Overdue { ListKind::Breaches } else { own };
@@ -281,7 +281,7 @@ impl CaseloadCounts {
         Self::of(children.iter().map(|(child, _)| *child))
     }
 
-    /// `None` without the records of that day.
+    /// The counts of the earlier day; `None` if the council had no records then.
     fn earlier(children: &[OnTwoDays<'_>]) -> Option<Self> {
         let mut sums: Option<Self> = None;
         for before in children.iter().filter_map(|(_, before)| *before) {
@@ -331,16 +331,16 @@ impl WorkerCounts {
             counts: CaseloadCounts::today(&children),
             earlier: CaseloadCounts::earlier(&children),
         });
-        let place = |it: &Self| {
-            let name = it.social_worker_name.as_ref().or(it.social_worker.as_ref());
-            (name.is_none(), name.cloned(), it.social_worker.clone())
+        let place = |counts: &Self| {
+            let name = counts.social_worker_name.as_ref().or(counts.social_worker.as_ref());
+            (name.is_none(), name.cloned(), counts.social_worker.clone())
         };
         workers.sorted_by_cached_key(place).collect()
     }
 }
 
 impl WeeklyChange {
-    /// From all changes of one kind for one child.
+    /// Joins all changes of one kind for one child.
     pub(super) fn new(all: &[Change<'_>], lists: &Weekly) -> Option<Self> {
         let first = all.first()?;
         let case = &first.child?.case;

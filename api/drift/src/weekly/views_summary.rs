@@ -162,7 +162,7 @@ impl StageCount {
 }
 
 impl OverdueSummary {
-    /// All its numbers of children, but for the stages.
+    /// Every count of children in the summary except those of the stages, for rounding.
     pub(crate) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
         let lists =
             [&mut self.overdue, &mut self.overdue_in_law, &mut self.due_soon, &mut self.accepted];

@@ -1,4 +1,5 @@
-//! The clauses that apply to one child and list no one, each with the reason, and with what would have it checked.
+//! The clauses that could not be checked for one child, as the child's overview returns them: why not, and what would
+//! let them be checked.
 
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
@@ -15,7 +16,7 @@ use super::lists::Entry;
 use super::undated;
 use crate::steps::remedy::Remedies;
 use crate::steps::views::NextStep;
-use crate::steps::{Given, Step};
+use crate::steps::{ChosenStep, StepInputs};
 
 /// Why a clause is not checked. Treat an unknown cause like `not_in_records`.
 #[dto(code)]
@@ -54,7 +55,8 @@ pub struct NotChecked {
 }
 
 impl NotChecked {
-    /// In the order of the causes. `question` has the child's facts, and `notes` are the findings of the policy's other rules on them.
+    /// The unchecked clauses of a child, sorted by cause. `question` has the child's facts, and `notes` are the
+    /// findings of the policy's other rules on those facts.
     #[must_use]
     pub fn all<'a>(
         child: &'a Entry,
@@ -65,7 +67,7 @@ impl NotChecked {
         if !child.is_listed {
             return Vec::new();
         }
-        let given = &Given {
+        let inputs = &StepInputs {
             child: sheet.child,
             policy,
             as_of: sheet.as_of,
@@ -82,15 +84,15 @@ impl NotChecked {
             it.certainty == Certainty::CannotBeKnown && child.unchecked.has_matter(matter(it))
         };
         let (earlier, unknown): (Vec<_>, Vec<_>) =
-            found.iter().filter(|it| is_hidden(it) && !is_note(it)).partition(|it| {
-                it.rule.and_then(|id| id.rule(policy)).is_some_and(|rule| rule.step.is_some())
+            found.iter().filter(|it| is_hidden(it) && !is_note(it)).partition(|finding| {
+                finding.rule.and_then(|id| id.rule(policy)).is_some_and(|rule| rule.step.is_some())
                     && question.facts.date(rulebook::ProcessStep::TRACKED_FROM).is_some()
-                    && !rulebook::ProcessStep::would_be_recorded(&question.facts, it)
+                    && !rulebook::ProcessStep::would_be_recorded(&question.facts, finding)
             });
         // The rules on plans and routes also give advice as information.
         let is_about_form = |it: &&Finding| {
             let reason = Reason::of(&[it], AssessmentPart::Unknown, sheet.as_of);
-            reason.and_then(|it| Step::to_meet(&it, given)).is_some_and(|it| it.is_form())
+            reason.and_then(|it| ChosenStep::to_meet(&it, inputs)).is_some_and(|it| it.is_form())
         };
         let forms = found.iter().chain(notes.filter(is_note).filter(is_about_form));
         let forms = forms.filter(|it| is_note(it) && it.effect == Effect::Flag);
@@ -101,27 +103,34 @@ impl NotChecked {
                 (earlier.into_iter().chain(&child.unchecked.earlier))
                     .map(|it| (NotCheckedCause::BeforeFirstDay, it)),
             );
-        // A clause that has a row is being followed up.
+        // Leave out the clauses for which the child is already on a list.
         let rows = child.listed_reasons().flat_map(|(_, it)| &it.clauses).collect_vec();
         let all = all.filter(|(_, it)| it.clauses.first().is_some_and(|id| !rows.contains(&id)));
-        let clauses = all.filter_map(|(cause, finding)| Self::of_clause(cause, finding, given));
+        let clauses = all.filter_map(|(cause, finding)| Self::of_clause(cause, finding, inputs));
         let mut all = clauses.unique_by(|it| it.clause.clone()).collect_vec();
-        all.extend(child.tracked.unseen.iter().filter_map(|words| Self::of_warning(words, given)));
+        all.extend(
+            child.tracked.unavailable.iter().filter_map(|words| Self::of_warning(words, inputs)),
+        );
         all.sort_by_key(|it| it.cause as u8);
         all
     }
 
-    fn of_clause(cause: NotCheckedCause, finding: &Finding, given: &Given<'_>) -> Option<Self> {
+    fn of_clause(
+        cause: NotCheckedCause,
+        finding: &Finding,
+        inputs: &StepInputs<'_>,
+    ) -> Option<Self> {
         let (policy, reason) =
-            (given.policy, Reason::of(&[finding], AssessmentPart::Unknown, given.as_of)?);
-        let (supply, meet) = (|| Step::to_supply(&reason, given), || Step::to_meet(&reason, given));
+            (inputs.policy, Reason::of(&[finding], AssessmentPart::Unknown, inputs.as_of)?);
+        let (supply, meet) =
+            (|| ChosenStep::to_supply(&reason, inputs), || ChosenStep::to_meet(&reason, inputs));
         let labels = || {
             let names = finding.missing.iter().filter_map(|it| FactName::new(snake(it)).ok());
             let names = names.filter(|it| *it != rulebook::ProcessStep::TRACKED_FROM).take(2);
             names.map(|it| format!("\"{}\"", policy.dictionary().label(&it))).join(" or ")
         };
         let (why, step) = match cause {
-            // Any other start comes by itself, such as that of a placement.
+            // Any other event that starts a time limit, such as a placement, needs no step from staff.
             NotCheckedCause::NotStarted => (
                 format!("Its time limit does not start until {} is recorded.", labels()),
                 Some(supply()?),
@@ -152,12 +161,14 @@ impl NotChecked {
         })
     }
 
-    fn of_warning(words: &str, given: &Given<'_>) -> Option<Self> {
+    fn of_warning(words: &str, inputs: &StepInputs<'_>) -> Option<Self> {
         let of_plan = (words == undated::NOT_CHECKED).then_some(fact::OPTION_CHOSEN_ON);
         let mut finding = Finding::new(Code::new("not_in_records").ok()?, Effect::Flag, words);
         finding.missing.extend(fact_of_unseen(words).or(of_plan).map(camel));
-        let step =
-            Step::to_supply(&Reason::of(&[&finding], AssessmentPart::Unknown, given.as_of)?, given);
+        let step = ChosenStep::to_supply(
+            &Reason::of(&[&finding], AssessmentPart::Unknown, inputs.as_of)?,
+            inputs,
+        );
         let (first, rest) = words.split_at_checked(1)?;
         Some(Self {
             cause: NotCheckedCause::NotInRecords,
@@ -168,7 +179,7 @@ impl NotChecked {
                 None => "The council's files do not show this.",
             }
             .to_owned(),
-            step: step.map(|it| NextStep::new(&it, given.policy)),
+            step: step.map(|it| NextStep::new(&it, inputs.policy)),
         })
     }
 }

@@ -164,7 +164,7 @@ impl Weekly {
         (!facts.is_empty()).then(|| format!("Not checked, because no file shows it: {facts}."))
     }
 
-    /// The parts of that sentence.
+    /// Each fact or kind of data that was not checked, as a phrase for the sentence of [`Weekly::not_checked`].
     pub(super) fn unchecked(&self, with_clauses: bool) -> Vec<String> {
         let facts = self.missing.iter().filter(|fact| fact.not_checked > 0).map(|fact| {
             let (first, rest) = fact.description.split_at_checked(1).unwrap_or_default();
@@ -179,9 +179,9 @@ impl Weekly {
             format!("{}{rest}{}", first.to_lowercase(), clauses.unwrap_or_default())
         });
         let facts: Vec<String> = facts.collect();
-        // A fact can have the same words, and then names its clauses too.
+        // Skip a phrase that a fact above already has; that version also names its clauses.
         let is_new = |words: &&str| !facts.iter().any(|it| it.starts_with(words));
-        let unseen: Vec<&str> = self.unseen().into_iter().filter(is_new).collect();
-        facts.into_iter().chain(unseen.into_iter().map(str::to_owned)).unique().collect()
+        let unavailable: Vec<&str> = self.unavailable().into_iter().filter(is_new).collect();
+        facts.into_iter().chain(unavailable.into_iter().map(str::to_owned)).unique().collect()
     }
 }

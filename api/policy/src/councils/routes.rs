@@ -14,7 +14,7 @@ use permanence_http::{ETag, Listing, Query, Reply, Routes, Tagged};
 use permanence_service::rules;
 use serde_json::Value;
 
-use super::views_page::CouncilPage;
+use super::views_page::{CouncilPage, CouncilSummary};
 use crate::evaluations::service as evaluations;
 
 pub fn configure(routes: &mut Routes) {
@@ -33,28 +33,6 @@ pub struct GetCouncil {
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub sha256: Option<String>,
-}
-
-/// Summary of a council.
-#[dto(from(council: &rulebook::Council, current: Option<&Policy>))]
-pub struct CouncilSummary {
-    /// Council code, as used in paths.
-    #[rule(len(1, 80))]
-    #[schema(example = "anytown")]
-    pub code: String,
-    /// Name.
-    #[rule(len(1, 200))]
-    #[schema(example = "Anytown Council")]
-    pub name: String,
-    /// Government Statistical Service (GSS) code.
-    #[rule(len(1, 9))]
-    #[schema(example = "E06000999")]
-    pub gss: String,
-    /// The edition of the council's policy in force today.
-    #[rule(len(1, 80))]
-    #[schema(example = "1")]
-    #[value(current.map(|policy| policy.rulebook.edition.id.clone()).unwrap_or_default())]
-    pub current_edition: String,
 }
 
 /// A council.

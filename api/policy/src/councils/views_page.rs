@@ -2,13 +2,35 @@
 
 use actix_web::body::BoxBody;
 use actix_web::{HttpRequest, HttpResponse, Responder};
+use permanence_api_macros::dto;
+use permanence_core::rulebook::{self, Policy};
 use permanence_http::Page;
 use permanence_http::openapi::{Answers, Sketch};
 use serde_json::json;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, Schema, SchemaType, Type};
 
-use super::routes::CouncilSummary;
+/// Summary of a council.
+#[dto(from(council: &rulebook::Council, current: Option<&Policy>))]
+pub struct CouncilSummary {
+    /// Council code, as used in paths.
+    #[rule(len(1, 80))]
+    #[schema(example = "anytown")]
+    pub code: String,
+    /// Name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Anytown Council")]
+    pub name: String,
+    /// Government Statistical Service (GSS) code.
+    #[rule(len(1, 9))]
+    #[schema(example = "E06000999")]
+    pub gss: String,
+    /// The edition of the council's policy in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    #[value(current.map(|policy| policy.rulebook.edition.id.clone()).unwrap_or_default())]
+    pub current_edition: String,
+}
 
 pub(crate) struct CouncilPage(Page<CouncilSummary>);
 

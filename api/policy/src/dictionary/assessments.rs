@@ -1,4 +1,4 @@
-//! The kinds of assessment that the policy or the law waits for, so that a form can offer them.
+//! Builds the code list of the kinds of assessment that the policy or the law needs, so that a form can offer them.
 
 use std::collections::BTreeMap;
 

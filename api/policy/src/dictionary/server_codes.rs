@@ -1,4 +1,5 @@
-//! The codes that the server has under every policy. A test finds those that are missing here.
+//! The code lists that the server itself defines under every policy, with their labels. `listCodes` returns them with
+//! the council's own lists. A test finds codes that are missing here.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +16,7 @@ struct List {
     name: &'static str,
     /// Unused if a policy has a list of this name.
     title: &'static str,
-    /// Separated by white space.
+    /// The codes, separated by white space.
     codes: &'static str,
 }
 
@@ -38,7 +39,7 @@ const SPELLINGS: &[(&str, &str)] = &[
 ];
 
 /// The codes of the statutory return that rules read. One code can be in several of these lists, with another meaning in each.
-const OF_RETURNS: [(Named, &[(&str, &str)]); 6] = [
+const OF_RETURNS: [(ListName, &[(&str, &str)]); 6] = [
     (("ssda903_end", "Reasons for the end of an episode"), EndReason::MEANINGS),
     (("ssda903_legal_status", "Legal statuses"), LegalStatus::MEANINGS),
     (("ssda903_placement", "Placements"), Placement::MEANINGS),
@@ -62,9 +63,9 @@ const PLACEMENT_CHANGES: &[(&str, &str)] = &[
     ("OTHER", "Another reason"),
 ];
 
-const STAGES: Named = ("stages", "How far a child has come towards a permanent home");
+const STAGES: ListName = ("stages", "How far a child has come towards a permanent home");
 
-const SERVER: Named =
+const SERVER: ListName =
     ("server", "Codes of the server's own fields, such as status, kind and certainty");
 
 /// What follows `permanence.mail.` in the type of an email's delivery.
@@ -74,7 +75,7 @@ const MAIL: &str =
     sitting_cancelled sitting_changed sitting_moved summary task_reminder";
 
 /// The name and the title of a list.
-type Named = (&'static str, &'static str);
+type ListName = (&'static str, &'static str);
 
 const LISTS: &[List] = &[
     List {
@@ -240,7 +241,7 @@ const LISTS: &[List] = &[
 
 /// Adds the server's codes, and the codes of the policy's forms, trackers and reports.
 pub(super) fn add_to(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
-    let mut add = |(name, title): Named, code: &str, text: String| {
+    let mut add = |(name, title): ListName, code: &str, text: String| {
         let empty = || Labels { title: title.to_owned(), open: true, codes: BTreeMap::new() };
         let list = lists.entry(name.to_owned()).or_insert_with(empty);
         list.codes.entry(code.to_owned()).or_insert(Label { text, group: None, used: true });

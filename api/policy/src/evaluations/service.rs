@@ -100,7 +100,8 @@ pub fn fault_of(error: &FactError) -> Fault {
     Fault::new(format!("/facts{}", error.pointer), error.code, sentence(&error.message))
 }
 
-/// Returns a refusal by a rule as a blocking finding: the question changes nothing, so there is nothing to refuse.
+/// Converts the result of an evaluation. A rule's refusal becomes a blocking finding and not an error, because the
+/// request only asks and changes nothing.
 fn answer(
     council: &Council,
     asked: Asked,

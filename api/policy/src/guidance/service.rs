@@ -1,4 +1,5 @@
-//! Determines the shape of a clause's guidance from its values.
+//! Classifies a guidance clause by the shape of its values, such as a comparison table or a glossary, so that a client
+//! can lay it out.
 
 use permanence_core::rulebook::Clause;
 use serde_json::Value;

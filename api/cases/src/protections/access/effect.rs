@@ -1,4 +1,7 @@
-//! Whether access or an exclusion does what it seems to. Roles are in tokens, so only those with which a person has worked are certain.
+//! Warns if a grant of access or an exclusion will not work as intended, for example because the person has left or
+//! has no role that covers the case.
+//!
+//! Roles come from tokens, so the server is certain only of the roles that a person has used.
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
@@ -15,18 +18,19 @@ use crate::views_warnings::RecordWarning;
 
 const LEND: &str = "If they need the case, lend it to them instead, or first name them on it.";
 
-pub(super) enum Effect {
+pub(super) enum AccessEffect {
     AsMeant,
     Doubtful(RecordWarning),
-    /// It is known to open nothing.
+    /// The access certainly opens nothing.
     None(RecordWarning),
 }
 
-impl Effect {
+impl AccessEffect {
     pub(super) async fn of(
         conn: &mut Conn,
         council: &CouncilCode,
-        (case, access): (&Case, &CaseAccess),
+        case: &Case,
+        access: &CaseAccess,
         today: NaiveDate,
     ) -> Result<Self, StoreError> {
         let person = &access.person;
@@ -55,7 +59,7 @@ impl Effect {
         let roles = used.iter().chain(record.iter().flat_map(|it| &it.roles));
         let covers = roles.fold(Reach::NONE, |all, role| all.and(reach(*role, Right::CasesRead)));
         let is_of_team = case.team.is_some() && record.is_some_and(|it| it.team == case.team);
-        // A seat opens the case once its sitting hears the child.
+        // For a panel member, the access takes effect once their sitting hears the child.
         if (is_loan && !covers.is_none())
             || (!is_loan && is_named)
             || covers.council
@@ -78,7 +82,7 @@ impl Effect {
         }
     }
 
-    /// The same for new access, which must open something.
+    /// The warning for new access, or an error if the access certainly opens nothing.
     pub(super) fn accepted(self) -> Result<Option<RecordWarning>, ServiceError> {
         match self {
             Self::None(it) => Err(ServiceError::invalid("/person", it.code.clone(), it.text())),
@@ -87,7 +91,7 @@ impl Effect {
     }
 }
 
-fn outside_scope(covers: Reach, has_worked: bool) -> Effect {
+fn outside_scope(covers: Reach, has_worked: bool) -> AccessEffect {
     if covers.teams {
         doubtful(
             "This manager is not on record in the child's team. The access works only if they manage it.",
@@ -95,7 +99,7 @@ fn outside_scope(covers: Reach, has_worked: bool) -> Effect {
         )
     } else if covers.own && has_worked {
         let message = "This person sees only their own children, so the access opens nothing.";
-        Effect::None(RecordWarning::new("opens_nothing", message, LEND))
+        AccessEffect::None(RecordWarning::new("opens_nothing", message, LEND))
     } else if covers.own {
         doubtful(
             "This person is on record as a social worker, and the child is not theirs. The access probably opens nothing.",
@@ -109,7 +113,7 @@ fn outside_scope(covers: Reach, has_worked: bool) -> Effect {
     }
 }
 
-fn holds_post(role: &str) -> Effect {
+fn holds_post(role: &str) -> AccessEffect {
     let post = match Role::parse(role) {
         Some(Role::IndependentReviewingOfficer) => "is the child's reviewing officer",
         Some(Role::SocialWorker) => "is the child's social worker",
@@ -117,13 +121,13 @@ fn holds_post(role: &str) -> Effect {
         _ => "works with the child",
     };
     let message = format!("This person {post}, and cannot do that work while they are excluded.");
-    Effect::Doubtful(RecordWarning::new(
+    AccessEffect::Doubtful(RecordWarning::new(
         "named_on_case",
         message,
         "Name someone else in their place.",
     ))
 }
 
-fn doubtful(message: &str, next_step: &str) -> Effect {
-    Effect::Doubtful(RecordWarning::new("access_in_doubt", message, next_step))
+fn doubtful(message: &str, next_step: &str) -> AccessEffect {
+    AccessEffect::Doubtful(RecordWarning::new("access_in_doubt", message, next_step))
 }

@@ -16,7 +16,7 @@ use super::service::{NewAccess, granted};
 use super::store::case_access_list;
 use crate::store::case_find_by_reference;
 
-/// How long it lasts.
+/// How long emergency access lasts.
 const DURATION: TimeDelta = TimeDelta::hours(24);
 
 /// Takes access for a day. It stays on record with its reason.
@@ -49,7 +49,8 @@ pub async fn take(
         let new = NewAccess { person, reason, until_at, excluded: false };
         let access = CaseAccess { emergency: true, loan, ..granted(unit, case_id, new) };
         unit.create(&access, Some(access.reason.clone())).await?;
-        // The notice to review it names no case, so the feed and webhooks have it.
+        // Log a notice that the access needs review. It names no case, so the feed and webhooks can deliver it
+        // although the case is hidden.
         let id = access.id.untyped();
         let notice = Subject { kind: EMERGENCY_ACCESS.name, id, version: 1, case_id: None };
         unit.audit_as(notice, &json!({ "id": id, "version": 1 }), None)?;
@@ -58,7 +59,8 @@ pub async fn take(
     taken.await
 }
 
-/// The case with this reference, if only its restriction hides it from the caller. An unrestricted one outside their scope comes with a loan.
+/// The case with this reference, if only its restriction hides it from the caller. With `may_borrow`, also an
+/// unrestricted case outside the caller's scope, which is returned with a loan.
 async fn hidden_case(
     unit: &mut Unit<'_>,
     reference: &str,
@@ -85,7 +87,8 @@ async fn hidden_case(
     Ok((case.id, None))
 }
 
-/// Whether the caller's access was revoked, and none was granted since. A loan that was ended early is only handed back.
+/// Whether the caller's access was revoked, and none was granted since. A loan that was ended early does not count as
+/// revoked.
 async fn was_revoked(unit: &mut Unit<'_>, case_id: CaseId) -> Result<bool, ServiceError> {
     let filter = AccessFilter {
         case_id: Some(case_id),

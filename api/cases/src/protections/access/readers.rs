@@ -17,23 +17,23 @@ use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CaseId, SittingId};
 
-use super::effect::Effect;
+use super::effect::AccessEffect;
 use super::record::ReadingBasis;
 use super::service::guard_of;
 use crate::record::Case;
 use crate::users::find_all;
 
-pub(super) struct Readers {
-    /// Those with lasting access to a restricted case.
+pub(super) struct ReadingRights {
+    /// The people with lasting access to a restricted case.
     pub lasting: Vec<String>,
-    pub all: Vec<Reader>,
+    pub all: Vec<ReadingRight>,
     /// The ids in exclusions that no known user has.
     pub unknown: BTreeSet<String>,
 }
 
-/// A person, or all holders of a role, with one reason.
+/// One way in which a person, or every holder of a role, can read the case.
 #[derive(Clone, PartialEq)]
-pub(super) struct Reader {
+pub(super) struct ReadingRight {
     pub basis: ReadingBasis,
     pub person: Option<String>,
     pub post: Option<String>,
@@ -48,18 +48,18 @@ pub(super) async fn readers(
     services: &Services,
     caller: &Caller,
     case: &Case,
-) -> Result<Readers, ServiceError> {
+) -> Result<ReadingRights, ServiceError> {
     let (all, guard) = load(services, caller, case).await?;
     let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
     let unknown = unknown(services, caller, &guard).await?;
-    Ok(Readers { lasting, all, unknown })
+    Ok(ReadingRights { lasting, all, unknown })
 }
 
 async fn load(
     services: &Services,
     caller: &Caller,
     case: &Case,
-) -> Result<(Vec<Reader>, Guard), ServiceError> {
+) -> Result<(Vec<ReadingRight>, Guard), ServiceError> {
     let id = case.id;
     let (now, today) = (services.now(), services.today());
     let posts = services.chair_posts(&caller.council);
@@ -75,7 +75,7 @@ async fn load(
     let (mut claims, chairs, gone, guard) = read.await?;
     let admits = |person: &String| !gone.contains(person) && guard.admits(person, Ways::ALL);
     claims.retain(|it| admits(&it.person));
-    let mut all: Vec<Reader> = claims.into_iter().map(|it| of_claim(it, today)).collect();
+    let mut all: Vec<ReadingRight> = claims.into_iter().map(|it| of_claim(it, today)).collect();
     let opens =
         |it: &&CaseAccess| it.loan.is_some() || (case.restricted && !it.grant.ends_with_post);
     all.extend(
@@ -94,16 +94,18 @@ async fn of_grants(
     caller: &Caller,
     case: &Case,
     grants: Vec<CaseAccess>,
-) -> Result<Vec<Reader>, ServiceError> {
+) -> Result<Vec<ReadingRight>, ServiceError> {
     let (case, today) = (case.clone(), services.today());
     let read = services.work(caller).list(async move |conn, caller| {
         let mut all = Vec::new();
         for access in &grants {
             let warning = match access.emergency || access.excluded {
                 true => None,
-                false => Effect::of(conn, &caller.council, (&case, access), today).await?.warning(),
+                false => {
+                    AccessEffect::of(conn, &caller.council, &case, access, today).await?.warning()
+                }
             };
-            all.push(Reader { doubt: warning.and_then(|it| it.finding()), ..access.into() });
+            all.push(ReadingRight { doubt: warning.and_then(|it| it.finding()), ..access.into() });
         }
         Ok::<_, ServiceError>(all)
     });
@@ -123,36 +125,38 @@ async fn unknown(
     Ok(unknown.map(|it| it.0).collect())
 }
 
-impl Reader {
+impl ReadingRight {
     fn new(basis: ReadingBasis, person: Option<String>, role: Role) -> Self {
         let post = Some(role.as_str().to_owned());
         Self { basis, person, post, sitting_id: None, from_on: None, to_on: None, doubt: None }
     }
 }
 
-fn of_role(role: Role, case: &Case) -> Option<Reader> {
+fn of_role(role: Role, case: &Case) -> Option<ReadingRight> {
     let basis = match reach(role, Right::CasesRead) {
         reach if reach.council => ReadingBasis::Role,
         reach if reach.teams && case.team.is_some() => ReadingBasis::Team,
         _ => return None,
     };
-    Some(Reader::new(basis, None, role))
+    Some(ReadingRight::new(basis, None, role))
 }
 
-fn of_chairs(chairs: &Chairs, id: CaseId) -> Vec<Reader> {
-    let reader = |basis, person: &String, to_on| Reader {
+fn of_chairs(chairs: &Chairs, id: CaseId) -> Vec<ReadingRight> {
+    let reader = |basis, person: &String, to_on| ReadingRight {
         to_on,
-        ..Reader::new(basis, Some(person.clone()), Role::PanelChair)
+        ..ReadingRight::new(basis, Some(person.clone()), Role::PanelChair)
     };
     let of_case = chairs.cases.iter().filter(|it| it.of.0 == id);
-    let of_case = of_case
-        .map(|it| Reader { sitting_id: it.of.1, ..reader(ReadingBasis::Chair, &it.person, it.to) });
+    let of_case = of_case.map(|chair| ReadingRight {
+        sitting_id: chair.of.1,
+        ..reader(ReadingBasis::Chair, &chair.person, chair.to)
+    });
     let in_office = chairs.panels.iter().filter(|it| !chairs.has_stood_down(&it.person, id));
     let in_office = in_office.map(|it| reader(ReadingBasis::WeeklyList, &it.person, it.to));
     of_case.chain(in_office).collect()
 }
 
-fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
+fn of_claim(claim: Claim, today: NaiveDate) -> ReadingRight {
     let basis = match claim.sitting_id {
         Some(_) if claim.holds_on(today) => ReadingBasis::Seat,
         Some(_) => ReadingBasis::Papers,
@@ -160,9 +164,9 @@ fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
         None => ReadingBasis::Post,
     };
     let Claim { person, post, sitting_id, is_for_other_child, from, to, .. } = claim;
-    // Who came for another child is a part of that child's record.
+    // Leave out who attended for another child, because that belongs to the other child's record.
     let (person, post) = (!is_for_other_child).then_some((person, post)).unzip();
-    Reader {
+    ReadingRight {
         basis,
         person,
         post,
@@ -173,7 +177,7 @@ fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
     }
 }
 
-impl From<&CaseAccess> for Reader {
+impl From<&CaseAccess> for ReadingRight {
     fn from(access: &CaseAccess) -> Self {
         Self {
             basis: match access.loan {

@@ -10,11 +10,11 @@ use permanence_store::ids::CaseId;
 pub struct AccessFilter {
     pub case_id: Option<CaseId>,
     pub person: Option<String>,
-    /// Access that was taken in an emergency, or that was granted.
+    /// `true` for access that was taken in an emergency, `false` for access that was granted.
     pub emergency: Option<bool>,
-    /// Exclusions, or access.
+    /// `true` for exclusions, `false` for access.
     pub excluded: Option<bool>,
-    /// Not those of these cases.
+    /// The cases to leave out.
     pub hidden: Vec<CaseId>,
 }
 

@@ -203,11 +203,12 @@ async fn grant_case_access(
         let message = "No user has this id, email address or name, or several have. Add the person to the staff with their user id, and then exclude them.";
         return Err(ServiceError::invalid("/person", PERSON_UNKNOWN, message).into());
     };
-    let new = (NewAccess { person, reason, until_at, excluded }, loan.map(Into::into));
+    let new = NewAccess { person, reason, until_at, excluded };
     let answer = answer(&caller.council);
     let warned = move |(access, warning): &Granted| answer(access, warning.as_ref());
     let (once, created) = once(&key, &caller, warned);
-    let made = service::grant(who.services(), &caller, id, new, ask, once).await?;
+    let made =
+        service::grant(who.services(), &caller, id, new, loan.map(Into::into), ask, once).await?;
     created(made)
 }
 

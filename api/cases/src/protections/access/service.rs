@@ -12,7 +12,7 @@ use permanence_service::{
 use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
 
-use super::effect::Effect;
+use super::effect::AccessEffect;
 use super::record::{AccessFilter, CaseAccess, Grant, Loan};
 use super::store::{case_access_get, case_access_list, restricted_case_list};
 use crate::if_unusual::IfUnusual;
@@ -45,7 +45,7 @@ pub struct NewAccess {
     pub excluded: bool,
 }
 
-/// New access, and why it may not do what it seems to.
+/// The new access, with a warning if it may not work as intended.
 pub type Granted = (CaseAccess, Option<RecordWarning>);
 
 /// Returns who has access to a case.
@@ -113,8 +113,9 @@ pub async fn set(
     logged(services, &caller.council, changed).await
 }
 
-/// Gives these people access to a restricted case, or else its social worker while they have that post. A new restriction
-/// leaves out the named staff who are not among these people. Returns the current access and exclusions.
+/// Gives `people` access to a restricted case. Without that list, its social worker gets access while they hold that
+/// post. If the restriction `is_new`, the case's other staff lose their access. Returns the current access and
+/// exclusions.
 pub(crate) async fn admit(
     unit: &mut Unit<'_>,
     case: &Case,
@@ -130,7 +131,7 @@ pub(crate) async fn admit(
     };
     let mut wanted: Vec<CaseAccess> = people.into_iter().flatten().map(given).collect();
     if let Some(people) = people {
-        // A grant that has ended takes the place of a post.
+        // An expired grant overrides the access that the person's post would give.
         let left_out = guard.named.iter().filter(|it| is_new && !people.contains(it));
         wanted.extend(left_out.map(|it| CaseAccess { until_at: Some(unit.now), ..given(it) }));
     } else if let Some(worker) = case.social_worker.as_ref().filter(|it| guard.named.contains(*it))
@@ -157,7 +158,8 @@ pub async fn grant(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
-    (new, loan): (NewAccess, Option<Loan>),
+    new: NewAccess,
+    loan: Option<Loan>,
     ask: IfUnusual,
     once: Idempotent<Granted>,
 ) -> Result<Creation<Granted>, ServiceError> {
@@ -190,7 +192,7 @@ pub async fn grant(
             };
             return Err(ServiceError::invalid("/person", "already_exists", message));
         }
-        let effect = Effect::of(unit.tx, unit.council, (&case, &access), local_day(unit.now));
+        let effect = AccessEffect::of(unit.tx, unit.council, &case, &access, local_day(unit.now));
         let warning = Box::pin(effect).await?.accepted()?;
         ask.check(&warning)?;
         unit.create(&access, None).await?;
@@ -199,7 +201,8 @@ pub async fn grant(
     logged(services, &caller.council, granted).await
 }
 
-/// Whether an earlier record gives the same for as long. With both, ending one would end nothing.
+/// Whether an earlier record already gives the same access for at least as long. With two such records, revoking one
+/// would have no effect.
 fn adds_nothing(new: &CaseAccess, earlier: &CaseAccess) -> bool {
     (&new.person, new.excluded, new.loan) == (&earlier.person, earlier.excluded, earlier.loan)
         && !earlier.emergency
@@ -267,7 +270,7 @@ pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseA
         reason: new.reason,
         emergency: false,
         excluded: new.excluded,
-        // Through the stored form, so that the response equals later reads for every id.
+        // Convert the id as the store does, so that the response equals later reads.
         grant: Grant::from(unit.caller.actor.id.clone()),
         until_at: new.until_at,
         revoked_at: None,

@@ -7,7 +7,7 @@ use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::readers::{Reader, Readers};
+use super::readers::{ReadingRight, ReadingRights};
 use super::record::{CaseAccess, CauseOfRestriction, LoanKind, ReadingBasis};
 use super::service::Restriction;
 use crate::protections::causes;
@@ -128,7 +128,7 @@ pub struct CaseRestriction {
 }
 
 /// A person who can open a case, or a role whose holders can.
-#[dto(from(reader: &Reader))]
+#[dto(from(reader: &ReadingRight))]
 pub struct CaseReader {
     /// The reason.
     pub basis: ReadingBasis,
@@ -154,13 +154,13 @@ pub struct CaseReader {
     pub findings: Vec<Finding>,
 }
 
-pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<CaseRestriction> {
+pub(super) fn shown(restriction: &Restriction, readers: &ReadingRights) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
-    let view = |it: &CaseAccess| {
-        let is_unknown = it.excluded && readers.unknown.contains(&it.person);
+    let view = |access: &CaseAccess| {
+        let is_unknown = access.excluded && readers.unknown.contains(&access.person);
         CaseAccessView {
             findings: Vec::from_iter(is_unknown.then(excludes_no_one).flatten()),
-            ..it.into()
+            ..access.into()
         }
     };
     let (exclusions, access) = restriction.access.iter().map(view).partition(|one| one.excluded);

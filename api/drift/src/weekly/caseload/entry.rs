@@ -1,4 +1,5 @@
-//! Evaluates children: one evaluation serves the findings and the weekly list.
+//! Builds an [`Entry`] for each child: the findings, reasons and next steps on one day. The list of findings and the
+//! weekly list both read these entries, so each child is evaluated once.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -20,11 +21,11 @@ use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde_json::Value;
 
 use crate::steps::sight::Sight;
-use crate::steps::store_dropped::{Dropped, dropped_tasks};
-use crate::steps::{Given, Step};
-use crate::weekly::families::Kin;
+use crate::steps::store_dropped::{DroppedTask, dropped_tasks};
+use crate::steps::{ChosenStep, StepInputs};
+use crate::weekly::families::SiblingLinks;
 use crate::weekly::notes::Carried;
-use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
+use crate::weekly::outlook::{CouncilRecords, EvaluatedCases, evaluate};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::sources;
 use crate::weekly::steps::{Reasons, Steps};
@@ -40,7 +41,8 @@ pub struct Entry {
     pub is_listed: bool,
     /// Whether its findings are among the council's: the case is open today, or was closed by the day of the list and is in doubt.
     pub(crate) is_in_caseload: bool,
-    /// Whether a matter can count as resolved. It cannot if the child has only gone out of sight.
+    /// Whether the child is listed or is known to have left care. Only then does a reason that has gone count as
+    /// resolved.
     pub(crate) is_accounted_for: bool,
     /// Whether an exception report can be made on one of its findings or warnings.
     pub(crate) is_reportable: bool,
@@ -51,20 +53,21 @@ pub struct Entry {
     pub(crate) end_confirmed_on: Option<NaiveDate>,
     /// Why the latest time in care ended.
     pub(crate) end: Option<EndReason>,
-    pub(crate) kin: Kin,
+    pub(crate) kin: SiblingLinks,
     /// The posts in which the case names a member of staff, besides the social worker.
     pub(crate) named_posts: Vec<Code>,
     pub situation: Situation,
     pub(crate) judged: Judged,
-    /// The latest first.
+    /// The child's exception reports, the latest first.
     pub(crate) reports: Vec<ReportOn>,
     /// The matters whose accepted delay has ended early, each with what happened to the child.
     pub overtaken: Vec<(Code, Difference)>,
-    pub(crate) dropped: Vec<Dropped>,
+    pub(crate) dropped: Vec<DroppedTask>,
     pub(crate) now: Assessment,
     pub tracked: Tracked,
     pub(crate) unchecked: Unchecked,
-    /// The child's row of Annex A list 8, for the next report. A server stores it.
+    /// The child's row of Annex A list 8, which `permanence report` carries to its next run. A server has it in the
+    /// database.
     pub(crate) last_row: Option<Box<LastRow>>,
     steps: Steps,
 }
@@ -76,16 +79,17 @@ impl Entry {
     }
 
     /// The step of one of the child's reasons; `None` for a reason of an earlier day.
-    pub(crate) fn step(&self, reason: &Reason, sight: &Sight) -> Option<&Step> {
+    pub(crate) fn step(&self, reason: &Reason, sight: &Sight) -> Option<&ChosenStep> {
         Some(sight.shown(self.steps.get(reason)?, &self.case))
     }
 
     /// The step of the reason that has this finding.
-    pub(crate) fn step_on(&self, finding: &Finding, sight: &Sight) -> Option<&Step> {
+    pub(crate) fn step_on(&self, finding: &Finding, sight: &Sight) -> Option<&ChosenStep> {
         self.step(self.reasons().of_finding(finding)?, sight)
     }
 
-    /// The report that accepts a reason's delay. That of a slow step also accepts the whole wait, and the reverse.
+    /// The report that accepts a reason's delay. It may be on another matter, because the whole wait and the slow step
+    /// within it are accepted together.
     pub(crate) fn report_that_accepts(&self, reason: &Reason) -> Option<ExceptionReportId> {
         let until = Some(reason.accepted_until?);
         let mut all = self.reports.iter().filter(|it| it.dates.accepted_until == until);
@@ -98,10 +102,10 @@ impl Entry {
         reason: &Reason,
         as_of: NaiveDate,
     ) -> Option<ExceptionReportId> {
-        let is_about = |it: &&ReportOn| {
-            *it.matter() == reason.matter
-                && it.dates.on <= as_of
-                && Some(it.dates.on) >= reason.due_on
+        let is_about = |report: &&ReportOn| {
+            *report.matter() == reason.matter
+                && report.dates.on <= as_of
+                && Some(report.dates.on) >= reason.due_on
         };
         let mut all = self.reports.iter().filter(is_about);
         let found = all.find(|it| it.dates.accepted_until.is_some() && !it.is_withdrawn);
@@ -119,7 +123,7 @@ impl Entry {
             || self.now.unknown.iter().any(|it| !self.unchecked.has_reason(it))
     }
 
-    /// Whether the child's source has dropped them.
+    /// Whether the child has disappeared from the files or the sync.
     pub(crate) fn is_absent(&self) -> bool {
         self.tracked.questions.iter().any(sources::is_absence)
     }
@@ -137,7 +141,8 @@ impl Entry {
     }
 }
 
-/// A council's finding that lacks only a fact of the child's progress can be reported too: the report's author knows that fact.
+/// Whether an exception report can be written on a finding. An undecided finding qualifies only if it is from the
+/// council's policy and lacks only facts about the child's progress, which the report's author knows.
 pub(crate) fn can_be_reported(finding: &Finding) -> bool {
     finding.certainty != Certainty::CannotBeKnown
         || (finding.ran_out_on.is_some()
@@ -150,7 +155,7 @@ pub(super) async fn entries(
     context: &CouncilContext,
     mut children: Vec<Child>,
     window: Window,
-    whom: Whom,
+    whom: EvaluatedCases,
     carried: Option<Carried<'_>>,
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
@@ -172,47 +177,48 @@ pub(super) async fn entries(
     let compute = context.off_the_async_threads(move |context| {
         let policy = context.policy(window.as_of)?;
         let edition = policy.rulebook.edition.id.as_str().into();
-        let seen = evaluate(context, &panels, &children, (window, context.services.today()), whom)?;
-        let entries = children.into_iter().zip(seen).map(|(child, seen)| {
+        let evaluated =
+            evaluate(context, &panels, &children, window, context.services.today(), whom)?;
+        let entries = children.into_iter().zip(evaluated).map(|(child, evaluated)| {
             let (made, progress) =
-                (reports.remove(&child.case.id).unwrap_or_default(), seen.progress.as_ref());
+                (reports.remove(&child.case.id).unwrap_or_default(), evaluated.progress.as_ref());
             let reports = ReportOn::in_force(&made, progress, window.as_of);
             let overtaken = made.iter().filter_map(|it| {
                 Some((it.matter().clone(), it.overtaken_by(progress, window.as_of)?))
             });
             let overtaken = overtaken.collect();
-            let (is_listed, situation) = (seen.is_listed, &seen.outlook.situation);
+            let (is_listed, situation) = (evaluated.is_listed, &evaluated.outlook.situation);
             let is_closed_later = child.case.closed_on > Some(window.as_of);
             let is_in_caseload = child.case.status == CaseStatus::Open
                 || (is_listed && !is_closed_later)
-                || whom == Whom::All;
-            let has_left = matches!(seen.care, CareState::Left(_) | CareState::ShortBreaks)
+                || whom == EvaluatedCases::All;
+            let has_left = matches!(evaluated.care, CareState::Left(_) | CareState::ShortBreaks)
                 || situation.age(window.as_of).is_some_and(|age| age >= ADULT_AGE);
             let (mut now, mut tracked) = (Assessment::default(), Tracked::default());
             if is_listed {
-                now = seen.assess(window, &reports);
+                now = evaluated.assess(window, &reports);
                 now.unknown.extend(sources::not_used(&child, situation));
-                tracked = Tracked::of(&seen, &now, window, &reports);
+                tracked = Tracked::of(&evaluated, &now, window, &reports);
             }
             let dropped = dropped.remove(&child.case.id).unwrap_or_default();
-            let given = Given {
+            let inputs = StepInputs {
                 child: &child,
                 policy,
                 as_of: window.as_of,
-                timeline: &seen.timeline,
+                timeline: &evaluated.timeline,
                 progress,
-                wait: seen.wait.as_ref(),
-                remedies: seen.remedies,
+                wait: evaluated.wait.as_ref(),
+                remedies: evaluated.remedies,
                 dropped: &dropped,
             };
             let reasons = Reasons { now: &now, tracked: &tracked };
-            let steps = Steps::of(reasons, &given);
+            let steps = Steps::of(reasons, &inputs);
             let is_reportable =
-                seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
-            let unchecked = if is_listed { seen.unchecked } else { Unchecked::default() };
-            let mut outlook = seen.outlook;
+                evaluated.outlook.findings.iter().chain(&evaluated.warnings).any(can_be_reported);
+            let unchecked = if is_listed { evaluated.unchecked } else { Unchecked::default() };
+            let mut outlook = evaluated.outlook;
             let is_accounted_for = has_left || is_listed;
-            let confirmed = seen.care.left_on().and_then(|_| confirmed_end(&child.case));
+            let confirmed = evaluated.care.left_on().and_then(|_| confirmed_end(&child.case));
             let people =
                 case_people::on_day(case_people::stored(&child.case.details), window.as_of);
             let staff = people.into_iter().filter(|it| it.staff().is_some());
@@ -227,11 +233,11 @@ pub(super) async fn entries(
                 is_in_caseload,
                 is_accounted_for,
                 is_reportable,
-                is_left_out: seen.is_left_out,
-                care: seen.care,
+                is_left_out: evaluated.is_left_out,
+                care: evaluated.care,
                 end_confirmed_on: confirmed.map(|(it, _)| it.on),
-                end: seen.timeline.times_in_care().last().and_then(|it| it.end),
-                kin: seen.kin,
+                end: evaluated.timeline.times_in_care().last().and_then(|it| it.end),
+                kin: evaluated.kin,
                 named_posts: staff.map(|it| it.role).collect(),
                 situation: outlook.situation,
                 judged,

@@ -1,4 +1,7 @@
 //! A small group of cached cases, with the results for each case and the totals of the group.
+//!
+//! A group is the unit of the cache in this folder: when a case changes, only the totals of its group are computed
+//! again.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashSet};
@@ -10,35 +13,36 @@ use permanence_store::ids::CaseId;
 
 use super::entry::Entry;
 use super::store::{CaseSummary, GroupKey};
-use crate::weekly::lists::{Compared, Lists};
+use crate::weekly::lists::{ChangesSince, GroupLists};
 
-/// A case, with room for what follows from its records. A change gives the case a new place, so a result that was computed
-/// from older records never reaches a later request.
+/// The cached results of one case, filled when first needed. A changed case gets a new slot, so a result from older
+/// records never reaches a later request.
 #[derive(Clone, Default)]
-pub(crate) struct Place {
+pub(crate) struct CacheSlot {
     pub(super) summary: CaseSummary,
     /// `None` for a merged duplicate, for a carer, and for a case that was removed in the meantime.
     pub(super) entry: Arc<OnceLock<Option<Arc<Entry>>>>,
-    pub(crate) compared: Arc<OnceLock<Arc<Compared>>>,
+    pub(crate) compared: Arc<OnceLock<Arc<ChangesSince>>>,
 }
 
+/// Cases with the same team and status, and their totals.
 #[derive(Clone, Default)]
 pub(crate) struct Group {
     pub(super) kind: GroupKey,
-    pub(crate) places: BTreeMap<CaseId, Place>,
-    pub(super) sums: Sums,
+    pub(crate) slots: BTreeMap<CaseId, CacheSlot>,
+    pub(super) sums: GroupTotals,
 }
 
 /// The counts and orders of a group. Each is computed when it is first needed, and dropped with any change of the group.
 #[derive(Clone, Default)]
-pub(crate) struct Sums {
+pub(crate) struct GroupTotals {
     workers: OnceLock<HashSet<String>>,
     pub(crate) counts: OnceLock<Arc<FindingCounts>>,
     pub(crate) set_aside: OnceLock<Arc<BTreeMap<ClauseId, SetAsideCounts>>>,
     pub(crate) longest_first: OnceLock<Arc<ByTimeLimit>>,
     pub(crate) latest_first: OnceLock<Arc<ByTimeLimit>>,
-    pub(crate) lists: OnceLock<Arc<Lists>>,
-    pub(crate) compared_lists: OnceLock<Arc<Lists>>,
+    pub(crate) lists: OnceLock<Arc<GroupLists>>,
+    pub(crate) compared_lists: OnceLock<Arc<GroupLists>>,
 }
 
 /// Number of findings for each clause.
@@ -52,42 +56,44 @@ pub struct FindingCounts {
     pub counts: BTreeMap<(ClauseId, Code), BTreeMap<Certainty, usize>>,
 }
 
-/// How staff have dealt with one clause.
+/// How often staff have accepted a delay or dropped a task under one clause.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SetAsideCounts {
     pub accepted: usize,
-    /// By the code of the task.
+    /// The number of dropped tasks, by task code.
     pub dropped: BTreeMap<Code, usize>,
     /// The delays that no one has accepted.
     pub overdue: usize,
 }
 
-/// The findings of some children, each as its day in the order of the list, its case, and its place among those of the case.
+/// An index of findings by time limit. The key is the sort value of the due date, the case, and the finding's position
+/// among those of the case.
 pub(crate) type ByTimeLimit = BTreeMap<(i64, CaseId, usize), Arc<Entry>>;
 
-impl Place {
+impl CacheSlot {
     pub(crate) fn entry(&self) -> Option<&Arc<Entry>> {
         self.entry.get()?.as_ref()
     }
 }
 
 impl Group {
-    /// A group for one request.
-    pub(super) fn of(places: impl IntoIterator<Item = (CaseId, Place)>) -> Arc<Self> {
-        Arc::new(Self { places: places.into_iter().collect(), ..Self::default() })
+    /// A group that is not cached, and serves only one request.
+    pub(super) fn of(slots: impl IntoIterator<Item = (CaseId, CacheSlot)>) -> Arc<Self> {
+        Arc::new(Self { slots: slots.into_iter().collect(), ..Self::default() })
     }
 
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Arc<Entry>> {
-        self.places.values().filter_map(Place::entry)
+        self.slots.values().filter_map(CacheSlot::entry)
     }
 
     pub(super) fn has_worker(&self, worker: &str) -> bool {
-        let all = || self.places.values().filter_map(|it| it.summary.worker.clone()).collect();
+        let all = || self.slots.values().filter_map(|it| it.summary.worker.clone()).collect();
         self.sums.workers.get_or_init(all).contains(worker)
     }
 }
 
-/// The items of several maps in the order of their keys. The work depends on how many are taken, not on how many there are.
+/// Merges sorted maps lazily, in the order of their keys. The cost depends on how many items are taken, not on the
+/// size of the maps.
 pub(crate) fn merged<'a, K: Ord + 'a, V: 'a>(
     maps: impl Iterator<Item = &'a BTreeMap<K, V>>,
     from: Bound<&K>,

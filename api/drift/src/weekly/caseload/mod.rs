@@ -4,9 +4,9 @@
 //! merges their first rows. So a change costs one evaluation and the sorting of one group, for a council of any size. A
 //! child is evaluated only when a request needs the result.
 
+mod cache;
 pub(crate) mod entry;
 pub(crate) mod group;
-mod kept;
 mod store;
 
 use std::collections::HashMap;
@@ -24,11 +24,11 @@ use permanence_store::ids::CaseId;
 
 use crate::weekly::earlier::compare;
 use crate::weekly::notes::Carried;
-use crate::weekly::outlook::Whom;
+use crate::weekly::outlook::EvaluatedCases;
 use crate::weekly::service::WeeklyQuestion;
+use cache::Caseload;
 use entry::{Entry, entries};
-use group::{Group, Place, Sums};
-use kept::Caseload;
+use group::{CacheSlot, Group, GroupTotals};
 
 /// Number of cases evaluated at a time. Other reads of the same thread wait while their records are read.
 pub(crate) const BATCH_SIZE: usize = 100;
@@ -36,11 +36,11 @@ pub(crate) const BATCH_SIZE: usize = 100;
 /// Number of batches that a command evaluates at once. A server leaves its other processors to the other councils.
 const BATCHES_OF_COMMAND: usize = 3;
 
-/// The usual distance of the list with which another is compared.
+/// By default, the list is compared with the list of this many days before.
 pub(crate) const A_WEEK: Days = Days::new(7);
 
 #[derive(Default)]
-struct OfCouncil {
+struct CouncilCache {
     caseload: Lock<Caseload>,
     /// Held for each batch of a long evaluation, so that two requests share the work and one council takes one thread.
     turn: Lock<()>,
@@ -52,34 +52,36 @@ pub(crate) struct Selection<'a> {
     window: Window,
     since: Option<NaiveDate>,
     pub(crate) groups: Vec<Arc<Group>>,
-    /// Only for a command, whose cache serves no other request.
+    /// What `permanence report` takes over from earlier reports. A server never sets it, because its cache is shared
+    /// between requests.
     pub(super) carried: Option<Carried<'a>>,
 }
 
-/// Cases with their places.
-type Places<'a> = [(&'a CaseId, &'a Place)];
+/// Cases with their slots in the cache.
+type Slots<'a> = [(&'a CaseId, &'a CacheSlot)];
 
 impl<'a> Selection<'a> {
-    /// The cases within the caller's scope that are open or of a child. With `has_closed`, also those that were open on a day of the question.
+    /// Selects the cases within the caller's scope that are open, or are of a person under 18. With `has_closed`, it
+    /// adds the cases that were open on a day that the question is about.
     pub(crate) async fn of(
         context: &'a CouncilContext,
         question: &WeeklyQuestion,
         has_closed: bool,
     ) -> Result<Self, ServiceError> {
         let (scope, window, since) = (&context.caller.scope, question.window, question.since);
-        let kept = context.services.kept.of::<OfCouncil>(&context.caller.council);
+        let kept = context.services.kept.of::<CouncilCache>(&context.caller.council);
         let mut caseload = kept.caseload.lock().await;
         caseload.refresh(context).await?;
         let mut groups = caseload.select(scope, question, has_closed);
         let today = caseload.day;
         drop(caseload);
-        // Only the usual questions are asked again and again. The results for others last as long as their request.
+        // Only today's list and its comparison with last week are cached. Other results last as long as their request.
         let is_today = window == Window { as_of: today, weeks: Window::WEEKS };
         if !is_today || since.is_some_and(|day| Some(day) != today.checked_sub_days(A_WEEK)) {
             for group in &mut groups {
-                *group = Group::of(group.places.iter().map(|(id, place)| {
-                    let entry = if is_today { Arc::clone(&place.entry) } else { Arc::default() };
-                    (*id, Place { entry, ..Place::default() })
+                *group = Group::of(group.slots.iter().map(|(id, slot)| {
+                    let entry = if is_today { Arc::clone(&slot.entry) } else { Arc::default() };
+                    (*id, CacheSlot { entry, ..CacheSlot::default() })
                 }));
             }
         }
@@ -103,17 +105,20 @@ impl<'a> Selection<'a> {
         children: Vec<Child>,
         window: Window,
     ) -> Result<Self, ServiceError> {
-        let entries = entries(context, children, window, Whom::All, None).await?;
-        let places = entries.into_iter().map(|it| {
-            (it.case.id, Place { entry: Arc::new(Some(Arc::new(it)).into()), ..Place::default() })
+        let entries = entries(context, children, window, EvaluatedCases::All, None).await?;
+        let slots = entries.into_iter().map(|entry| {
+            (
+                entry.case.id,
+                CacheSlot { entry: Arc::new(Some(Arc::new(entry)).into()), ..CacheSlot::default() },
+            )
         });
-        Ok(Self { context, window, since: None, groups: vec![Group::of(places)], carried: None })
+        Ok(Self { context, window, since: None, groups: vec![Group::of(slots)], carried: None })
     }
 
     /// Adds cases regardless of the scope, such as those of adults who have left care.
     pub(super) fn include(&mut self, ids: impl Iterator<Item = CaseId>) {
-        let others = ids.filter(|id| self.groups.iter().all(|it| !it.places.contains_key(id)));
-        let group = Group::of(others.map(|id| (id, Place::default())));
+        let others = ids.filter(|id| self.groups.iter().all(|it| !it.slots.contains_key(id)));
+        let group = Group::of(others.map(|id| (id, CacheSlot::default())));
         self.groups.push(group);
     }
 
@@ -122,32 +127,33 @@ impl<'a> Selection<'a> {
         &mut self,
         keep: impl Fn(&Entry) -> bool,
     ) -> Result<(), ServiceError> {
-        let places: Vec<_> = self.groups.iter().flat_map(|group| &group.places).collect();
-        self.evaluate(&places).await?;
-        let kept = places.into_iter().filter(|(_, place)| place.entry().is_some_and(|it| keep(it)));
-        self.groups = vec![Group::of(kept.map(|(id, place)| (*id, place.clone())))];
+        let slots: Vec<_> = self.groups.iter().flat_map(|group| &group.slots).collect();
+        self.evaluate(&slots).await?;
+        let kept = slots.into_iter().filter(|(_, slot)| slot.entry().is_some_and(|it| keep(it)));
+        self.groups = vec![Group::of(kept.map(|(id, slot)| (*id, slot.clone())))];
         Ok(())
     }
 
-    /// One of the sums of each group. `add_up` computes those that are missing, after their children are evaluated.
+    /// Returns one kind of total, chosen by `sum`, for each group. If a group lacks it, its children are evaluated and
+    /// `add_up` computes it.
     pub(crate) async fn sums<T>(
         &self,
-        sum: fn(&Sums) -> &OnceLock<Arc<T>>,
+        sum: fn(&GroupTotals) -> &OnceLock<Arc<T>>,
         add_up: impl Fn(&Group) -> T,
     ) -> Result<Vec<Arc<T>>, ServiceError> {
         let missing = self.groups.iter().filter(|group| sum(&group.sums).get().is_none());
-        let places: Vec<_> = missing.flat_map(|group| &group.places).collect();
-        self.evaluate(&places).await?;
+        let slots: Vec<_> = missing.flat_map(|group| &group.slots).collect();
+        self.evaluate(&slots).await?;
         let of_group = |group: &Arc<Group>| {
             Arc::clone(sum(&group.sums).get_or_init(|| Arc::new(add_up(group))))
         };
         Ok(self.groups.iter().map(of_group).collect())
     }
 
-    /// Computes what these places lack.
-    pub(crate) async fn evaluate(&self, places: &Places<'_>) -> Result<(), ServiceError> {
+    /// Evaluates the children whose slots are still empty, and compares them with the earlier day if there is one.
+    pub(crate) async fn evaluate(&self, slots: &Slots<'_>) -> Result<(), ServiceError> {
         let (context, window) = (self.context, self.window);
-        let assess = async |some: Vec<(CaseId, Place)>| {
+        let assess = async |some: Vec<(CaseId, CacheSlot)>| {
             let ids: Vec<CaseId> = some.iter().map(|(id, _)| *id).collect();
             let read = context.work().list(async move |conn, caller| {
                 let mut cases = case_list_by_ids(conn, &caller.council, &ids).await?;
@@ -156,39 +162,40 @@ impl<'a> Selection<'a> {
             });
             let mut children = read.await?;
             children.retain(|it| !it.is_stated_carer());
-            let entries = entries(context, children, window, Whom::Listed, self.carried).await?;
+            let entries =
+                entries(context, children, window, EvaluatedCases::Listed, self.carried).await?;
             Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
         };
-        self.fill(places, |place| &place.entry, assess).await?;
+        self.fill(slots, |slot| &slot.entry, assess).await?;
         let Some(day) = self.since else { return Ok(()) };
-        let compare = async |some: Vec<(CaseId, Place)>| {
-            let entries = some.iter().filter_map(|(_, place)| place.entry().cloned());
+        let compare = async |some: Vec<(CaseId, CacheSlot)>| {
+            let entries = some.iter().filter_map(|(_, slot)| slot.entry().cloned());
             compare(context, entries.collect(), day, window.as_of).await
         };
-        self.fill(places, |place| &place.compared, compare).await
+        self.fill(slots, |slot| &slot.compared, compare).await
     }
 
     async fn fill<T: Default>(
         &self,
-        places: &Places<'_>,
-        room: fn(&Place) -> &OnceLock<T>,
-        compute: impl AsyncFn(Vec<(CaseId, Place)>) -> Result<HashMap<CaseId, T>, ServiceError>,
+        slots: &Slots<'_>,
+        room: fn(&CacheSlot) -> &OnceLock<T>,
+        compute: impl AsyncFn(Vec<(CaseId, CacheSlot)>) -> Result<HashMap<CaseId, T>, ServiceError>,
     ) -> Result<(), ServiceError> {
-        let is_empty = |(_, place): &(&CaseId, &Place)| room(place).get().is_none();
-        let gaps: Vec<_> = places.iter().copied().filter(is_empty).collect();
-        let kept = self.context.services.kept.of::<OfCouncil>(&self.context.caller.council);
+        let is_empty = |(_, slot): &(&CaseId, &CacheSlot)| room(slot).get().is_none();
+        let gaps: Vec<_> = slots.iter().copied().filter(is_empty).collect();
+        let kept = self.context.services.kept.of::<CouncilCache>(&self.context.caller.council);
         let is_command = self.context.services.store.is_temporary();
         let takes_turns = !is_command && gaps.len() > BATCH_SIZE;
-        let fill_batch = async |some: &Places<'_>| {
+        let fill_batch = async |some: &Slots<'_>| {
             let _turn = if takes_turns { Some(kept.turn.lock().await) } else { None };
             let some: Vec<_> = some.iter().copied().filter(is_empty).collect();
             if some.is_empty() {
                 return Ok(());
             }
-            let wanted = some.iter().map(|(id, place)| (**id, Place::clone(place)));
+            let wanted = some.iter().map(|(id, slot)| (**id, CacheSlot::clone(slot)));
             let mut found = compute(wanted.collect()).await?;
-            for (id, place) in some {
-                room(place).get_or_init(|| found.remove(id).unwrap_or_default());
+            for (id, slot) in some {
+                room(slot).get_or_init(|| found.remove(id).unwrap_or_default());
             }
             Ok(())
         };

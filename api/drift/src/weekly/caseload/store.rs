@@ -14,12 +14,12 @@ use permanence_store::{Conn, Filters as _, Moment, StoreError, load};
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct GroupKey {
     pub team: Option<String>,
-    /// Whether the cases are open, or of children. A closed case is listed if the child may be in care.
+    /// Whether the cases are open, or are of people under 18. A closed case is listed if the child may be in care.
     pub may_be_listed: bool,
     pub is_restricted: bool,
 }
 
-/// What else decides whether a request is about a case.
+/// The columns beyond the [`GroupKey`] by which a request selects cases.
 #[derive(Clone, Default)]
 pub(super) struct CaseSummary {
     pub worker: Option<String>,
@@ -28,7 +28,7 @@ pub(super) struct CaseSummary {
     pub updated_at: DateTime<Utc>,
 }
 
-/// All cases of a council, or those of some that still exist. Cases of one kind are together.
+/// Reads all cases of a council, or `only` some. Cases with the same team and status are next to each other.
 pub(super) async fn case_summaries(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,5 @@
-//! What happened to a child: an admission, a move, or another legal status, plan or match.
+//! Finds the changes in a child's life since the earlier list: an admission, a move, or a new legal status, plan or
+//! match.
 
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
@@ -24,7 +25,7 @@ impl<'a> Comparison<'a, '_> {
         }
         let found_home =
             self.has_found_home().then(|| self.change(ChangeKind::Home, home(self.child)));
-        // The new home says these.
+        // The change "permanent home" already implies a move and a match.
         let is_said = |it: &&Difference| {
             found_home.is_some() && matches!(it, Difference::Carers | Difference::Matched)
         };

@@ -1,4 +1,5 @@
-//! The duties of a child that have become overdue, or no longer are.
+//! Finds the duties of a child that have become overdue since the earlier list, and those that are not overdue any
+//! more.
 
 use permanence_core::Code;
 use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
@@ -11,7 +12,8 @@ use crate::weekly::snapshot::{Matter, Topic};
 const BAN_ENDS_AT: u32 = 16;
 
 impl<'a> Comparison<'a, '_> {
-    /// With `has_ended`, another change says why duties have gone.
+    /// The changes of duties. If `has_ended`, the child has left the lists, and that change explains the duties that
+    /// have gone.
     pub(super) fn of_duties(&self, has_ended: bool) -> Vec<Change<'a>> {
         let now = || self.child.matters().filter(|it| it.0 == Topic::Duty).map(|it| it.1);
         let begun = now().filter_map(|reason| {
@@ -23,7 +25,8 @@ impl<'a> Comparison<'a, '_> {
         begun.chain(ended.filter_map(|it| self.end_of_duty(it.name.as_ref()))).collect()
     }
 
-    /// A report of version 1.0 had a missing plan under questions, and cannot have had a duty that fell due later.
+    /// Whether an earlier `matter` is this duty. A report of version 1.0 has no names of matters: it listed a missing
+    /// plan as a question, and cannot have had a duty that fell due later.
     fn is_same(&self, matter: &Matter, duty: &Reason) -> bool {
         match &matter.name {
             None if self.child.tracked.is_question(duty) => matter.topic != Topic::Wait,

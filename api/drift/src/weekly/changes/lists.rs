@@ -1,5 +1,5 @@
-//! Whether a child has joined or left the children who wait too long, or those with a question. One warning or question in place
-//! of another is no change.
+//! Finds out whether a child has joined or left the list of long waits, or the list of questions, since the earlier
+//! day. If one warning or question only replaces another, that is not a change.
 
 use permanence_core::Code;
 use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
@@ -9,7 +9,7 @@ use crate::weekly::snapshot::Topic;
 use crate::weekly::words::{home, why_not_accepted};
 
 impl<'a> Comparison<'a, '_> {
-    /// With `has_ended`, another change says why the child has left a list.
+    /// The change of list, if any. If `has_ended`, another change already says why the child has left the lists.
     pub(super) fn of_lists(&self, has_ended: bool) -> Option<Change<'a>> {
         let (wait, question) = (self.now(Topic::Wait), self.now(Topic::Question));
         let (waited, was_asked) =
@@ -32,7 +32,7 @@ impl<'a> Comparison<'a, '_> {
         }
     }
 
-    /// The first reason that is not accepted, or else the first.
+    /// The child's first reason of this topic today, preferring a reason whose delay is not accepted.
     fn now(&self, topic: Topic) -> Option<&'a Reason> {
         let all = self.child.matters().filter(|it| it.0 == topic).map(|it| it.1);
         all.min_by_key(|it| it.accepted_until.is_some())
@@ -44,7 +44,8 @@ impl<'a> Comparison<'a, '_> {
         all.map(|it| it.is_accepted).min()
     }
 
-    /// The change of a reason that the child has now. `was_accepted` is `None` if it is new, and the change is then `cause`.
+    /// The change for a reason that the child has today. `was_accepted` is `None` if the reason is new; the kind of
+    /// change is then `cause`.
     pub(super) fn start_of(
         &self,
         cause: ChangeKind,
@@ -66,7 +67,7 @@ impl<'a> Comparison<'a, '_> {
             (_, Some(day), _) => {
                 self.change(ChangeKind::Accepted, format!("Until {}: {message}", long_date(day)))
             }
-            // A delay can be accepted and overtaken within one week.
+            // A delay can be accepted, and the acceptance ended by a change, within the same week.
             (Some(was_accepted), None, Some(why)) if was_accepted || self.has_changed() => {
                 self.listing(ChangeKind::AcceptanceEnded, format!("{why} {message}"), reason)
             }

@@ -1,4 +1,5 @@
-//! The one comparison between weeks: what happened to each child, and who joined or left a list.
+//! Compares the weekly list with a snapshot of an earlier day: what happened to each child, and who joined or left a
+//! list. The API, the weekly page and the workbook all use this comparison.
 
 mod child;
 mod duties;
@@ -79,7 +80,7 @@ pub struct Change<'a> {
 pub struct Changes<'a> {
     pub since: NaiveDate,
     pub all: Vec<Change<'a>>,
-    /// Those of the earlier day.
+    /// The headline figures of the earlier day.
     pub figures: Option<[usize; 6]>,
     /// The number of overdue children on that day.
     pub overdue: usize,
@@ -158,7 +159,7 @@ impl<'a> Changes<'a> {
         })
     }
 
-    /// The changes of each kind and child together.
+    /// The changes, grouped by kind and child.
     pub fn by_child(&self) -> impl Iterator<Item = &[Change<'a>]> {
         self.all.chunk_by(|one, next| (one.cause, one.reference) == (next.cause, next.reference))
     }
@@ -215,7 +216,8 @@ impl<'a> Comparison<'a, '_> {
         now && !then
     }
 
-    /// Why the lists no longer follow the child. It explains every matter that has gone.
+    /// The change that explains why the child has left the lists, such as the end of care. It covers every matter that
+    /// has gone.
     fn end(&self) -> Option<Change<'a>> {
         let (child, before) = (self.child, self.before);
         let was_followed = before.circumstances.is_some()

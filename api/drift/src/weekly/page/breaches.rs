@@ -1,4 +1,5 @@
-//! The breaches of the law on the first sheet: the number of each kind, and the children with the gravest.
+//! The section on breaches of the law, on the first sheet of the weekly page: the number of each kind, and the
+//! children with the most serious breaches.
 
 use itertools::Itertools as _;
 use permanence_core::weekly::Reason;

@@ -1,4 +1,4 @@
-//! How the page names a child, and says what the matter is.
+//! The pieces of text with which the weekly page describes a child: name, age, stage, next step and what was agreed.
 
 use chrono::Datelike as _;
 use itertools::Itertools as _;
@@ -12,10 +12,10 @@ use crate::weekly::gravity::delay;
 use crate::weekly::lists::Entry;
 use crate::weekly::words::plan;
 
-/// Stands for what people have typed.
+/// Replaces free text, which can name people, on a page without names.
 pub(in crate::weekly) const WITHOUT_NAMES: &str = "Text shown only with names.";
 
-/// Below this age in years, it is given in months.
+/// Below this number of years, an age is given in months.
 const MONTHS_UNTIL: u32 = 2;
 
 /// What stands beside the reference of a child whose name is on record.
@@ -153,7 +153,7 @@ impl PageOne<'_> {
     /// The child in a row of the first sheet.
     pub(super) fn child_and_team(&self, child: &Entry, above: Option<&Entry>) -> Text {
         let mut runs = self.child(child, above);
-        // The team stands before the sibling, so that it is not cut.
+        // The team goes before the sibling, so that it survives if the text is shortened.
         let at = runs.iter().position(|it| *it == Run::Break).map_or(runs.len(), |at| at + 1);
         let end = if at < runs.len() { ". " } else { "" };
         runs.splice(at..at, child.case.team.as_ref().map(|it| plain(format!("{it}{end}"))));

@@ -1,4 +1,5 @@
-//! The sections after the first sheet that are about the whole council.
+//! The sections of the weekly page after its first sheet that cover the whole council: changes, accepted delays,
+//! charts and missing data.
 
 use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;

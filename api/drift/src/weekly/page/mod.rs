@@ -1,4 +1,5 @@
-//! The weekly page: one sheet for the head of service, and then the details that it counts and links.
+//! The weekly page, a printable document made from the weekly list. Its first sheet is a summary for the head of
+//! service, and the following pages have the details.
 
 mod breaches;
 mod charts;
@@ -37,9 +38,9 @@ pub struct PageOne<'a> {
     pub cautions: Vec<String>,
     pub changes: Option<&'a Changes<'a>>,
     pub notes: &'a Notes,
-    /// Those that a workbook accepts.
+    /// The delays that people accepted in the workbook of `permanence report`.
     pub delays: &'a [Delay],
-    /// Free text can name people, so it is printed only with names.
+    /// How children are named, if at all. Free text can name people, so it is left out if this is `None`.
     pub names: Option<NameStyle>,
 }
 

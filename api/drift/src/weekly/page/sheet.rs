@@ -9,10 +9,11 @@ use crate::weekly::lists::{ListKind, Row};
 use crate::weekly::snapshot::FIGURES;
 use crate::weekly::words::ORDER_OF_WAITING;
 
-/// The overdue children come before those of them with a breach of the law.
+/// The position of the figure "Overdue": just before the children with a breach of the law, who are a part of it.
 const OVERDUE_AT: usize = 3;
 const WAITS: usize = 10;
-/// Lost homes come first for up to six months, so in a large council they would fill all rows.
+/// The most children with a lost home that the sheet names. They rank first for up to six months, so in a large
+/// council they would fill all rows.
 const LOST_HOMES: usize = 3;
 pub(super) const ROW_LINES: u8 = 3;
 pub(super) const AGREED: &str = "Agreed";
@@ -77,12 +78,12 @@ impl PageOne<'_> {
         let above = std::iter::once(None).chain(waiting.iter().map(|it| Some(it.child)));
         let rows = waiting.iter().zip(above).map(|(row, above)| {
             let child = row.child;
-            let waited = child.tracked.wait.as_ref().map(|it| match it.state {
+            let waited = child.tracked.wait.as_ref().map(|wait| match wait.state {
                 WaitState::HasHome if child.tracked.has_lost_home() => "In a new home. ".to_owned(),
                 WaitState::HasHome => "Has a home. ".to_owned(),
-                _ => format!("Waiting {}. ", it.words),
+                _ => format!("Waiting {}. ", wait.words),
             });
-            // The whole wait comes first, so a slow step or the stage explains it.
+            // The whole wait is already shown, so the explanation is the step that is slow, or else the stage.
             let slow = row
                 .reasons()
                 .find(|it| it.matter != Practice::WHOLE_WAIT || child.tracked.has_lost_home());

@@ -15,7 +15,7 @@ use crate::weekly::lists::{Entry, ListKind};
 pub(super) struct Team<'a> {
     name: &'a str,
     anchor: String,
-    /// Those with a duty, the gravest first, and then those who wait.
+    /// The children with an overdue duty, the most serious first, and then the children who have waited too long.
     action: Vec<&'a Entry>,
     questions: Vec<&'a Entry>,
 }

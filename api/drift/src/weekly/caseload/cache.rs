@@ -1,4 +1,5 @@
-//! The cache of a council's cases, in groups. It is updated from the audit log.
+//! The cache of a council's cases for the weekly list, divided into groups. Before each request it reads from the
+//! audit log which cases have changed, and discards their results.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
@@ -12,7 +13,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, StoreError};
 
-use super::group::{Group, Place, Sums};
+use super::group::{CacheSlot, Group, GroupTotals};
 use super::store::{CaseSummary, GroupKey, case_summaries};
 use crate::weekly::earlier::end_of;
 use crate::weekly::service::WeeklyQuestion;
@@ -24,7 +25,7 @@ const MAX_GROUP: usize = 128;
 pub(super) struct Caseload {
     /// The day for which results are kept.
     pub day: NaiveDate,
-    /// The position in the audit log up to which it is right; `None` before it is read.
+    /// The position in the audit log up to which changes have been applied; `None` before the first load.
     seq: Option<i64>,
     coverage: Coverage,
     groups: Vec<Arc<Group>>,
@@ -102,53 +103,54 @@ impl Caseload {
                 found.push(Arc::clone(group));
                 continue;
             }
-            let places = group.places.iter().filter(|(id, Place { summary, .. })| {
+            let slots = group.slots.iter().filter(|(id, CacheSlot { summary, .. })| {
                 let is_own = summary.worker.is_some() && summary.worker == scope.worker;
                 (*may_be_listed || was_open(summary))
                     && (workers.is_empty() || is_among(summary.worker.as_ref(), workers))
                     && (sees_all || is_own || named.contains(id))
                     && !hidden.contains(id)
             });
-            found.push(Group::of(places.map(|(id, place)| (*id, place.clone()))));
+            found.push(Group::of(slots.map(|(id, slot)| (*id, slot.clone()))));
         }
         found
     }
 
-    /// Another case can change the share of children whom a sync leaves out, and with it whether each has a question.
+    /// Discards the results of the children whom a sync leaves out. Whether each of them gets a question depends on
+    /// how many the sync leaves out, which any other case can change.
     fn forget_left_out(&mut self) {
-        let is_left_out = |place: &Place| place.entry().is_some_and(|it| it.is_left_out);
-        for group in self.groups.iter_mut().filter(|it| it.places.values().any(is_left_out)) {
+        let is_left_out = |slot: &CacheSlot| slot.entry().is_some_and(|it| it.is_left_out);
+        for group in self.groups.iter_mut().filter(|it| it.slots.values().any(is_left_out)) {
             let group = Arc::make_mut(group);
-            group.sums = Sums::default();
-            for place in group.places.values_mut().filter(|it| is_left_out(it)) {
-                *place = Place { summary: place.summary.clone(), ..Place::default() };
+            group.sums = GroupTotals::default();
+            for slot in group.slots.values_mut().filter(|it| is_left_out(it)) {
+                *slot = CacheSlot { summary: slot.summary.clone(), ..CacheSlot::default() };
             }
         }
     }
 
     fn remove(&mut self, id: CaseId) {
-        if let Some(places) = self.group_of.remove(&id).and_then(|index| self.edit(index)) {
-            places.remove(&id);
+        if let Some(slots) = self.group_of.remove(&id).and_then(|index| self.edit(index)) {
+            slots.remove(&id);
         }
     }
 
     fn insert(&mut self, id: CaseId, kind: GroupKey, summary: CaseSummary) {
-        let has_room = |group: &Arc<Group>| group.places.len() < MAX_GROUP && group.kind == kind;
+        let has_room = |group: &Arc<Group>| group.slots.len() < MAX_GROUP && group.kind == kind;
         let index = self.groups.iter().rposition(has_room).unwrap_or(self.groups.len());
         if index == self.groups.len() {
             self.groups.push(Arc::new(Group { kind, ..Group::default() }));
         }
         self.group_of.insert(id, index);
-        if let Some(places) = self.edit(index) {
-            places.insert(id, Place { summary, ..Place::default() });
+        if let Some(slots) = self.edit(index) {
+            slots.insert(id, CacheSlot { summary, ..CacheSlot::default() });
         }
     }
 
-    /// A request that uses the group keeps it as it was.
-    fn edit(&mut self, index: usize) -> Option<&mut BTreeMap<CaseId, Place>> {
+    /// Opens a group for a change, and resets its totals. A request that is using the group keeps its own copy.
+    fn edit(&mut self, index: usize) -> Option<&mut BTreeMap<CaseId, CacheSlot>> {
         let group = Arc::make_mut(self.groups.get_mut(index)?);
-        group.sums = Sums::default();
-        Some(&mut group.places)
+        group.sums = GroupTotals::default();
+        Some(&mut group.slots)
     }
 }
 

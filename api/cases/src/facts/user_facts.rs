@@ -1,5 +1,5 @@
-//! Decides whether a fact that a user set still applies. It ends with its scope, such as the placement, or when a record
-//! replaces it.
+//! Decides whether a fact that a user set on the case (`Child::said`) still applies. Such a fact ends with its scope,
+//! such as the placement, or when a record replaces it.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ use super::sheet::Sheet;
 use crate::care_history::record::CareEvent;
 use crate::facts::child::Child;
 
-/// The facts with the first day of a span. A user can correct them to an earlier day.
+/// The facts that hold the first day of a time in care or a placement. A user can correct them to an earlier day.
 const STARTS: [&str; 2] = [fact::BECAME_LOOKED_AFTER_ON, fact::PLACEMENT_STARTED_ON];
 
 /// The day as of which a user stated a fact.
@@ -30,8 +30,8 @@ pub(crate) fn entered_on(said: &CaseFact) -> NaiveDate {
 }
 
 impl Child {
-    /// The facts of the sources, with an admission or a move that a user set by name and that they lack.
-    pub(super) fn with_said_state<'a>(
+    /// The facts from the `sources`, plus any admission or move that a user set as a fact and that the sources lack.
+    pub(super) fn with_user_state<'a>(
         &self,
         sources: &'a BTreeMap<String, Settled>,
         as_of: NaiveDate,
@@ -57,7 +57,7 @@ impl Child {
 }
 
 impl Sheet<'_> {
-    pub(super) fn choose_said(&mut self) -> Result<(), ServiceError> {
+    pub(super) fn choose_user_facts(&mut self) -> Result<(), ServiceError> {
         self.said.clear();
         for said in &self.child.said {
             if !self.has_ended(said) && !self.is_replaced(said)? {
@@ -65,9 +65,9 @@ impl Sheet<'_> {
             }
         }
         // A table or an earlier release can have stored an impossible extension. Without it, the weekly list asks again.
-        let is_impossible = |it: &&CaseFact| {
-            let to = (it.name == EXTENDED_TO).then(|| day(&it.value)).flatten();
-            to.is_some_and(|to| self.fault_of_extension(to, local_day(it.recorded_at)).is_some())
+        let is_impossible = |set: &&CaseFact| {
+            let to = (set.name == EXTENDED_TO).then(|| day(&set.value)).flatten();
+            to.is_some_and(|to| self.fault_of_extension(to, local_day(set.recorded_at)).is_some())
         };
         if let Some(place) = self.said.iter().position(is_impossible) {
             self.said.remove(place);
@@ -75,7 +75,8 @@ impl Sheet<'_> {
         Ok(())
     }
 
-    /// A date belongs to the span that has it, any other value to the span in which it was stated.
+    /// Whether the scope of a fact that a user set, such as the placement, has ended. A date is placed by its value,
+    /// any other value by the day on which it was set.
     fn has_ended(&self, said: &CaseFact) -> bool {
         let (name, entered_on, timeline) = (said.name.as_str(), entered_on(said), &self.timeline);
         let scope = self.dictionary.scope(Scoped::Facts, name).unwrap_or_default();
@@ -116,7 +117,8 @@ impl Sheet<'_> {
         if is_not_yet(&told.value) || told.value.as_array().is_some_and(Vec::is_empty) {
             return Ok(false);
         }
-        // A table is a picture of one day: it must not hide what users record, and its "none" must not hide anything.
+        // An imported table of facts shows one day. Its values must not hide what users record, and its "none" must
+        // not hide any record.
         if said.source == FROM_TABLE {
             return Ok(said.value.is_null() || (!by.is_import() && !told.may_be_earlier));
         }
@@ -125,7 +127,8 @@ impl Sheet<'_> {
                 || !self.was_on_record(said, &told.value)?))
     }
 
-    /// Whether the records gave a value when a user said that there is none. The user then meant to overrule them.
+    /// Whether the records already had `value` when a user set the fact to "none". If so, the user meant to overrule
+    /// them.
     fn was_on_record(&self, said: &CaseFact, value: &Value) -> Result<bool, ServiceError> {
         let mut then = Child { said: Vec::new(), ..self.child.clone() };
         // A match is added to an event or a row that exists already.

@@ -1,4 +1,5 @@
-//! Which children and which steps are the caller's own. It only picks among the children whom they may see.
+//! Decides which children and steps on the weekly list are the caller's own, for the filter `mine` and the list
+//! `to_do`. It grants no access: it only picks among the children whom the caller may see.
 
 use std::collections::HashMap;
 
@@ -14,13 +15,14 @@ use permanence_store::ids::CaseId;
 
 use super::lists::Entry;
 
-pub(super) struct Reader {
+/// The roles, teams and posts that make a child or a step the caller's own.
+pub(super) struct OwnWork {
     principal: Principal,
-    /// The posts in which cases name them, or which they cover.
+    /// The posts that the caller holds or covers on each case.
     posts: HashMap<CaseId, Vec<String>>,
 }
 
-impl Reader {
+impl OwnWork {
     pub(super) async fn load(
         context: &CouncilContext,
         principal: Principal,
@@ -34,7 +36,8 @@ impl Reader {
         self.is_worker(case) || self.manages(case) || self.posts.contains_key(&case.id)
     }
 
-    /// Whether they hold a post for a child. As with tasks, a post in which the case names no one is for all who have its role.
+    /// Whether the caller holds a post for a child. As with tasks, if the case names no one in a post, everyone with
+    /// its role holds it.
     pub(super) fn holds(&self, post: &str, child: &Entry, policy: &Policy) -> bool {
         let case = &child.case;
         roles_in_post(policy, post).any(|role| {

@@ -1,4 +1,6 @@
 //! Converts stored forms, panel records and tracker entries to the generic records that a rulebook can select.
+//!
+//! `store_stated.rs` reads the rows and passes them to [`RecordCollector`]. The results end up in `Child::stated`.
 
 use std::collections::{HashMap, HashSet};
 
@@ -22,7 +24,7 @@ use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
 use super::paper_text::approvals_in_force;
-use super::stated::{Completed, Heard, Named, Outcome, Stated};
+use super::stated::{BookingWithSitting, Named, Outcome, Stated, SubmittedForm};
 use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
 };
@@ -30,22 +32,23 @@ use super::store_excerpts::{
 /// The facts of a booking or a decision that say what it is about.
 const SUBJECT: [&str; 2] = ["hearingAbout", fact::OPTION];
 
-/// The records that have been read. Add bookings before the records that belong to them.
+/// Collects the converted records of several cases. Add bookings before the records that belong to them.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct RecordCollector {
     all: Vec<(CaseId, Stated)>,
-    bookings: HashMap<BookingId, Heard>,
-    /// What a booking says that it is about, and the option that it names.
+    bookings: HashMap<BookingId, BookingWithSitting>,
+    /// The values of [`SUBJECT`] for each booking.
     subjects: HashMap<BookingId, [Option<Value>; 2]>,
     /// The bookings that are listed or decided.
     placed: HashSet<BookingId>,
-    /// The earliest due date among the open actions that the panel set on a booking.
-    actions_due: HashMap<BookingId, NaiveDate>,
+    /// The earliest due date among the open tasks that the panel set on a booking.
+    tasks_due: HashMap<BookingId, NaiveDate>,
 }
 
-impl Found {
+impl RecordCollector {
     pub(super) fn forms(&mut self, forms: Vec<Form>) {
-        // Of forms that were submitted twice, those count that have been changed, or else the last.
+        // If a form was submitted twice, the copies that were edited afterwards count; if none was, the last copy
+        // counts.
         let first = |it: &Form| (it.case_id, it.repeats_id.unwrap_or(it.id));
         let changed = forms.iter().filter(|it| it.version > 1);
         let counted: HashMap<_, _> =
@@ -59,7 +62,7 @@ impl Found {
                 .with("form", form)
                 .with(FIRST_SAVED_ON, local_day(created_at.utc()));
             self.record(case_id, None, at, record.with_content(content.clone()));
-            self.all.push((case_id, Stated::Form(Completed { at: at.utc(), content })));
+            self.all.push((case_id, Stated::Form(SubmittedForm { at: at.utc(), content })));
         }
     }
 
@@ -69,7 +72,8 @@ impl Found {
             let status = BookingStatus::from_code(&booking.status)
                 .ok_or(StoreError::Corrupt("the status of a booking"))?;
             let (request_type, panel) = (code(booking.request_type)?, code(booking.panel)?);
-            let heard = Heard { id, request_type, panel, booked_on, held_on, at: at.utc() };
+            let heard =
+                BookingWithSitting { id, request_type, panel, booked_on, held_on, at: at.utc() };
             self.bookings.insert(id, heard.clone());
             self.subjects.insert(id, SUBJECT.map(|name| booking.facts.0.get(name).cloned()));
             if matches!(status, BookingStatus::Listed | BookingStatus::Decided) {
@@ -111,7 +115,7 @@ impl Found {
             if details.needs_panel && !is_ratified {
                 continue;
             }
-            // Nothing is awaited on a booking that has left the list.
+            // A recommendation awaits a decision only while its booking is listed or decided.
             let recommended = booking_id.filter(|id| recommends && self.placed.contains(id));
             let kind = if recommends { RecordKind::Recommendation } else { RecordKind::Decision };
             let history = details.history;
@@ -153,7 +157,7 @@ impl Found {
         Ok(())
     }
 
-    /// The papers are oldest first.
+    /// Adds the papers, which must be sorted oldest first.
     pub(super) fn papers(&mut self, papers: Vec<Paper>) {
         let in_force = approvals(&papers);
         for (paper, approvals) in papers.into_iter().zip(in_force) {
@@ -165,7 +169,8 @@ impl Found {
         }
     }
 
-    /// The reason for remote advice is privileged, like its text. It is left out, so that a draft cannot test it.
+    /// Adds legal advice. Its text and the reason for giving it remotely are privileged. They are left out, so that
+    /// the conditions of a draft rulebook cannot probe them.
     pub(super) fn advice(&mut self, advice: Vec<Advice>) {
         for Advice { case_id, updated_at, booking_id, given_by, given_on, details } in advice {
             let record = Record::new(RecordKind::LegalAdvice, given_on).with("given_by", given_by);
@@ -175,26 +180,27 @@ impl Found {
         }
     }
 
-    /// Adds the completed and the dropped follow-ups and the approvals of minutes, and notes the open actions.
-    pub(super) fn follow_ups(&mut self, follow_ups: Vec<FollowUp>) {
-        for follow_up in follow_ups {
-            let FollowUp { case_id, booking_id, completed_on, updated_at: at, .. } = follow_up;
-            let details: TaskDetails<RecordIds> = follow_up.details.read().unwrap_or_default();
-            if follow_up.status == TaskState::Cancelled.as_str() {
-                // What the server has cancelled was no longer needed, which is not a person's decision.
+    /// Adds completed tasks, tasks that a person dropped, and approvals of minutes. Notes the due dates of open tasks.
+    pub(super) fn tasks(&mut self, tasks: Vec<FollowUp>) {
+        for task in tasks {
+            let FollowUp { case_id, booking_id, completed_on, updated_at: at, .. } = task;
+            let details: TaskDetails<RecordIds> = task.details.read().unwrap_or_default();
+            if task.status == TaskState::Cancelled.as_str() {
+                // Only a task that a person cancelled counts as dropped. The server cancels tasks that are not needed
+                // any more.
                 if details.cancelled_by.is_some() {
                     let record = Record::new(RecordKind::FollowUp, local_day(at.utc()))
-                        .with("kind", follow_up.kind)
-                        .with("code", follow_up.code)
+                        .with("kind", task.kind)
+                        .with("code", task.code)
                         .with(DROPPED, true);
                     self.record(case_id, booking_id, at, record);
                 }
                 continue;
             }
             if let (Some(true), None, Some(booking), Some(due_on)) =
-                (details.set_by_panel, completed_on, booking_id, follow_up.due_on)
+                (details.set_by_panel, completed_on, booking_id, task.due_on)
             {
-                let earliest = self.actions_due.entry(booking).or_insert(due_on);
+                let earliest = self.tasks_due.entry(booking).or_insert(due_on);
                 *earliest = due_on.min(*earliest);
             }
             if let Some(on) = details.approved_by_chair_on {
@@ -202,8 +208,8 @@ impl Found {
             }
             if let Some(on) = completed_on {
                 let record = Record::new(RecordKind::FollowUp, on)
-                    .with("kind", follow_up.kind)
-                    .with("code", follow_up.code)
+                    .with("kind", task.kind)
+                    .with("code", task.code)
                     .with("sent_to", details.sent_to)
                     .with_content(details.draft.map(|draft| draft.facts).unwrap_or_default());
                 self.record(case_id, booking_id, at, record);
@@ -242,12 +248,12 @@ impl Found {
         }
     }
 
-    /// All records, each decision with the day on which its next open action is due.
-    pub(super) fn with_open_actions(mut self) -> Vec<(CaseId, Stated)> {
+    /// Returns all records, after adding to each decision the due date of its next open task.
+    pub(super) fn with_open_tasks(mut self) -> Vec<(CaseId, Stated)> {
         for (_, stated) in &mut self.all {
             if let Stated::Record(named) = stated
                 && named.record.kind == RecordKind::Decision
-                && let Some(due_on) = named.booking_id.and_then(|id| self.actions_due.get(&id))
+                && let Some(due_on) = named.booking_id.and_then(|id| self.tasks_due.get(&id))
             {
                 named.record = named.record.clone().with("open_action_due_on", *due_on);
             }
@@ -255,7 +261,7 @@ impl Found {
         self.all
     }
 
-    /// Adds a record with the members of its booking.
+    /// Adds a record, with the request type, panel and sitting date of its booking.
     fn record(
         &mut self,
         case: CaseId,
@@ -311,7 +317,8 @@ fn dated<'a>(list: &'a Value, member: &'a str) -> impl Iterator<Item = (NaiveDat
     items.filter_map(move |item| Some((day(item.get(member)?)?, item)))
 }
 
-/// The approvals that count for each paper. One that was added after the decision, such as a signed copy, ends none.
+/// The approvals that count for each paper. A paper that was added after the decision, such as a signed copy, does not
+/// invalidate the approvals of earlier papers.
 fn approvals(papers: &[Paper]) -> Vec<Vec<Code>> {
     let read = |it: &Paper| Vec::<Code>::deserialize(&it.approvals.0).unwrap_or_default();
     let all = papers.iter().map(|it| (it, read(it))).collect_vec();
