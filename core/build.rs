@@ -27,7 +27,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(std::fs::write(file, format!("&{changes:?}"))?)
 }
 
-/// The first second with another offset than `before`.
+/// The first second after `before` at which London's offset from UTC has changed.
 fn change_between(mut before: i64, mut after: i64) -> i64 {
     while after - before > 1 {
         let middle = before.midpoint(after);

@@ -1,4 +1,4 @@
-//! A child in care, as a panel sees the child.
+//! The case: the record of a child or a carer, with their names, team, closure and restrictions. Panel records refer to it.
 
 use std::collections::BTreeSet;
 
@@ -71,7 +71,7 @@ pub struct Case<I: Ids> {
     /// Why it is restricted, oldest first, and each cause once. Versions before 2.0 did not store this.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub restrictions: Vec<Restriction>,
-    /// Whose case it is, if a user has said so.
+    /// Whether the case is a child's or a carer's, if a user has said so.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<CaseKind>,
 }
@@ -93,7 +93,7 @@ pub struct Restriction {
     pub cause: RestrictionCause,
     /// The day on which it began.
     pub on: NaiveDate,
-    /// The id of the import, if that took the case from staff who could open it before.
+    /// The id of the import that caused the restriction, if it hid the case from staff who could open it before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hidden_by_import: Option<String>,
 }
@@ -116,9 +116,9 @@ impl<I: Ids> Case<I> {
         matches!(self.restrictions.as_slice(), [only] if only.cause == cause)
     }
 
-    /// Restricts it. A cause that it already has keeps its day.
+    /// Restricts the case. If it is already restricted for the same cause, the earlier day is kept.
     pub fn restrict(&mut self, new: Restriction) {
-        // An earlier restriction without a cause must outlast the new one.
+        // An earlier restriction that was stored without a cause must remain when the new one is lifted.
         if self.restricted && self.restrictions.is_empty() {
             self.restrictions.push(Restriction::new(RestrictionCause::Unknown, new.on));
         }
@@ -128,20 +128,21 @@ impl<I: Ids> Case<I> {
         self.restricted = true;
     }
 
-    /// Ends one cause. The case opens only if it has no other.
+    /// Lifts the restriction for one cause. The case stays restricted if it has another.
     pub fn lift(&mut self, cause: RestrictionCause) {
         self.restricted &= !self.is_restricted_only_by(cause);
         self.restrictions.retain(|it| it.cause != cause);
     }
 
-    /// Ends every cause.
+    /// Lifts every restriction.
     pub fn lift_all(&mut self) {
         self.restricted = false;
         self.restrictions.clear();
     }
 }
 
-/// The further details of a case. The program that imports cases chooses `M`, the type of its marks.
+/// The further details of a case. `M` is the type of the notes that an import keeps about it; the importing crate chooses that
+/// type.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CaseDetails<M: Default + PartialEq> {
     /// All other members, with the ids in other systems, which every kind of record keeps in the same way.
@@ -153,12 +154,12 @@ pub struct CaseDetails<M: Default + PartialEq> {
     /// The last closure that was undone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reopened: Option<Reopening>,
-    /// The questions that a manager has ended, at most one for each code.
+    /// The questions about the records that a manager has answered by confirming them, at most one for each code.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub confirmations: Vec<Confirmation>,
 }
 
-/// A manager's word that unusual records are right. The audit log has the reason.
+/// A manager's confirmation that unusual records are right. The audit log has the reason.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Confirmation {

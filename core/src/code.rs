@@ -153,7 +153,7 @@ name!(
 );
 
 impl FactName {
-    /// A name that is written in this crate.
+    /// A name that is a literal in this crate, and so needs no check.
     pub(crate) const fn known(name: &'static str) -> Self {
         Self(CompactString::const_new(name))
     }
@@ -179,7 +179,7 @@ impl FactName {
     }
 }
 
-/// Whether a text is what [`camel`] makes of a name.
+/// Whether `text` is `snake` in [camel] case, without converting it.
 pub(crate) fn is_camel(snake: &str, text: &str) -> bool {
     let mut letters = text.bytes();
     let mut upper = false;

@@ -19,7 +19,7 @@ pub struct InstanceSettings {
     /// How the bank holidays differ from those that are built in, so that server and library count the same working days.
     #[serde(default, skip_serializing_if = "Changes::is_empty")]
     pub bank_holidays: Changes,
-    /// The text of the rulebook file whose coded rules it answers, in place of those of its own rulebook.
+    /// The text of a rulebook file, if the library is to answer that file's coded rules in place of its own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rulebook: Option<String>,
 }
@@ -60,7 +60,7 @@ pub struct CodedQuestion {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CodedReplies {
-    /// One for each question.
+    /// One reply for each question.
     pub replies: Vec<CodedReply>,
 }
 

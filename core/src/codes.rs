@@ -1,4 +1,4 @@
-//! Defines the closed lists of codes that records have, such as their statuses.
+//! The macro that defines a closed list of codes, such as the statuses of a record, as an enum.
 
 /// An enum whose values are codes, each with its meaning, which the API description lists.
 macro_rules! codes {

@@ -32,9 +32,9 @@ pub struct Difference {
     pub code: Code,
     /// How it differs.
     pub change: Change,
-    /// Under the first policy.
+    /// The finding under the first policy.
     pub own: Option<Finding>,
-    /// Under the other.
+    /// The finding under the other policy.
     pub other: Option<Finding>,
 }
 

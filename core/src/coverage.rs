@@ -29,7 +29,7 @@ pub struct Met {
 pub struct Link {
     /// Its kind.
     pub by: By,
-    /// Which one: the mechanism of a rule, the form, the fact, the list.
+    /// The name of what meets the clause: a rule's mechanism, a form, a fact or a list.
     pub target: String,
     /// Its entries that the clause is about, such as fields of a form.
     pub entries: Vec<String>,

@@ -284,7 +284,7 @@ pub struct Finding {
         )
     )]
     pub next_step: Option<String>,
-    /// The rule that raised it, which the evaluator notes. The server's own findings have none.
+    /// The rule that raised the finding, set by the evaluator. The server's own findings have none.
     #[serde(skip)]
     pub rule: Option<crate::rulebook::RuleId>,
 }
@@ -315,7 +315,7 @@ impl Finding {
         }
     }
 
-    /// Adds facts to `missing`, each once. With any, the finding cannot be known.
+    /// Adds facts to `missing`, each once. If there are any, the certainty becomes `cannot_be_known`.
     pub(crate) fn lacks(&mut self, facts: impl IntoIterator<Item = FactName>) {
         for name in facts.into_iter().map(|name| name.camel()) {
             self.certainty = Certainty::CannotBeKnown;

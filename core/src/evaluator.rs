@@ -39,7 +39,7 @@ pub trait CodedRules {
         questions: &[&Question],
     ) -> Result<Vec<ClauseAnswer>, EvaluationError>;
 
-    /// The same for several rules, in their order. The evaluator asks for all rules at once.
+    /// The answers of several rules, in their order. The evaluator asks for all rules at once.
     fn answer_all(
         &self,
         rules: &[&Coded],
@@ -124,8 +124,8 @@ pub fn evaluate_batch(
 pub enum Extent {
     /// All of it.
     Whole,
-    /// Results and findings, for caseloads: without the clauses behind each result and the topics on which the policy
-    /// is silent. `byClause` has only the results on which clauses differ.
+    /// Results and findings, for lists of many children. It leaves out the clauses behind each result and the topics on which the
+    /// policy is silent. `byClause` has only the results on which clauses differ.
     Judgement,
     /// Only the findings.
     Findings,
@@ -158,9 +158,9 @@ pub(crate) struct Part<'a> {
     applies: bool,
     /// Whether its condition holds for certain.
     is_sure: bool,
-    /// The follow-up that it creates; none if it does not apply.
+    /// The task that the rule creates; `None` if the rule does not apply.
     creates: Option<&'a Creates>,
-    /// Whether it has findings that `exceptions` leaves out.
+    /// Whether its findings are no longer drift, for example because the child is 18, so that `exceptions` leaves them out.
     drift_has_ended: bool,
 }
 

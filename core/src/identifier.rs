@@ -1,7 +1,7 @@
-//! Reads references, ids and codes in the same way, whether a user, a sync or a file gives them.
+//! Normalises references, ids and codes in the same way, whether a user, a sync or a file gives them.
 //!
-//! A value is stored as it is read. Earlier versions stored some as they were sent, so stored values are read too before they are
-//! compared.
+//! A value is stored in its normalised form. Earlier versions stored some values as they were sent, so stored values are
+//! normalised too before they are compared.
 
 /// The characters that programs add around a value: white space, zero-width spaces and byte order marks.
 pub const PADDING: &str = " \t\n\u{b}\u{c}\r\u{85}\u{a0}\u{1680}\u{2000}\u{2001}\u{2002}\u{2003}\u{2004}\u{2005}\u{2006}\
@@ -22,13 +22,13 @@ pub fn bare(mut text: &str) -> &str {
     }
 }
 
-/// The id of a record, a person or a team, or a code of the council. A text that is only padding stays as it is.
+/// Normalises the id of a record, a person or a team, or a code of the council. A text that is only padding stays as it is.
 #[must_use]
 pub fn id(text: &str) -> &str {
     Some(bare(text)).filter(|it| !it.is_empty()).unwrap_or(text)
 }
 
-/// The same as [`id`], for a text that is stored.
+/// Like [`id`], but returns an owned text for storing.
 #[must_use]
 pub fn owned_id(text: impl AsRef<str>) -> String {
     id(text.as_ref()).to_owned()
@@ -55,27 +55,27 @@ pub fn code(text: &str) -> String {
     reference(bare(text)).to_ascii_uppercase()
 }
 
-/// Whether two texts are one [`id`].
+/// Whether two texts are the same [`id`] once normalised.
 #[must_use]
 pub fn is_same_id(one: &str, other: &str) -> bool {
     id(one) == id(other)
 }
 
-/// Whether two texts are one [`reference()`].
+/// Whether two texts are the same [`reference()`] once normalised.
 #[must_use]
 pub fn is_same_reference(one: &str, other: &str) -> bool {
     reference(one) == reference(other)
 }
 
-/// The values of a filter, each as it was sent and as it is read.
+/// The values of a filter, each both as it was sent and normalised.
 #[must_use]
 pub fn spellings(sent: &[String]) -> Vec<String> {
     let read = sent.iter().filter(|it| id(it) != *it).map(owned_id);
     sent.iter().cloned().chain(read).collect()
 }
 
-/// Chooses among records whose values are read alike: the one that is spelled as it was sent, or else the one with the least
-/// padding.
+/// Chooses among records whose values are equal once normalised: the one that is spelled as it was sent, or else the one with the
+/// least padding.
 pub fn closest<T>(
     sent: &str,
     alike: impl IntoIterator<Item = T>,

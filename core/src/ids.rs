@@ -12,24 +12,24 @@ impl<T: Copy + Eq + Debug + Serialize + DeserializeOwned> Id for T {}
 
 /// The type of id of each kind of record.
 pub trait Ids: Clone + Eq + Debug {
-    /// Of a child's case.
+    /// The id of a case.
     type Case: Id;
-    /// Of a sitting.
+    /// The id of a sitting.
     type Sitting: Id;
-    /// Of a booking.
+    /// The id of a booking.
     type Booking: Id;
-    /// Of bookings that are heard together.
+    /// The id of an item: bookings that are heard together.
     type Item: Id;
-    /// Of a person's attendance at a sitting.
+    /// The id of a person's attendance at a sitting.
     type Attendance: Id;
-    /// Of a member of a panel.
+    /// The id of a member of a panel.
     type Member: Id;
-    /// Of a person.
+    /// The id of a person.
     type Person: Id;
-    /// Of a decision.
+    /// The id of a decision.
     type Decision: Id;
-    /// Of a follow-up.
+    /// The id of a task.
     type Task: Id;
-    /// Of a record in another system.
+    /// The id of a record in another system.
     type External: Clone + Eq + Debug + Serialize + DeserializeOwned;
 }

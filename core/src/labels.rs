@@ -20,7 +20,7 @@ const OF_FINDINGS: [&str; 5] = [ACTIONS, "errors", "flags", "reasons", "triggers
 /// Dates that the evaluator and the panels add to the results of rules.
 const ADDED_RESULTS: [&str; 3] = ["due_on", "paperwork_due_at", "paperwork_due_on"];
 
-/// Keys of a rule under which names of facts and results stand, not codes.
+/// The keys of a rule whose values are names of facts and results, not codes.
 const OF_NAMES: [&str; 7] =
     ["clauses", "fact", "given", "met_by", "reads", "returns", "settled_by"];
 
@@ -102,7 +102,7 @@ fn add_names(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
 /// Adds the codes that rules use and that are missing in their list.
 fn add_codes(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
     let mut found: BTreeSet<(&str, Code)> = BTreeSet::new();
-    // A rulebook comes from JSON, so it can be written as JSON.
+    // A rulebook was read from JSON, so writing it as JSON cannot fail.
     walk(&serde_json::to_value(&policy.rulebook.rules).unwrap_or_default(), OTHER, &mut found);
     found.extend(policy.rulebook.duties.iter().map(|duty| (ACTIONS, duty.code.clone())));
     found.extend(policy.rulebook.filing.iter().filter_map(|it| Some((ACTIONS, it.task.clone()?))));

@@ -1,4 +1,4 @@
-//! Short lists that keep their order and have no entry twice.
+//! Functions for short lists that keep their order and have no entry twice.
 
 /// Appends the items that the list does not have yet.
 pub(crate) fn add_new<T: PartialEq>(list: &mut Vec<T>, items: impl IntoIterator<Item = T>) {

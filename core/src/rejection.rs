@@ -1,4 +1,5 @@
-//! Why the rules of the domain reject a request.
+//! The errors with which `core` rejects a request that breaks a rule of the domain, such as a slot that is taken. The server
+//! turns them into responses.
 
 use crate::code::ClauseId;
 use crate::lists::distinct;

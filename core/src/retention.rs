@@ -72,7 +72,7 @@ impl RetentionSettings {
     }
 }
 
-/// An adoption that the records show. A known day sorts after an unknown one.
+/// An adoption that the records show. An adoption with a known day sorts after one without.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Adopted {
     /// No record has the day of the order.

@@ -136,7 +136,7 @@ impl Record {
         stated.unwrap_or_default()
     }
 
-    /// The day that decides to which span it belongs.
+    /// The day that decides which plan, placement or time in care the record belongs to.
     pub fn day_in_timeline(&self, dictionary: &Dictionary, as_of: NaiveDate) -> NaiveDate {
         let member = |name: &str| day(&self.get(name, dictionary, as_of)?);
         match self.kind {
@@ -158,7 +158,8 @@ impl Record {
         }
     }
 
-    /// The scope of a value that it gives a fact, and the day that decides to which span the value belongs.
+    /// The scope of a value that this record gives a fact, and the day that decides which span of that scope the value belongs
+    /// to.
     pub fn place_of(
         &self,
         (fact, value): (&str, &Value),
@@ -171,7 +172,7 @@ impl Record {
                 (scope, day(value).map_or(own, |on| on.min(own.max(self.date))))
             }
             Some(scope) => (scope, own),
-            // The short format gives this name to the hearings of `earlier_counts`.
+            // The short format gives this suffix to hearings under `earlier_counts`, which count for the child's whole life.
             None if fact.ends_with("_ever") => (Scope::Child, own),
             None => (self.scope(dictionary), own),
         }

@@ -1,4 +1,5 @@
-//! What a council's stories prove about its clauses. `permanence coverage` runs the stories; this module counts.
+//! Works out which clauses a council's *stories* prove. A story is a scripted series of API requests with expected answers.
+//! `permanence coverage` runs the stories; this module only counts what they show.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +17,7 @@ use crate::rulebook::{Clause, ClauseKind, Policy, Rule};
 pub struct Stories {
     /// The text of each file, by its name without `.yaml`.
     pub files: BTreeMap<String, String>,
-    /// The clauses that raise a finding in a worked case. For a coded rule nothing else tells.
+    /// The clauses that raise a finding in a worked case. For a coded rule, that is the only way to know that it can.
     pub findings: BTreeSet<ClauseId>,
 }
 
@@ -34,7 +35,7 @@ pub struct Claims {
     pub gives: BTreeSet<ClauseId>,
     /// Clauses that raise a finding or refuse a request.
     pub finds: BTreeSet<ClauseId>,
-    /// Clauses whose finding ends again.
+    /// Clauses whose finding the story then clears.
     pub clears: BTreeSet<ClauseId>,
 }
 

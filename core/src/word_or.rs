@@ -1,4 +1,5 @@
-//! Reads a value that is either a word or a record. An untagged enum would hide what is wrong inside the record.
+//! Deserialises a rulebook value that is either a single word or a record. An untagged enum would do the same, but would hide
+//! what is wrong inside the record.
 
 use std::fmt;
 use std::marker::PhantomData;

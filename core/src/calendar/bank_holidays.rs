@@ -60,7 +60,7 @@ pub fn is_bank_holiday(day: NaiveDate) -> bool {
     }
 }
 
-/// The bank holidays of one year in order.
+/// The bank holidays of one year in order, with the changes from the configuration.
 pub fn in_year(year: i32) -> Vec<NaiveDate> {
     proclaimed::current().apply(year, published(year))
 }
@@ -145,7 +145,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    /// The published list, substitute days included: the year, and month and day of each.
+    /// The published list, substitute days included. Each line has a year, then the month and day of each bank holiday.
     const LIST: &str = "
 1995 01-02 04-14 04-17 05-08 05-29 08-28 12-25 12-26
 1996 01-01 04-05 04-08 05-06 05-27 08-26 12-25 12-26

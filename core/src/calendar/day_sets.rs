@@ -26,7 +26,7 @@ pub struct WeekDays(u8);
 pub struct MonthDays([WeekDays; 5]);
 
 impl WeekDays {
-    /// Whether the day falls on one of them.
+    /// Whether the day falls on one of these weekdays.
     pub fn contains(self, day: NaiveDate) -> bool {
         self.0 & (1 << day.weekday().num_days_from_monday()) != 0
     }
@@ -46,7 +46,7 @@ impl WeekDays {
 }
 
 impl MonthDays {
-    /// Whether the day is one of them in its month.
+    /// Whether the day is one of these days of its month.
     pub fn contains(self, day: NaiveDate) -> bool {
         let is_last = day.checked_add_days(Days::new(7)).is_none_or(|it| it.month() != day.month());
         let nth = usize::try_from(day.day0() / 7).ok();
@@ -147,7 +147,7 @@ fn capitalised(word: &str) -> String {
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }
 
-/// `a`, `a and b`, `a, b and c`.
+/// Joins words as in a sentence: `a`, `a and b`, `a, b and c`.
 fn joined(mut words: Vec<String>) -> String {
     let last = words.pop().unwrap_or_default();
     if words.is_empty() { last } else { format!("{} and {last}", words.join(", ")) }

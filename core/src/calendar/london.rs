@@ -52,7 +52,7 @@ pub(crate) fn fits(text: &str, shape: &str) -> bool {
             .all(|(own, wanted)| if wanted == b'0' { own.is_ascii_digit() } else { own == wanted })
 }
 
-/// The first moment at which the clocks show this time: with the offset of the day before, or else of the day after.
+/// The first moment at which the clocks show this local time. It tries the UTC offset of the day before, then of the day after.
 fn earliest(local: NaiveDateTime) -> Option<DateTime<FixedOffset>> {
     const DAY: i64 = 24 * 60 * 60;
     let about = local.and_utc().timestamp();

@@ -59,7 +59,7 @@ pub struct Offset {
 )]
 pub struct OffsetError;
 
-/// An offset as a rulebook has it, so that the error can say what was meant.
+/// The text of an offset in a rulebook before it is parsed, so that an error can suggest what was meant.
 #[derive(Deserialize)]
 #[serde(transparent)]
 struct Written(String);
@@ -72,7 +72,7 @@ impl TryFrom<Written> for Offset {
 }
 
 impl Offset {
-    /// Reads the text of a rulebook. The error is for its author, and ends with the closest right words.
+    /// Parses the text of a rulebook. The error is for the rulebook's author, and suggests the closest valid wording.
     pub fn read(text: &str) -> Result<Self, String> {
         let units = UNITS.map(Unit::code);
         text.parse().map_err(|OffsetError| {

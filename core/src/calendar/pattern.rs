@@ -111,7 +111,7 @@ impl Pattern {
         }
     }
 
-    /// Whether its sittings can only be computed with an anchor.
+    /// Whether the sittings can only be computed from an anchor: a known sitting from which the pattern is counted.
     pub fn needs_anchor(&self) -> bool {
         matches!(self, Self::EveryDays { .. })
     }

@@ -21,7 +21,7 @@ impl Period {
         (from <= to && !period.is_too_long()).then_some(period)
     }
 
-    /// Whether it exceeds the maximum length for a question; a child's whole time in care is far shorter.
+    /// Whether the period is longer than a question may ask about. A child's whole time in care is far shorter.
     pub fn is_too_long(&self) -> bool {
         (self.to - self.from).num_days() > Self::MAX_DAYS
     }

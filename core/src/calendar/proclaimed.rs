@@ -48,7 +48,7 @@ pub fn current() -> &'static Changes {
 }
 
 impl Changes {
-    /// Whether there are none.
+    /// Whether no day is added or removed.
     pub fn is_empty(&self) -> bool {
         self.added.is_empty() && self.removed.is_empty()
     }

@@ -1,4 +1,5 @@
-//! Merges several sources about one child: one value is used for each fact, and the others stay visible beside it.
+//! Merges what several sources say about one child. Each source gives an [`Account`]: its values for some facts. For each fact
+//! one value is chosen for the rules, and the others stay visible beside it.
 //!
 //! Of two sources, the higher one in this order takes precedence:
 //! 1. care events that were recorded through the API;
@@ -63,12 +64,12 @@ impl Teller {
         }
     }
 
-    /// Whether its data ends on a day. The council's own records are always current.
+    /// Whether the source is imported, so that its data ends on some day. The council's own records are always current.
     pub const fn is_import(self) -> bool {
         !matches!(self, Self::Api | Self::Form | Self::Panel)
     }
 
-    /// The import with this code; any other code is a caller of the API.
+    /// The import source with this code. Any other code names a caller of the API.
     #[must_use]
     pub fn of(source: &str) -> Self {
         let mut imports = Self::ALL.into_iter();
@@ -132,7 +133,7 @@ impl Account {
     pub fn of_history(by: Teller, facts: &CareFacts, known_on: NaiveDate) -> Vec<Self> {
         let mut accounts = [by, Teller::Api].map(|by| Self { by, facts: BTreeMap::new() });
         for (name, fact) in facts.iter() {
-            // The period for which reviews are known has the same source as the list of reviews.
+            // The facts on the period for which reviews are known get the same source as the list of reviews.
             let shown_by = match reviews::NAMES.contains(&name) {
                 true => facts.get(reviews::LIST),
                 false => Some(fact),
@@ -149,7 +150,7 @@ impl Account {
         accounts.into_iter().filter(is_told).collect()
     }
 
-    /// States that the source has every review from its first one to this day, because it would list a later one.
+    /// Notes that the source has every review from its first one up to this day, because it would have listed a later review.
     pub fn knows_reviews_to(&mut self, day: NaiveDate) {
         if let Some(list) = self.facts.get(reviews::LIST) {
             let told = Told { value: json!(day), ..list.clone() };
@@ -157,7 +158,8 @@ impl Account {
         }
     }
 
-    /// Whether its time in care began after the end that another source shows. Of two sources of one day, it is then the newer.
+    /// Whether this source shows a return to care: a time in care that began after the end that another source shows. If both
+    /// sources have the same date, this one then counts as the newer.
     fn shows_return(&self, accounts: &[Self]) -> bool {
         const ENDS: [&str; 4] = [
             "left_care_on",
@@ -239,7 +241,7 @@ fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
     telling.into_iter().map(|(_, account)| account).collect()
 }
 
-/// The values to use for facts that belong together.
+/// Chooses the values for a group of facts that must come from one source.
 fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Settled> {
     let mut group: BTreeMap<&str, Settled> = BTreeMap::new();
     for account in ranked(accounts, names) {
@@ -273,7 +275,7 @@ fn agree(counts: &Told, other: &Told) -> bool {
             && day(&counts.value).is_some_and(|it| Some(it) < day(&other.value)))
 }
 
-/// Whether `other` gives an earlier day, and its data reaches the later one.
+/// Whether `other` gives an earlier date than the chosen value, and its data reaches as far as the chosen date.
 fn precedes(other: &Told, counts: &Told) -> bool {
     match (day(&other.value), day(&counts.value)) {
         (Some(earlier), Some(later)) => earlier < later && later <= other.known_on,

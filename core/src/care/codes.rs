@@ -94,7 +94,7 @@ coded! {
 }
 
 impl EpisodeStart {
-    /// Whether the child stayed with the carer through this change.
+    /// Whether the child stayed with the same carer through this change.
     #[must_use]
     pub const fn keeps_carer(self) -> bool {
         matches!(
@@ -150,7 +150,7 @@ coded! {
 }
 
 impl LegalStatus {
-    /// Whether the child only has short breaks: no clock of a permanence policy runs.
+    /// Whether the child only has short breaks. The time limits of a permanence policy do not apply to such a child.
     #[must_use]
     pub const fn is_short_breaks(self) -> bool {
         matches!(self, Self::ShortBreaksEach | Self::ShortBreaksAgreement)

@@ -52,9 +52,9 @@ pub struct Delivery {
 /// An unbroken run of days on which no record can be missing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Run {
-    /// The first of them.
+    /// Its first day.
     pub from: NaiveDate,
-    /// The last.
+    /// Its last day.
     pub to: NaiveDate,
 }
 
@@ -91,13 +91,13 @@ impl Coverage {
         }
     }
 
-    /// The run that includes a day, for one of the tables.
+    /// The run of covered days that includes `day`. `years` are the collection years that were read of one table.
     #[must_use]
     pub fn run_with(&self, years: &[CollectionYear], day: NaiveDate) -> Option<Run> {
         self.runs(years).into_iter().find(|run| run.has(day))
     }
 
-    /// The last run that begins on or before a day, for one of the tables.
+    /// The last run of covered days that begins on or before `day`. `years` are the collection years that were read of one table.
     #[must_use]
     pub fn last_run(&self, years: &[CollectionYear], day: NaiveDate) -> Option<Run> {
         let mut runs = self.runs(years).into_iter().rev();

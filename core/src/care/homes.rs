@@ -44,7 +44,7 @@ pub(super) fn goes_on(earlier: &Episode, later: &Episode, temporary_between: boo
         (Some(true), false) => GoesOn::Yes,
         (Some(false), false) => GoesOn::No,
         (None, false) => same_home(earlier, later),
-        // The carer of the temporary stay may have kept the child.
+        // The child may have stayed on with the carer of the temporary stay.
         (Some(true), true) if same_home(earlier, later) == GoesOn::No => GoesOn::Unknown,
         (_, true) => match same_home(earlier, later) {
             GoesOn::Unknown if has_broken_down(earlier) => GoesOn::No,
@@ -61,7 +61,7 @@ fn same_home(one: &Episode, other: &Episode) -> GoesOn {
     let providers = differ(one.provider.as_ref(), other.provider.as_ref());
     match (marks, provisions, providers) {
         (Some(true), ..) => GoesOn::No,
-        // There are only 256 marks, so two homes can have the same one by chance.
+        // A home is recorded as one of only 256 marks (see `Episode::home`), so two homes can have the same mark by chance.
         (Some(false), Some(true), _) | (Some(false), _, Some(true)) => GoesOn::Unknown,
         (Some(false), ..) => GoesOn::Yes,
         (None, Some(true), _) | (None, _, Some(true)) => GoesOn::No,

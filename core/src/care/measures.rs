@@ -14,11 +14,11 @@ use crate::calendar::Period;
 
 /// S1 counts the children with at least this many placements in a year.
 const MANY_PLACEMENTS: usize = 3;
-/// S2 is about children under this age,
+/// The stability measure S2 is about children under this age.
 const UNDER_AGE: u32 = 16;
-/// who have been in care for this long,
+/// S2 is about children who have been in care for at least this long.
 const IN_CARE: Months = Months::new(30);
-/// and counts those who have had the same carer for this long.
+/// S2 counts the children who have had the same carer for at least this long.
 const SAME_CARER: Months = Months::new(24);
 
 /// Why a measure has no value for a child.
@@ -75,8 +75,8 @@ pub struct Stability {
 }
 
 impl Timeliness {
-    /// `None` unless the child was adopted in the period. `matches` are the days of matches that other records give, such as the
-    /// fact `matched_on`. The first that fits the adoption is used before that of the history.
+    /// The measures of a child; `None` unless the child was adopted in the period. `matches` are the days of matches from other
+    /// records, such as the fact `matched_on`. The first that fits the adoption is preferred to the match in the history.
     #[must_use]
     pub fn of(history: &CareHistory, period: Period, matches: &[NaiveDate]) -> Option<Self> {
         let standing = Standing::on(history, period.to);
@@ -96,7 +96,7 @@ impl Timeliness {
 }
 
 impl FromAdmission {
-    /// `None` unless the child was adopted in the period.
+    /// The measures of a child; `None` unless the child was adopted in the period.
     #[must_use]
     pub fn of(history: &CareHistory, period: Period) -> Option<Self> {
         let (episodes, _) = adoption(&Standing::on(history, period.to), period)?;
@@ -161,7 +161,8 @@ fn placement_order(latest_first: &[&Episode]) -> Result<NaiveDate, Gap> {
 }
 
 impl Stability {
-    /// `None` unless the child is looked after on the day. `known_to` is the last day of the history's source, if it has one.
+    /// The measures of a child; `None` unless the child is looked after on the day. `known_to` is the last day of the history's
+    /// source, if it has one.
     #[must_use]
     pub fn of(history: &CareHistory, day: NaiveDate, known_to: Option<NaiveDate>) -> Option<Self> {
         let (history, last_seen) = last_seen::known(history, day);
@@ -171,7 +172,7 @@ impl Stability {
         if age >= Some(ADULT_AGE) {
             return None;
         }
-        // The day before the span that ends with the day in question.
+        // The last day before a period of this length that ends on the day in question.
         let before = |span: Months| day.succ_opt()?.checked_sub_months(span)?.pred_opt();
         let (year, long_ago, settled) =
             (before(Months::new(12))?, before(IN_CARE)?, before(SAME_CARER)?);
@@ -209,7 +210,7 @@ fn has_many_placements<'a>(
     present: &[&'a Episode],
     after: NaiveDate,
 ) -> Result<bool, Gap> {
-    // A placement is over on the day on which it ends.
+    // A placement does not include the day on which it ends.
     let reaches = |end: Option<NaiveDate>| end.is_none_or(|end| end.pred_opt() > Some(after));
     let (mut count, mut is_whole, mut episodes) = (0, true, present.to_vec());
     while let Some(first) = episodes.last().copied() {
@@ -224,7 +225,7 @@ fn has_many_placements<'a>(
     (is_many || is_whole).then_some(is_many).ok_or(Gap::Moves)
 }
 
-/// Whether the child has been with the present carer since the day after this one.
+/// Whether the child has been with the present carer since the day after `before`.
 fn has_same_carer(latest_first: &[&Episode], before: NaiveDate) -> Result<bool, Gap> {
     let placements = Placements::of_period(latest_first, None);
     let first_day = before.succ_opt().unwrap_or(before);

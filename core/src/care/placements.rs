@@ -28,15 +28,15 @@ pub struct Stay {
 /// The placements of one period of care.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Placements {
-    /// Those on record, in order.
+    /// The placements on record, in order.
     pub stays: Vec<Stay>,
     /// The first day from which no move can be missing; `None` if the whole period is known.
     pub known_from: Option<NaiveDate>,
 }
 
 impl Placements {
-    /// Those of the present period of care; `None` if no episode is open. `began` is the first day in care, if another source
-    /// gives it exactly.
+    /// The placements of the present period of care; `None` if no episode is open. `began` is the first day in care, if another
+    /// source gives it exactly.
     #[must_use]
     pub fn on(history: &CareHistory, as_of: NaiveDate, began: Option<NaiveDate>) -> Option<Self> {
         let (history, _) = last_seen::known(history, as_of);
@@ -48,7 +48,7 @@ impl Placements {
         Some(placements)
     }
 
-    /// Those of a period whose episodes are given latest first.
+    /// The placements of a period of care whose episodes are given latest first.
     pub(super) fn of_period(period: &[&Episode], began: Option<NaiveDate>) -> Self {
         let mut placements = Self::default();
         let Some(first) = period.last() else { return placements };
@@ -115,7 +115,7 @@ impl Placements {
     }
 }
 
-/// Whether the carer stays the same. Unlike a clock on a placement, this does not ask whether its kind changes.
+/// Whether the carer stays the same from one episode to the next, even if the kind of placement changes.
 pub(super) fn keeps_carer(earlier: &Episode, later: &Episode, temporary_between: bool) -> GoesOn {
     let was_fostered =
         matches!(group(earlier), Some(PlacementGroup::Foster | PlacementGroup::ConnectedPerson));

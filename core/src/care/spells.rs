@@ -123,7 +123,7 @@ impl<'a> Standing<'a> {
             first = earlier;
             place = at;
         }
-        // If the records begin with a temporary stay, the child may have been in the same home before it.
+        // If the records begin with a temporary stay, the child may have been in the same home before that stay.
         let after_temporary = period.len() > place + 1 && !self.period_is_whole();
         let kept_carer = first.start.is_none_or(EpisodeStart::keeps_carer);
         start(first, kept_carer || after_temporary)
@@ -173,11 +173,11 @@ pub(super) fn is_admission(first: &Episode, history: &CareHistory) -> bool {
     first.starts_care() || history.episodes.iter().any(leads_to_it)
 }
 
-/// Whether the child left care between two episodes that follow each other. Any other gap is one in the records.
+/// Whether the child left care between two consecutive episodes. Any other gap between them is a gap in the records.
 pub(super) fn starts_time_in_care(episode: &Episode, next: &Episode) -> bool {
     let is_start = next.starts_care();
     match episode.end {
-        // Without a day out of care, a start is a move with the wrong code.
+        // If there was no day out of care in between, an episode coded as a start of care is a move with the wrong code.
         Some(end) => end.ends_care() || (is_start && has_gap(episode, next)),
         None => is_start || (next.start.is_none() && has_gap(episode, next)),
     }

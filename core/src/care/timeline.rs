@@ -1,16 +1,18 @@
-//! A child's times in care, each with its placements, legal statuses and plans, and the days on which they ended.
+//! A child's times in care, each with its placements, legal statuses and plans. Each of these is a *span*: a stretch of days with
+//! a start and perhaps an end.
 //!
-//! Everything that asks whether a record still counts asks [`Timeline::end_of`].
+//! A record such as a form or a decision belongs to a span, which its [`Scope`] names, and stops counting when that span ends.
+//! All code that needs to know whether a record still counts asks [`Timeline::end_of`].
 //!
 //! - The day of a move or a new plan belongs to the new span, and the last day in care to the old one.
-//! - A record between two times in care belongs to the next. A plan or a match does so only within six months of the
-//!   admission, and if that is nearer than the last day in care.
+//! - A record between two times in care belongs to the next. A plan or a match does so only within six months of the admission,
+//!   and if that is nearer than the last day in care.
 //! - Short breaks are not a time in care, and turning 18 ends no span.
-//! - List 8 shows only the present. If no list has the end of a span, it ends with the last list that showed it.
+//! - Annex A list 8 shows only the present. If no list has the end of a span, it ends with the last list that showed it.
 //!
-//! A fact without a scope has that of the shared fact with its name, or else that of the record that gives it. An
-//! action has the scope of its occasion. Episodes and relatives belong to the child. Scopes never apply to a
-//! question that sends its own facts.
+//! A fact without a scope has the scope of the shared fact with its name, or else of the record that gives it. An action has the
+//! scope of the event that caused it. Episodes and relatives belong to the child. Scopes never apply to a question that sends its
+//! own facts.
 
 mod booked;
 mod changes;
@@ -35,7 +37,7 @@ use super::state::Reading;
 use super::{ADULT_AGE, CareHistory, Doubt, EndReason, Episode, LegalStatus, Placement};
 use crate::scope::Scope;
 
-/// A plan or a match that is older than this at an admission was not made for it.
+/// A plan or a match that is dated more than this long before an admission does not belong to that time in care.
 const PREPARES_ADMISSION: Months = Months::new(6);
 /// Two sources that date something at most this many days apart mean the same thing.
 const SAME_WITHIN_DAYS: i64 = 7;
@@ -56,7 +58,7 @@ pub struct Timeline {
     breaks: Vec<NaiveDate>,
 }
 
-/// An unbroken time in care. Short breaks are none.
+/// An unbroken time in care. Short breaks do not count as one.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct TimeInCare {
     /// The first day on record.
@@ -69,11 +71,11 @@ pub struct TimeInCare {
     pub end: Option<EndReason>,
     /// Its episodes in order, each once.
     pub episodes: Vec<Episode>,
-    /// One for each carer, in order.
+    /// Its placements in order, one for each carer.
     pub placements: Vec<Home>,
-    /// In order.
+    /// Its legal statuses in order.
     pub legal_statuses: Vec<Status>,
-    /// In order.
+    /// Its plans in order.
     pub plans: Vec<Plan>,
     /// The days of its statutory reviews in order, each once.
     pub reviews: Vec<NaiveDate>,
@@ -99,9 +101,9 @@ pub struct End {
     pub of: Scope,
     /// The day.
     pub on: NaiveDate,
-    /// The scope whose records end with it. The end of a time in care ends all within it too.
+    /// The scope whose records stop counting. The end of a time in care also ends every span within it.
     scope: Scope,
-    /// The first day of the records that do not.
+    /// Records from this day on are not affected, because they belong to the next span.
     keeps_from: NaiveDate,
 }
 
@@ -112,7 +114,7 @@ impl Timeline {
         let all = std::iter::once(history).chain(others);
         let readings: Vec<Reading<'_>> = all.map(|it| Reading::of(it, as_of)).collect();
         let sources = || readings.iter().map(|it| it.history.as_ref());
-        // The other sources only fill gaps, so their mistakes do not matter.
+        // The other sources only fill gaps, so only the first source's contradictions are reported.
         timeline.doubts.extend(readings.iter().take(1).flat_map(|it| &it.doubts));
         let breaks = sources().flat_map(|it| &it.episodes).filter(|it| it.is_short_break());
         timeline.breaks.extend(breaks.map(|it| it.started_on));
@@ -150,14 +152,14 @@ impl Timeline {
         self.dated_doubts().map(|(_, doubt)| doubt)
     }
 
-    /// The same, each with the first day of the later of its two records.
+    /// Like [`Self::doubts`], each with the first day of the later of the two records that contradict each other.
     pub fn dated_doubts(&self) -> impl Iterator<Item = (NaiveDate, Doubt)> {
         let since = self.in_care().map_or(NaiveDate::MAX, |time| time.started_on);
         self.doubts.iter().copied().filter(move |(day, _)| *day >= since)
     }
 
-    /// Whether a day up to that of the timeline is known to be outside every time in care, and after no short break. With
-    /// `may_prepare`, the months before an admission belong to it.
+    /// Whether a day, not later than the timeline's own, is known to be outside every time in care and not after a short break.
+    /// With `may_prepare`, the months before an admission count as part of its time in care.
     pub fn is_outside_care(&self, day: NaiveDate, may_prepare: bool) -> bool {
         let may_have = |time: &TimeInCare| {
             let from = if may_prepare { time.prepared_from } else { time.started_on };
@@ -169,8 +171,8 @@ impl Timeline {
             && self.breaks.iter().all(|start| *start > day)
     }
 
-    /// Ends the spans of a child who has left care. Without this the child stays as on the last day in care, so that a panel
-    /// or an export can still read what led there. Coming of age ends nothing: support for a young adult builds on it.
+    /// Ends the spans of a child who has left care. Without this call they stay as on the last day in care, so that a panel or an
+    /// export can still read what led there. Turning 18 ends nothing, because support for a young adult builds on these records.
     #[must_use]
     pub fn closed(mut self) -> Self {
         let left_on = self.times.last().and_then(|time| time.ended_on);
@@ -202,12 +204,12 @@ impl Timeline {
         own.chain(unprepared.filter(|_| scope != Scope::TimeInCare)).min_by_key(|end| end.on)
     }
 
-    /// Whether a record of this scope and day belongs to a span that lasts.
+    /// Whether a record of this scope and day still counts, because its span has not ended.
     pub fn counts(&self, scope: Scope, day: NaiveDate) -> bool {
         self.end_of(scope, day).is_none()
     }
 
-    /// The first day from `day` on whose records of this scope count.
+    /// The first day, from `day` on, on which a record of this scope can be dated and still count.
     pub fn counts_from(&self, scope: Scope, day: NaiveDate) -> NaiveDate {
         let next = |day: &NaiveDate| Some(self.end_of(scope, *day)?.keeps_from);
         std::iter::successors(Some(day), next).last().unwrap_or(day)
@@ -254,14 +256,14 @@ impl Timeline {
             let left_on = recorded.map_or(started_on, |on| on.min(started_on));
             before.leave(left_on);
             self.end_care(left_on, started_on);
-            // Between two times in care, a plan belongs to the nearer one.
+            // A plan that is dated between two times in care belongs to the nearer of them.
             prepared_from = prepared_from.max(started_on - (started_on - left_on) / 2);
         }
         let time = TimeInCare { started_on, may_be_earlier, prepared_from, ..Default::default() };
         self.times.push(time);
     }
 
-    /// What is recorded on the last day in care belongs to that time, unless the next begins on the same day.
+    /// Ends a time in care. A record of its last day belongs to it, unless the next time in care begins on the same day.
     fn end_care(&mut self, on: NaiveDate, next: NaiveDate) {
         let keeps_from = on.succ_opt().unwrap_or(on).min(next);
         self.ends.push(End { of: Scope::TimeInCare, on, scope: Scope::TimeInCare, keeps_from });
@@ -272,7 +274,7 @@ impl Timeline {
         self.ends.extend(scopes.iter().map(|scope| End { of, on, scope: *scope, keeps_from: on }));
     }
 
-    /// Adds reviews, apart from those within a week of one that it has.
+    /// Adds reviews, except those within a week of a review that is already on the timeline.
     pub fn add_reviews(&mut self, days: impl Iterator<Item = NaiveDate> + Clone) {
         for time in &mut self.times {
             let within = time.started_on..=time.ended_on.unwrap_or(self.as_of);

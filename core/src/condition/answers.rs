@@ -1,4 +1,5 @@
-//! What an entry of a list or an answer says: which code it has, and whether it is a yes.
+//! Interprets the entries of a list and the answers on a form for conditions: which code an entry has, and whether an answer
+//! counts as a yes.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,7 @@ pub(crate) fn has_code(item: &FactValue, code: &Code) -> bool {
         FactValue::Code(own) => own == code,
         FactValue::Text(own) => own == code.as_str(),
         FactValue::Record(members) => {
-            // A person is not present because a substitute came for them.
+            // A person does not count as present only because a substitute came for them.
             members
                 .iter()
                 .filter(|(name, _)| **name != *"substitute_for")

@@ -37,7 +37,7 @@ pub enum Condition {
     Not(Box<Condition>),
     /// The fact passes the test.
     Fact(FactName, Test),
-    /// The member of the entry at hand passes the test.
+    /// The member of the current list entry passes the test.
     Member(FactName, Test),
 }
 
@@ -54,7 +54,7 @@ impl Condition {
         }
     }
 
-    /// Whether it holds, if the facts decide that; `None` if a missing fact could change the result.
+    /// Whether the condition holds; `None` if a missing fact could change the result.
     pub fn settled(&self, context: &Context<'_>) -> Option<bool> {
         match self {
             Self::All(all) => one_decides(all, context, false),
@@ -67,12 +67,12 @@ impl Condition {
         }
     }
 
-    /// Whether it holds; `None` only if unknown facts are reported and one of them could change the result.
+    /// Whether the condition holds; `None` only if `reports_unknown` is set and a missing fact could change the result.
     pub(crate) fn decided(&self, context: &Context<'_>, reports_unknown: bool) -> Option<bool> {
         if reports_unknown { self.settled(context) } else { Some(self.holds(context)) }
     }
 
-    /// The facts that a user can enter to settle it; empty if it is settled.
+    /// The missing facts that would decide the condition if a user entered them; empty if it is decided.
     pub fn missing(&self, context: &Context<'_>) -> BTreeSet<FactName> {
         let mut missing = BTreeSet::new();
         match self {
@@ -95,13 +95,13 @@ impl Condition {
         }
     }
 
-    /// The facts that it reads. Without an entry at hand, a member is the fact of the same name.
+    /// Collects the facts that the condition reads. Outside a list entry, a member means the fact of the same name.
     pub fn facts(&self, into: &mut BTreeSet<FactName>) {
         let names = self.names().into_iter().map(|(name, _)| name);
         into.extend(names.filter(|name| **name != "as_of").cloned());
     }
 
-    /// The names in it, each with whether it is that of a member.
+    /// The names that the condition uses, each with whether it names a member of a list entry and not a fact.
     pub(crate) fn names(&self) -> Vec<(&FactName, bool)> {
         match self {
             Self::All(all) | Self::Any(all) => all.iter().flat_map(Self::names).collect(),

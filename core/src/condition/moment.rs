@@ -1,4 +1,5 @@
-//! Points in time that a condition compares with.
+//! The points in time that a condition in a rulebook can compare a date with: another fact, `as_of`, or a member of a list entry,
+//! each with an optional offset.
 
 use chrono::{NaiveDate, NaiveDateTime};
 use schemars::JsonSchema;
@@ -47,7 +48,7 @@ pub struct Moved {
     pub offset: Offset,
 }
 
-/// A [`Moved`] or an [`OfEntry`].
+/// The keys of a [`Moved`] or an [`OfEntry`] as a rulebook has them, before it is known which of the two is meant.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {

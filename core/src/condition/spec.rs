@@ -107,7 +107,7 @@ enum OneOrMore<T> {
 }
 
 impl<T: Clone> OneOrMore<T> {
-    /// The condition that one of them passes.
+    /// A condition that holds if `passes` holds for any of the values.
     fn any(&self, passes: impl Fn(T) -> Condition) -> Condition {
         match self {
             Self::One(one) => passes(one.clone()),

@@ -19,7 +19,7 @@ impl<'c, 'a> Subject<'c, 'a> {
         Self { name, context, entry: None }
     }
 
-    /// Without an entry at hand, a member is the fact of the same name.
+    /// A member of the current list entry or, outside a list, the fact of the same name.
     pub(super) fn member(name: &'c FactName, context: &'c Context<'a>) -> Self {
         Self { name, context, entry: context.entry() }
     }
@@ -37,7 +37,7 @@ impl<'c, 'a> Subject<'c, 'a> {
         }
     }
 
-    /// The value for a comparison of dates, which also sees a member with a later day.
+    /// The value for a comparison of dates. Unlike [`Self::value`], it includes a member that is dated after the day in question.
     pub(super) fn compared(self) -> Option<&'a FactValue> {
         match self.entry {
             Some((_, entry)) => entry.entry_member(self.name.as_str()),
@@ -63,12 +63,12 @@ impl<'c, 'a> Subject<'c, 'a> {
         }
     }
 
-    /// The least and the greatest value of a derived count, or length of a derived list, that is in doubt.
+    /// The least and the greatest possible value of a derived count, or length of a derived list, if it is not known exactly.
     pub(super) fn range(self) -> Option<(i64, i64)> {
         self.context.facts().doubt(self.name.as_str()).filter(|_| self.entry.is_none())?.range
     }
 
-    /// The same for any number or list.
+    /// The least and the greatest possible value of any number, or length of any list.
     pub(super) fn span(self) -> Option<(i64, i64)> {
         self.range().or_else(|| {
             let size = match self.value()? {
@@ -87,7 +87,7 @@ impl<'c, 'a> Subject<'c, 'a> {
             && self.context.date(&crate::derived::known_from(self.name)).is_some()
     }
 
-    /// Adds the facts that a user can enter, if it is unknown or in doubt.
+    /// Collects the facts that a user could enter to make the subject known.
     pub(super) fn missing(self, into: &mut BTreeSet<FactName>) {
         if self.is_unknown() || self.range().is_some() || self.lacks_earlier() {
             into.extend(self.context.would_settle(self.entry.map_or(self.name, |(list, _)| list)));

@@ -1,4 +1,5 @@
-//! Tests of one fact.
+//! The tests that a condition in a rulebook can apply to one fact, such as `is`, `before` and `at_least`, and how each is decided
+//! if the fact is unknown.
 
 use std::cmp::Ordering;
 
@@ -142,7 +143,7 @@ impl Test {
         }
     }
 
-    /// For a count that is in doubt, the result if it is the same for each number of its range.
+    /// The result for a count that is only known as a range, if it is the same for every number in the range.
     fn of_range(&self, subject: Subject<'_, '_>) -> Option<bool> {
         let (least, most) = subject.range().filter(|_| subject.is_absent())?;
         let may_be = |it: &Literal| matches!(it, Literal::Integer(n) if (least..=most).contains(n));
@@ -173,7 +174,7 @@ impl Test {
             _ if self.of_range(subject).is_some() => return false,
             _ => {}
         }
-        // An entry that a derived list may lack can only make a test pass.
+        // If a derived list may lack entries, a further entry can turn a failure into a pass, but not the reverse.
         let may_grow = |it: Subject<'_, '_>| it.range().is_some() && !self.passes(subject);
         self.subjects(subject).any(|it| it.is_unknown() || may_grow(it))
     }
@@ -190,7 +191,7 @@ impl Test {
         std::iter::once(subject).chain(other)
     }
 
-    /// The other name of a comparison, and whether it is that of a member.
+    /// The name of the fact or member that the subject is compared with, and whether it is a member.
     pub(super) fn compared_with(&self) -> Option<(&FactName, bool)> {
         match self {
             Self::Before(when)

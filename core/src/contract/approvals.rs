@@ -1,4 +1,5 @@
-//! The approvals that the papers of an item await.
+//! Works out which approvals the papers of a booking still need, and from which post, by reading the checklists in the council's
+//! rules.
 
 use serde_json::{Value, json};
 
@@ -12,8 +13,8 @@ use crate::rulebook::Policy;
 const MISSING_APPROVALS: &str = "missingApprovals";
 
 impl Papers {
-    /// Each paper that has arrived and awaits an approval, with the post that has to give it next. `arrived` has the latest
-    /// paper of each type with its approvals, and `answer` is that of the capability `paperwork`.
+    /// Each paper that has arrived and awaits an approval, with the post that has to give it next. `arrived` has the latest paper
+    /// of each type with its approvals. `answer` is the policy's answer for the capability `paperwork`.
     pub fn awaited_approvals(
         policy: &Policy,
         answer: &Answer,
@@ -32,7 +33,8 @@ impl Papers {
             Some(((*paper).clone(), first.and_then(|it| it.first().cloned()).or_else(further)?))
         };
         let mut awaited: Vec<(Code, Code)> = uncounted.filter_map(next).collect();
-        // That result names no paper, so the required papers come first.
+        // The result `missingApprovals` does not say which paper it is about, so a required paper is assumed before an optional
+        // one.
         if let Some(post) = missing_approvals(answer).next() {
             let lacking = arrived.iter().filter(|(_, given)| !given.contains(&post));
             let (required, others): (Vec<&Code>, Vec<&Code>) =
@@ -56,7 +58,7 @@ pub(super) fn listed_approvals<'a>(
     lists.flat_map(|list| list.approvals(paper))
 }
 
-/// The posts that all have to approve a paper. A checklist has these in the fact that counts such papers.
+/// The posts that must all approve a paper. A checklist states them in the derived fact that counts the approved papers.
 fn needed_together(policy: &Policy, paper: &Code) -> Vec<Code> {
     let mut posts = Vec::new();
     for derived in policy.rulebook.derived.values().map(|it| json!(it)) {

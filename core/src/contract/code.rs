@@ -8,7 +8,7 @@ use crate::vocabulary::Vocabulary;
 pub const RATIFY: &str = "ratify_urgent_decision";
 /// An action that a user or an import created on its own. Its description says what is to be done.
 pub const OTHER_ACTION: &str = "other_action";
-/// The follow-ups that the approval and the distribution of minutes complete.
+/// The code of the tasks that are completed by approving and distributing minutes.
 pub const MINUTES: &str = "minutes";
 /// The role that confirms a decision which turns out to have lacked a quorum.
 pub const PANEL_CHAIR: &str = "panel_chair";
@@ -72,7 +72,7 @@ pub mod task {
     pub const CHECK_CARERS_STAFF: &str = "check_carers_staff";
     /// A booking lacks papers that another post than the social worker's provides.
     pub const PROVIDE_PAPERS: &str = "provide_papers";
-    /// The tasks that pass from one post to the next. Each post gets its own.
+    /// The tasks that pass from one post to the next. Each post gets a separate task.
     pub const FOR_EACH_POST: &[&str] = &[APPROVE_PAPER, PROVIDE_PAPERS, SIGN_REPORT];
     /// The chair has a draft of the minutes. Reports do not count it.
     pub const APPROVE_MINUTES: &str = "approve_minutes";
@@ -134,7 +134,8 @@ pub fn is_unfavourable(dictionary: &Dictionary, outcome: &Code) -> bool {
     is_in_group(dictionary, outcome, "unfavourable")
 }
 
-/// The outcome that counts: a linked one that decides the request replaces one that only postpones it.
+/// The outcome that counts for a request. If a decision postpones the item but has a linked outcome that decides it, the linked
+/// outcome counts.
 pub(super) fn with_linked<'a>(
     dictionary: &Dictionary,
     outcome: &'a Code,
@@ -157,8 +158,8 @@ pub fn is_signed(vocabulary: &Vocabulary, action: &Code) -> bool {
     entry.and_then(|it| it.group.as_ref()).is_some_and(|group| group == "signatures")
 }
 
-/// Whether a type of request is in the group `carers`. A paper with the same code, such as `sgo_financial_assessment`,
-/// does not put it there.
+/// Whether a type of request is in the group `carers`. The group of a paper with the same code, such as
+/// `sgo_financial_assessment`, is ignored.
 pub fn is_request_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
     is_in_carers_group(vocabulary, code, |list| list == "request_types")
 }

@@ -1,4 +1,4 @@
-//! The dates in an answer, and the deadline for a panel's papers.
+//! Reads the dates and times from a policy's answer, and works out when a panel's papers are due.
 
 use chrono::{DateTime, NaiveDate, NaiveDateTime, Utc};
 use serde::{Deserialize, Serialize};

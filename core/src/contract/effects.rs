@@ -1,4 +1,5 @@
-//! What the server does with a clause, in an officer's words.
+//! Works out where a clause has an effect, such as on the weekly list or on a booking, and says so in words for a council
+//! officer.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -12,7 +13,7 @@ use crate::rulebook::{ClauseKind, Policy, Rule};
 
 macro_rules! acts {
     ($($variant:ident = $words:literal,)*) => {
-        /// A place where a clause acts.
+        /// A place in the service where a clause has an effect.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Acts {
             $(#[doc = concat!("\"", $words, "\"")] $variant,)*
@@ -113,7 +114,8 @@ fn of_rule(policy: &Policy, rule: &Rule) -> Vec<Acts> {
     acts
 }
 
-/// Whether the questions of a capability have what a rule needs. A rule that refuses also does so for a missing fact.
+/// Whether the server's questions for a capability contain the facts that a rule needs. A rule that can refuse always has an
+/// effect, because it also refuses if a fact is missing.
 fn can_answer(policy: &Policy, rule: &Rule, capability: Capability) -> bool {
     let mut needed = read_by(policy, rule);
     let anchors: BTreeSet<_> = match &rule.rule {
@@ -122,7 +124,7 @@ fn can_answer(policy: &Policy, rule: &Rule, capability: Capability) -> bool {
         _ if can_refuse(rule) || Output::Quorate.is_returned_by(policy, rule) => return true,
         _ => BTreeSet::new(),
     };
-    // A clock needs its start, unless that is a derived fact or the member of an entry.
+    // A time limit needs the fact that it counts from, unless that is a derived fact or the member of a list entry.
     if !anchors.is_empty() && anchors.is_subset(&needed) {
         needed = anchors;
     }

@@ -223,8 +223,8 @@ names! {
     ;
 }
 
-/// The member of `placement_moves` that says whether the placement before it broke down. Only a rulebook that reads it gets it,
-/// because the code of an older plugin refuses a member that it does not know.
+/// The member of `placement_moves` that says whether the previous placement broke down. The server sends it only to a rulebook
+/// that reads it, because an older plugin refuses a member that it does not know.
 pub const FOLLOWS_BREAKDOWN: &str = "follows_breakdown";
 
 /// The member of `documents` with a paper's own date, for a rulebook that declares it.

@@ -1,23 +1,26 @@
-//! The names of the facts by which the short format asks the server about the hearings for a deadline.
+//! Names the facts through which a deadline in the short rulebook format gets a child's panel hearings from the server.
+//!
+//! The rulebook compiler generates these names, and the server recognises them to know which days to supply.
 
 const HEARD: &str = "heard_at_";
 const AGREED: &str = "agreed_at_";
 const FOR_DEADLINE: &str = "that_count_";
 
-/// What such a fact has. Its entry of `recorded` selects the hearings, and `since` names the first day of the span.
+/// Which days of a child's hearings a generated fact has. Its entry under `recorded` selects the hearings, and `since` names the
+/// first day of the span (the plan, placement or legal status) that the deadline is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Part {
     /// The days of the hearings that were about the present span.
     InSpan,
-    /// The same for a deadline that falls on or before the first day of the span.
+    /// Like `InSpan`, with earlier hearings, for a deadline that falls on or before the first day of the span.
     AlsoBefore,
     /// The days of the hearings that were stored before a booking could say what it is about.
     Upgraded,
-    /// The last day on which such a hearing stopped counting.
+    /// The last day on which one of the selected hearings stopped counting.
     LostOn,
     /// The first days of the earlier placements that the child left while the hearing was still needed.
     Unheard,
-    /// The day of the last hearing, if the child moved while the next was overdue.
+    /// The day of the last hearing, if the child moved while the next hearing was overdue.
     Unrepeated,
 }
 
@@ -31,13 +34,13 @@ impl Part {
         Self::Unrepeated,
     ];
 
-    /// The name of a fact. `number` tells those of a rulebook apart.
+    /// The name of the generated fact. `number` makes it unique within a rulebook.
     pub fn name(self, is_agreement: bool, number: usize) -> String {
         let start = if is_agreement { AGREED } else { HEARD };
         format!("{start}{FOR_DEADLINE}{number}{}", self.ending())
     }
 
-    /// `None` for any other fact.
+    /// The kind of a generated fact, from its name; `None` for any other fact.
     pub fn of(name: &str) -> Option<Self> {
         let rest = name.strip_prefix(HEARD).or_else(|| name.strip_prefix(AGREED))?;
         let rest = rest.strip_prefix(FOR_DEADLINE)?;
@@ -66,7 +69,7 @@ pub fn is_hearing(name: &str) -> bool {
     name.starts_with(HEARD) || is_agreement(name)
 }
 
-/// Whether it has only those with a favourable outcome.
+/// Whether a fact lists only the hearings with a favourable outcome.
 pub fn is_agreement(name: &str) -> bool {
     name.starts_with(AGREED)
 }

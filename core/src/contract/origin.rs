@@ -1,4 +1,4 @@
-//! Where a fact comes from, in an officer's words.
+//! Says where the server gets a fact from, such as an imported return or a form, in words for a council officer.
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ use crate::lists::distinct;
 use crate::rulebook::{About, Policy, ProcessStep};
 use crate::vocabulary::{Supplier, Vocabulary};
 
-/// The facts of requests, each group with its words.
+/// The groups of facts that come with a request to the API, each with the words that describe it.
 const OF_REQUESTS: [(&[&str], &str); 7] = [
     (fact::OF_SITTING, "the sitting or its attendance"),
     (fact::OF_BOOKING, "the booking"),
@@ -139,7 +139,7 @@ pub(super) fn forms(
     giving.map(|form| format!("form {}", form.code))
 }
 
-/// The place of a fact that no record about a child gives.
+/// Where a fact comes from, in words, if no record about a child gives it.
 fn elsewhere(policy: &Policy, name: &FactName) -> Option<&'static str> {
     let rulebook = &policy.rulebook;
     let is_read = |by: &[Capability]| by.iter().any(|it| policy.capability_reads(*it, name));

@@ -1,4 +1,5 @@
-//! The results that the server acts on, and their names in a rulebook.
+//! The results of rules that the server acts on, such as whether a panel is quorate. A rulebook can give them names of its own,
+//! so this module finds them in an answer under any name.
 
 use std::collections::BTreeMap;
 
@@ -74,7 +75,7 @@ impl Output {
         Self::DisclosureAllowed,
     ];
 
-    /// The name in answers under which every rule can return it, also a coded one.
+    /// The standard name of the result in answers. Every rule can return it under this name, also a coded rule.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Quorate => "quorate",
@@ -98,7 +99,7 @@ impl Output {
         }
     }
 
-    /// The name that a rule gives it, if the rule's mechanism computes it.
+    /// The name that a rule gives this result, if the rule's mechanism computes it.
     fn named_by<'a>(self, policy: &Policy, rule: &'a Rule) -> Option<&'a FactName> {
         let is_of = |capability| policy.rules(capability).any(|own| std::ptr::eq(own, rule));
         match &rule.rule {
@@ -215,7 +216,7 @@ impl Names {
             | Mechanism::Threshold(_)
             | Mechanism::TargetSitting(_) = rule.rule
             {
-                // An answer has these under `dueOn` too.
+                // An answer also has these results under `dueOn`.
                 let own = rule.rule.returns().into_iter();
                 let own = own.filter(|name| !OLDER_NAMES_OF_DUE_ON.contains(&name.as_str()));
                 names.dates.extend(own.map(|name| name.camel()));
@@ -232,7 +233,7 @@ impl Names {
     }
 }
 
-/// If no rule on paperwork names the missing papers, its checklists return them under the usual names.
+/// Gives the checklists the standard result names, if no rule on paperwork names a result for the missing papers.
 pub(crate) fn name_papers(rulebook: &mut Rulebook, of_paperwork: &[usize]) {
     let usual = |output: Output| FactName::new(snake(output.name())).ok();
     let names_them = |rule: &Rule| match &rule.rule {

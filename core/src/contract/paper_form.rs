@@ -23,12 +23,13 @@ impl Papers {
         own.is_some_and(|papers| papers.kind.has_member(fact::WRITTEN_ON))
     }
 
-    /// JSON Schema (2020-12) of the body of `submitPaperwork` for an entry of a checklist. `answer` is that on `question`.
+    /// The JSON Schema (2020-12) of the body of `submitPaperwork` for an entry of a checklist. `answer` is the policy's answer to
+    /// `question`.
     pub fn schema(policy: &Policy, question: &Question, answer: &Answer, entry: &Code) -> Value {
         Self::schemas(policy, question, answer, [entry]).pop().unwrap_or_default()
     }
 
-    /// The same for several entries, in their order.
+    /// Like [`schema`], for several entries in their order.
     pub fn schemas<'a>(
         policy: &Policy,
         question: &Question,
@@ -74,7 +75,7 @@ impl Papers {
     }
 }
 
-/// What the checklists miss without any paper, or with one that covers nothing.
+/// What the checklists report as missing if there is no paper, or only an empty paper of this type.
 fn missing(policy: &Policy, question: &Question, document: Option<&Code>) -> BTreeSet<Code> {
     let nothing = FactValue::List(Code::new("nothing").into_iter().map(FactValue::Code).collect());
     let paper = |document: &Code| {

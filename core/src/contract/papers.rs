@@ -1,4 +1,4 @@
-//! The checklist of a booking, according to an answer on its paperwork.
+//! Reads from a policy's answer which papers a booking requires, and which of them are missing.
 
 use super::{Output, Reading};
 use crate::code::Code;

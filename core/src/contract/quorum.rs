@@ -1,4 +1,4 @@
-//! Whether a panel may decide, according to an answer on its quorum.
+//! Reads from a policy's answer whether a panel is quorate, and if not, why.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ impl Quorum {
         Self::new(answer.results.get(QUORATE), answer.because.contains_key(QUORATE), is_blocked)
     }
 
-    /// Reads such an answer in the JSON form in which a decision keeps it.
+    /// Reads an answer of the capability `quorum` in the JSON form in which a decision stores it.
     pub fn of_stored(answer: &Value) -> Self {
         let member = |part: &str| answer.get(part)?.get(QUORATE);
         let mut findings = answer.get("findings").and_then(Value::as_array).into_iter().flatten();
@@ -59,8 +59,8 @@ impl Quorum {
         }
     }
 
-    /// Whether a finding forbids an attendance list, such as one with a substitute who is not allowed. Too few members are
-    /// recorded all the same: a clause on the quorum only stops their decisions.
+    /// Whether a finding means that an attendance list must be refused, for example for a substitute who is not allowed. A list
+    /// with too few members is still recorded: a clause on the quorum only stops their decisions.
     pub fn forbids_attendance(policy: &Policy, finding: &Finding) -> bool {
         finding.effect == Effect::Block && !policy.has_topic(&finding.clauses, "quorum")
     }

@@ -1,6 +1,7 @@
-//! The rules' answer for one result.
+//! The value of one result in a policy's answer, or the reason why there is none: no rule returned it, it is unknown, or rules
+//! disagree.
 
-/// The rules' answer for one result. Only [`Reading::Known`] can be consent.
+/// What the rules say about one result. Only [`Reading::Known`] may be taken as permission.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reading<T> {
     /// The rules agree on this value.

@@ -1,4 +1,5 @@
-//! A generic view of a child's records, by which a rulebook selects them: a kind, a date and fields.
+//! One generic form for all of a child's records (forms, decisions, tasks, care events): a kind, a date and named members. The
+//! entries under `recorded` in a rulebook select records in this form and turn them into facts.
 
 use std::borrow::Cow;
 
@@ -13,7 +14,8 @@ use crate::facts::Dictionary;
 
 /// The member with the date of a record.
 pub const DATE: &str = "date";
-/// The member of a form with the day of its submission. A correction moves its date, but not the span that it belongs to.
+/// The member of a form with the day on which it was first submitted. A correction changes the form's date, but not the plan or
+/// placement that it belongs to.
 pub const FIRST_SAVED_ON: &str = "first_saved_on";
 /// The member that is true for the records of the booking that a question is about.
 pub const THIS_BOOKING: &str = "this_booking";
@@ -21,13 +23,14 @@ pub const THIS_BOOKING: &str = "this_booking";
 pub const MINUTES_RECEIVED_ON: &str = "minutes_received_on";
 /// The member of a recommendation with the day of the decision on it.
 pub const DECISION_ON: &str = "decision_on";
-/// The member that is true for a decision from before the council kept its panels here. It has no booking and no follow-ups.
+/// The member that is true for a decision from before the council used this service. Such a decision has no booking and no tasks.
 pub const HISTORY: &str = "history";
 
-/// The member that is true for a follow-up that a person has cancelled. Only an entry of `recorded` that names it selects one.
+/// The member that is true for a task that a person has cancelled. An entry of `recorded` selects such a task only if it names
+/// this member.
 pub const DROPPED: &str = "dropped";
 
-/// What the panel decided before it asked to see the case again.
+/// The member with what the panel decided, if it also asked to see the case again.
 pub(super) const LINKED_OUTCOME: &str = "linked_outcome";
 
 /// The member of a decision that was stored before a booking could say what it is about.
@@ -51,7 +54,7 @@ pub const CARE_EVENT_KINDS: [&str; 14] = [
     "sibling",
 ];
 
-/// Members with the date of a later step. They are absent on earlier days.
+/// The members that hold the date of a later step. They count as absent before that date.
 const LATER: [&str; 6] =
     ["confirmed_on", "ended_on", "left_on", "signed_off_on", MINUTES_RECEIVED_ON, DECISION_ON];
 
@@ -147,7 +150,7 @@ impl RecordKind {
         own.chain(of_booking.into_iter().filter(|_| self.has_booking())).collect()
     }
 
-    /// Whether the facts that are sent with such a record are its members too.
+    /// Whether the facts that are sent with a record of this kind also count as its members.
     pub fn has_facts(self) -> bool {
         matches!(self, Self::Booking | Self::Recommendation | Self::Decision | Self::FollowUp)
     }
@@ -198,7 +201,7 @@ impl Record {
         self.find(name, dictionary, as_of).map(Cow::into_owned)
     }
 
-    /// The same without a copy.
+    /// Like [`Self::get`], without copying the value.
     pub(crate) fn find(
         &self,
         name: &str,
@@ -224,12 +227,14 @@ impl Record {
         (!value.is_null() && !is_ahead).then_some(value)
     }
 
-    /// Whether it is a follow-up that a person has cancelled. It was not done, so it must not give the facts of a completed one.
+    /// Whether the record is a task that a person has cancelled. It was not done, so it must not give the facts of a completed
+    /// task.
     pub fn is_dropped(&self) -> bool {
         self.kind == RecordKind::FollowUp && self.members.get(DROPPED) == Some(&Value::Bool(true))
     }
 
-    /// What a decision or a recommendation makes of its request. A panel can decide it and also ask to see the case again.
+    /// The outcome that counts for the request of a decision or a recommendation. A panel can decide a request and also ask to
+    /// see the case again.
     pub(crate) fn effective_outcome(
         &self,
         dictionary: &Dictionary,

@@ -1,4 +1,4 @@
-//! Where a user records a fact about a child.
+//! Finds the kinds of record that give a fact about a child, so that staff can be told where to enter it.
 
 use super::fact;
 use super::record::RecordKind;
@@ -11,7 +11,7 @@ pub fn is_of_case(name: &FactName) -> bool {
     *name == fact::DATE_OF_BIRTH || *name == fact::SERVICE || fact::OF_CASE.contains(&name.as_str())
 }
 
-/// The names of all records from which the server takes a fact: the kinds of [`records_giving`], `case` and `sitting`.
+/// The names of all kinds of record from which the server takes a fact: those of [`records_giving`], `case` and `sitting`.
 pub fn places(policy: &Policy, name: &FactName) -> Vec<String> {
     let is_in = |names: &[&str]| names.contains(&name.as_str());
     let of_request = [

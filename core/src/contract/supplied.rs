@@ -10,7 +10,7 @@ use crate::evaluation::Capability;
 use crate::mechanism::Context;
 use crate::rulebook::{About, Policy, ProcessStep, Rule, SURROUNDINGS};
 
-/// The facts that a rule reads and that no question about stored records has: the day of a decision in a rule about a child,
+/// The facts that a rule reads but that the server never sends with its questions: the day of a decision in a rule about a child,
 /// or the age of a child in a rule on the quorum.
 pub fn never_supplied(policy: &Policy, rule: &Rule) -> Vec<FactName> {
     let mut read = read_by(policy, rule);
@@ -43,7 +43,7 @@ pub(super) fn is_supplied(policy: &Policy, capability: Capability, name: &FactNa
     let is_in = |groups: &[&[&str]]| groups.iter().any(|group| group.contains(&text));
     let rulebook = &policy.rulebook;
     let is_field = |about: About| forms(policy, name, about).next().is_some();
-    // Any fact that does not describe an occasion can be set on a case.
+    // Users can set any fact on a case, except those that describe a single occasion such as a meeting.
     let of_child =
         || of_requests(text).next().is_none() || !records_giving(policy, name).is_empty();
     let of_booking = || of_child() || is_in(&[fact::OF_SITTING, fact::OF_BOOKING]);

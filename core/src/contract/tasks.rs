@@ -1,4 +1,5 @@
-//! What a rulebook says about the work after a decision, beside the follow-ups that it creates.
+//! Reads from a rulebook what the server needs to know about the tasks after a decision: their default due dates, and what
+//! completes them.
 
 use chrono::NaiveDate;
 
@@ -8,12 +9,12 @@ use crate::mechanism::{Due, Mechanism};
 use crate::rulebook::Policy;
 use crate::{Answer, ClauseId, Code, FactValue, Facts};
 
-/// The result with the due date of each action of a decision that has none of its own.
+/// The result with the default due date for the actions of a decision.
 const ACTIONS_DUE_ON: &str = "actionsDueOn";
 /// The facts under `met_by` that hold once the chair has the draft of the minutes.
 const WITH_THE_CHAIR: [&str; 2] = ["minutes_sent_to_chair_on", "written_summary_on"];
 
-/// The default due date of an action. One whose rule counts from a day that is still unknown gets none.
+/// The default due date of an action; `None` if its rule counts from a day that is still unknown.
 pub fn default_due_on(
     policy: &Policy,
     answer: &Answer,
@@ -56,7 +57,7 @@ pub fn has_time_limit(policy: &Policy, clause: &ClauseId) -> bool {
     policy.rules_of(clause).any(|rule| matches!(rule.rule, Mechanism::DueDate(_)))
 }
 
-/// What a decision makes of its request. A panel can decide it and also ask to see the case again.
+/// The outcome that counts for the request of a decision. A panel can decide a request and also ask to see the case again.
 pub fn effective_outcome<'a>(policy: &Policy, outcome: &'a Code, facts: &'a Facts) -> &'a Code {
     let listed = facts.list(LINKED_OUTCOME).iter().filter_map(|it| match it {
         FactValue::Code(code) => Some(code),

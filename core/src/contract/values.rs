@@ -1,4 +1,4 @@
-//! The values of clauses that the server reads.
+//! Settings that the server reads from the `values` of a policy's clauses.
 
 use crate::calendar::{Offset, Unit};
 use crate::rulebook::Policy;

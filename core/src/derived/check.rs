@@ -9,10 +9,10 @@ use crate::facts::{Dictionary, FactType, closest_word};
 
 const WAYS: &str = "count, entries, first, last, nth, all, earliest, latest, date, holds, first_of";
 
-/// The wrong word, if the mistake is in one, and what is wrong.
+/// A mistake in a definition: the wrong name, if there is one, and a description.
 pub(crate) type Fault = (Option<FactName>, String);
 
-/// Keys that are missing, or that do not fit together.
+/// Reports keys that are missing or do not fit together.
 pub(super) fn keys(derived: &Derived) -> Vec<String> {
     let mut ways = derived.ways();
     let (Some(way), None) = (ways.next(), ways.next()) else {
@@ -55,7 +55,7 @@ pub(super) fn keys(derived: &Derived) -> Vec<String> {
     mistakes.into_iter().filter(|(is_made, _)| *is_made).map(|(_, text)| text.to_owned()).collect()
 }
 
-/// Names that are unknown or of the wrong type. The dictionary has the derived facts that this one reads.
+/// Reports names that are unknown or of the wrong type. The dictionary must already have the derived facts that this one reads.
 pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<Fault> {
     let named: BTreeSet<&FactName> = derived.named_facts().collect();
     let unknown = named.into_iter().filter(|name| dictionary.get(name.as_str()).is_none());
@@ -94,7 +94,7 @@ pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<Fault> {
     problems
 }
 
-/// The problems of those names that are not members of the entries of these lists.
+/// Reports the names that are not members of the entries of these lists.
 pub(super) fn unknown_members<'a>(
     lists: &[FactName],
     names: impl Iterator<Item = &'a FactName>,

@@ -1,4 +1,4 @@
-//! A rule that runs once for each entry of a list.
+//! The key `for_each` of a rule, which runs the rule once for each entry of a list and joins the answers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ use crate::facts::{Dictionary, FactValue};
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::{IfUnknown, Rule};
 
-/// The most entries that a number can stand for; a list in a question has the same limit.
+/// The most entries that a count can be expanded into. A list in a question has the same limit.
 const MAX_ENTRIES: usize = 1_000;
 
 /// Runs a rule once for each entry of a list, so that each entry gets its own finding or action.
@@ -75,7 +75,7 @@ impl ForEach {
         problems
     }
 
-    /// Whether it has an entry for certain.
+    /// Whether the list certainly has an entry for which the rule runs.
     pub(crate) fn has_entry(&self, context: &Context<'_>) -> bool {
         let wanted = Wanted { lists: self.of.as_slice(), only: &self.only, ..Wanted::default() };
         let rows = wanted.select(context).rows;
@@ -90,7 +90,7 @@ impl ForEach {
             ..Wanted::default()
         };
         let selection = wanted.select(context);
-        // Entries that may be missing are tried as one of which nothing is known.
+        // If the list may lack entries, the rule also runs on one blank entry that stands for them.
         let blank = FactValue::Record(BTreeMap::new());
         let is_number = |list: &FactName| context.facts().integer(list.as_str()).is_some();
         let mut entries: Vec<(&FactName, &FactValue, bool)> = Vec::new();
@@ -134,7 +134,7 @@ impl ForEach {
                 doubt(&mut one, rule, &selection.missing);
             }
             for finding in &mut one.findings {
-                // A user enters a member with its list.
+                // A missing member is reported as its list, because that is what a user enters.
                 let before = finding.missing.len();
                 finding.missing.retain(|it| !members.iter().any(|name| name.is_camel(it)));
                 if finding.missing.len() < before {
@@ -159,7 +159,7 @@ impl ForEach {
     }
 }
 
-/// Limits the answer for an entry that may not be one: it creates no action, and settles no result.
+/// Weakens the answer for an entry that may not pass the conditions: it creates no action, and its results are unknown.
 fn doubt(answer: &mut ClauseAnswer, rule: &Rule, missing: &BTreeSet<FactName>) {
     answer.findings.retain(|finding| finding.effect != Effect::CreateAction);
     answer.findings.iter_mut().for_each(|finding| finding.lacks(missing.iter().cloned()));
@@ -170,7 +170,8 @@ fn doubt(answer: &mut ClauseAnswer, rule: &Rule, missing: &BTreeSet<FactName>) {
     }
 }
 
-/// The yes-or-no results that need a yes of every entry; `None` if the mechanism is not about single entries.
+/// The yes-or-no results that are true only if they are true for every entry; `None` if the mechanism is not about single
+/// entries.
 fn of_every_entry(mechanism: &Mechanism) -> Option<Vec<&FactName>> {
     let names = match mechanism {
         Mechanism::Checklist(it) => [&it.returns.complete, &it.returns.accepted],

@@ -1,4 +1,4 @@
-//! The type of a derived fact.
+//! Infers the type of a derived fact (one that a rulebook works out from other facts) from the facts that it reads.
 
 use super::{Derived, Way};
 use crate::condition::Literal;
@@ -24,7 +24,7 @@ pub(super) fn of(derived: &Derived, dictionary: &Dictionary) -> FactType {
         }
         Some(Way::FirstOf(_)) => {
             let of_facts = derived.chosen().map(|name| {
-                // Only `as_of` is not in the dictionary.
+                // The only name that is not in the dictionary is `as_of`, which is a date.
                 dictionary.get(name.as_str()).map_or(FactType::Date, |fact| fact.kind.clone())
             });
             let fixed = derived.cases().filter_map(|case| case.value.as_ref()).map(of_literal);

@@ -189,7 +189,7 @@ impl Derived {
     /// The largest number of lists whose entries one derived fact joins, also through others.
     pub const MAX_LISTS: usize = 16;
 
-    /// The ways that are stated; a valid definition has one.
+    /// The operations that the definition states. A valid definition has exactly one.
     fn ways(&self) -> impl Iterator<Item = Way<'_>> {
         [
             self.count.as_ref().map(|_| Way::Count),
@@ -237,7 +237,7 @@ impl Derived {
         self.earliest.iter().chain(&self.latest).flatten()
     }
 
-    /// The facts of which `first_of` gives one.
+    /// The facts among which `first_of` chooses.
     fn chosen(&self) -> impl Iterator<Item = &FactName> {
         self.first_of.iter().flatten().filter_map(|choice| match choice {
             Choice::Fact(fact) => Some(fact),

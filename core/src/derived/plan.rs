@@ -15,16 +15,17 @@ use crate::rulebook::{IfUnknown, Policy, Rule, Rulebook};
 
 type Definitions = BTreeMap<FactName, Derived>;
 
-/// The derived facts that a rule reads. A [`Policy`] fills it in; it is not part of a rulebook's text.
+/// The derived facts that a rule reads, in the order in which to work them out. A [`Policy`] fills it in; it is not part of a
+/// rulebook's text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// Those that the rule names.
+    /// The derived facts that the rule names.
     named: BTreeSet<FactName>,
-    /// Those that decide whether it runs, each after those that it reads.
+    /// The derived facts that decide whether the rule runs, each after the facts that it reads.
     pub(crate) to_run: Vec<FactName>,
-    /// All that it needs, in such an order.
+    /// All derived facts that the rule needs, each after the facts that it reads.
     pub(crate) all: Vec<FactName>,
-    /// The facts that it reads without naming them.
+    /// The facts from which these derived facts are worked out.
     underlying: BTreeSet<FactName>,
     /// The names that are only members of the entries under `for_each`.
     members: BTreeSet<FactName>,
@@ -58,7 +59,7 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
         let chosen = derived.chosen().map(|name| size(name).1).max().unwrap_or(1);
         let lists = derived.lists().iter().map(|name| size(name).1).sum::<usize>().max(chosen);
         let (mut own, mut named) = (check::keys(derived), Vec::new());
-        // A fact that reads a faulty one has nothing more to report.
+        // If a fact reads a derived fact with a mistake, only that mistake is reported.
         let follows = reads.iter().any(|name| faulty.contains(name));
         if !circle.is_empty() {
             let path: Vec<&str> = circle.iter().map(|name| name.as_str()).collect();
@@ -90,14 +91,16 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
             means = format!("{means} The rules work it out from {}.", names.join(", "));
         }
         let (kind, means) = (kind::of(derived, dictionary), means.trim().to_owned());
-        // Events of later days were left out when it was worked out, so its own day may be a later one.
+        // Events after `as_of` were already left out when the fact was worked out, so its value is kept even if it is a later
+        // day.
         let fact = FactDefinition { kind, means, planned: true, aliases: Vec::new() };
         dictionary.add_derived(name.clone(), fact, from.into_iter().collect());
     }
     problems
 }
 
-/// A fact that reads none of the others, or one that is worked out from itself, with that circle.
+/// The next fact to define: one that reads none of the remaining facts. If there is none, a fact that depends on itself, with the
+/// chain of facts that leads back to it.
 fn next<'a>(
     waiting: &BTreeMap<&'a FactName, BTreeSet<&'a FactName>>,
 ) -> Option<(&'a FactName, Vec<&'a FactName>)> {
@@ -114,7 +117,7 @@ fn next<'a>(
     Some((name, path.into_iter().skip_while(|other| *other != name).collect()))
 }
 
-/// The facts with the days from which these lists are complete.
+/// The facts that give the days from which these lists are complete.
 fn first_days<'a>(
     lists: impl Iterator<Item = &'a FactName>,
     dictionary: &'a Dictionary,
@@ -123,7 +126,7 @@ fn first_days<'a>(
     names.filter_map(|name| FactName::new(name).ok())
 }
 
-/// Adds the derived ones of these facts to an order, each after those that it reads.
+/// Appends the derived facts among these to an order, each after the facts that it reads.
 fn order<'a>(
     names: impl IntoIterator<Item = &'a FactName>,
     all: &Definitions,
@@ -171,7 +174,7 @@ pub(crate) fn resolve(rulebook: &mut Rulebook, dictionary: &Dictionary) {
 }
 
 impl Plan {
-    /// Replaces the derived facts among those that the rule names by the facts that they come from.
+    /// Replaces each derived fact in a set by the facts that it is worked out from.
     pub(crate) fn replace(&self, facts: &mut BTreeSet<FactName>) {
         facts.retain(|name| !self.named.contains(name) && !self.members.contains(name));
         facts.extend(self.underlying.iter().cloned());
@@ -186,7 +189,7 @@ impl Plan {
                     finding.missing.retain(|missing| *missing != wire);
                     finding.lacks(context.would_settle(name));
                 }
-                // The evidence of an action becomes the details of its follow-up.
+                // The evidence of an action becomes the details of its task.
                 if finding.effect != Effect::CreateAction
                     && let Some(value) = evidence(name, context)
                 {
@@ -226,7 +229,7 @@ impl<'a> Deriving<'a> {
         Context::new(policy, self.question.as_of, &self.question.facts)
     }
 
-    /// Works out the facts of a plan.
+    /// Works out these derived facts, in the order given.
     pub(crate) fn add(&mut self, policy: &Policy, names: &[FactName]) {
         for name in names {
             if !self.done.contains(name)

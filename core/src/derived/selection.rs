@@ -1,4 +1,5 @@
-//! The entries of lists that pass conditions: those that do for certain, those that may, and those that may be missing.
+//! Selects the entries of lists for a derived fact. Because facts can be missing, it keeps apart the entries that certainly pass
+//! the conditions, those that may pass, and those that the lists may lack.
 
 use std::collections::BTreeSet;
 
@@ -15,24 +16,24 @@ pub(crate) fn known_from(list: &FactName) -> String {
     format!("{list}_known_from")
 }
 
-/// Which entries are wanted.
+/// The lists and conditions by which a derived fact selects entries.
 #[derive(Default)]
 pub(super) struct Wanted<'d> {
     pub(super) lists: &'d [FactName],
     pub(super) only: &'d [Condition],
     /// Members that date an entry, as the rulebook states them.
     pub(super) dated_by: &'d [FactName],
-    /// Members whose value only one entry may have.
+    /// Members that identify an entry. Of several entries with the same value, only the last counts.
     pub(super) one_per: &'d [FactName],
-    /// Members of which an entry must have one.
+    /// The members whose value is taken from an entry. An entry must have one of them.
     pub(super) taken: &'d [FactName],
-    /// Whether these are dates.
+    /// Whether the members in `taken` are dates.
     pub(super) takes_dates: bool,
     pub(super) planned: bool,
     pub(super) reports_unknown: bool,
 }
 
-/// An entry that passes, or may pass.
+/// A list entry that passes the conditions, or may pass them.
 pub(super) struct Row<'a> {
     pub(super) list: &'a FactName,
     /// Its value under `one_per`.
@@ -48,7 +49,7 @@ pub(super) struct Selection<'a> {
     pub(super) rows: Vec<Row<'a>>,
     /// How many further entries there may be; `i64::MAX` for any number.
     pub(super) more: i64,
-    /// Further entries are dated before this day.
+    /// The entries that the lists may lack are dated before this day.
     pub(super) more_before: NaiveDate,
     /// The facts that would remove the doubts.
     pub(super) missing: BTreeSet<FactName>,

@@ -1,4 +1,4 @@
-//! Works out one derived fact from facts that contain all that it reads.
+//! Works out the value of one derived fact. The facts that it reads, derived ones included, must already be known.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use crate::condition::{Condition, Literal, When};
 use crate::facts::{Doubt, FactValue};
 use crate::mechanism::Context;
 
-/// A value, or none if it is unknown, with what is in doubt about it.
+/// The value of a derived fact, or `None` if it is unknown, and what is in doubt about it.
 pub(super) type Worked = (Option<FactValue>, Option<Doubt>);
 
 fn known(value: FactValue) -> Worked {
@@ -21,7 +21,7 @@ fn unknown(missing: BTreeSet<FactName>) -> Worked {
     (None, Some(Doubt { missing, range: None }))
 }
 
-/// A day, unless the true one is earlier.
+/// A day whose true date may be earlier.
 fn or_earlier(day: FactValue, missing: BTreeSet<FactName>) -> Worked {
     (Some(day), Some(Doubt { missing, range: None }))
 }
@@ -72,7 +72,7 @@ impl Derived {
         it.decided(context, self.reports_unknown()).ok_or_else(|| it.missing(context))
     }
 
-    /// The certain values. The doubt has the range of the true length.
+    /// A list of the values that are certain. Its doubt has the range of the true length.
     fn list(&self, selection: Selection<'_>) -> Worked {
         let is_whole = selection.more == 0 && selection.rows.iter().all(|row| row.is_certain);
         let (least, most) = selection.range();
@@ -86,7 +86,7 @@ impl Derived {
                 }
             }
         }
-        // One member can be a list of any length.
+        // A single member can itself be a list of any length.
         let length = i64::try_from(values.len()).unwrap_or(i64::MAX);
         let range = Some(if joins { (length, i64::MAX) } else { (least, most) });
         let doubt = (!is_whole).then_some(Doubt { missing: selection.missing, range });
@@ -141,7 +141,7 @@ impl Derived {
         if is_none || missing.is_empty() { known(FactValue::None) } else { unknown(missing) }
     }
 
-    /// Another fact as of the day in question, with its doubt. An event of a later day is none.
+    /// The value of another fact as of the day in question, with its doubt. An event on a later day counts as none.
     fn copy(&self, fact: &FactName, context: &Context<'_>) -> Worked {
         if *fact == "as_of" {
             return known(FactValue::Date(context.as_of()));
@@ -187,7 +187,7 @@ fn in_order<'s, 'a>(selection: &'s Selection<'a>) -> Vec<&'s Row<'a>> {
     rows
 }
 
-/// The value at a place from 0. `is_own_date` says that a value that is a day also dates its entry.
+/// The value at a position, counted from 0. `is_own_date` says that the value itself is the day by which entries are ordered.
 fn from_start(selection: Selection<'_>, place: usize, is_own_date: bool) -> Worked {
     let rows = in_order(&selection);
     let is_settled = selection.more == 0 && rows.iter().take(place + 1).all(|row| row.is_certain);

@@ -1,4 +1,4 @@
-//! The answer to a policy question: results, findings and follow-ups, each with its clauses.
+//! The answer to a policy question: results, findings and the tasks that the policy requires, each with its clauses.
 
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ impl Answer {
         self.results_by_clause_if(|_| true)
     }
 
-    /// The same with only the values that pass a test.
+    /// The results of each clause, with only the values that pass a test.
     #[must_use]
     pub fn results_by_clause_if(
         &self,

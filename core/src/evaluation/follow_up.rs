@@ -1,4 +1,5 @@
-//! Follow-ups that an answer requires: actions, letters, records, distributions and notices.
+//! The tasks that a policy's answer requires: actions, letters, records, distributions and notices. Answers and rulebooks call
+//! them follow-ups.
 
 use chrono::NaiveDate;
 use schemars::JsonSchema;

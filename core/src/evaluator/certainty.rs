@@ -12,10 +12,10 @@ use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding, Question};
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::{Limit, Policy, ProcessStep, Rule};
 
-/// The words that turn a message into an open question.
+/// The words that are put into a message to say that the finding is uncertain.
 const WHETHER: &str = "not show whether this applies:";
 
-/// Limits the answer of a rule to what is known. `limit` is given for rules on due dates and drift.
+/// Lowers the certainty of a rule's findings to what the data can show. `limit` is given for rules on due dates and drift.
 pub(super) fn settle(
     policy: &Policy,
     rule: &Rule,
@@ -57,7 +57,7 @@ fn is_unknown(finding: &Finding) -> bool {
     finding.certainty == Certainty::CannotBeKnown
 }
 
-/// Whether a flag held on an earlier day. A drift rule that gives no day is asked again.
+/// Whether a flag was already raised on an earlier day. If the finding has no date, the rule is run again as of that day.
 fn was_raised(then: &Context<'_>, rule: &Rule, limit: &Limit, flag: &Finding) -> bool {
     if let Some(day) = first_day(flag) {
         return day <= then.as_of();
@@ -65,7 +65,7 @@ fn was_raised(then: &Context<'_>, rule: &Rule, limit: &Limit, flag: &Finding) ->
     if !limit.is_drift {
         return true;
     }
-    // The derived facts in the question are those of the later day.
+    // The question's derived facts were worked out for the later day, so work them out again.
     let question = (!rule.plan.all.is_empty())
         .then(|| Question { as_of: then.as_of(), facts: then.facts().clone() });
     let question = question.as_ref().map(|it| then.policy().with_derived([rule], it));
@@ -101,7 +101,7 @@ fn leave_out_untracked(rule: &Rule, question: &Question, answer: &mut ClauseAnsw
     }
 }
 
-/// Takes back the results that repeat the findings.
+/// Sets to unknown the results that only repeat the findings, such as the status.
 pub(super) fn withdraw_status(rule: &Rule, answer: &mut ClauseAnswer) {
     let raised = match &rule.rule {
         Mechanism::DueDate(it) => it.returns.overdue.as_ref(),
@@ -123,7 +123,7 @@ pub(super) fn withdraw_status(rule: &Rule, answer: &mut ClauseAnswer) {
 }
 
 fn reword(finding: &mut Finding) {
-    // A coded rule may pass on the finding of another rule.
+    // A coded rule may pass on another rule's finding, whose message is already reworded.
     if finding.message.contains(WHETHER) {
         return;
     }

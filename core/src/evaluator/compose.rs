@@ -59,7 +59,7 @@ pub(super) fn compose(
     for name in &conflicts {
         results.remove(name);
     }
-    // The yes of one rule does not settle what another rule cannot tell.
+    // One rule's "quorate" does not count if another rule cannot tell.
     if let Some(quorate @ Value::Bool(true)) =
         results.get_mut(QUORATE).filter(|_| is_quorum_in_doubt)
     {
@@ -89,8 +89,8 @@ pub(super) fn compose(
     answer
 }
 
-/// Findings have the last day in time under `dueOn`. Results that have it under `due` or `dueDate` get `dueOn` too,
-/// unless that `due` is a yes or no.
+/// Adds `dueOn`, the name that findings use for the last day in time, to results that have that day under `due` or `dueDate`. A
+/// `due` that is a yes or no is skipped.
 fn add_due_on(results: &mut Map<String, Value>) {
     let due = OLDER_NAMES_OF_DUE_ON.iter().find_map(|name| {
         let name = FactName::known(name);

@@ -1,4 +1,5 @@
-//! What no finding says about the deadlines of a child: that one has not started, or that a day does not meet it.
+//! Explains why a child has no finding for a deadline: the deadline has not started because its first day is missing, or a
+//! recorded day is too early to meet it.
 
 use chrono::NaiveDate;
 
@@ -9,7 +10,8 @@ use crate::facts::FactValue;
 use crate::mechanism::{Context, DueDate, Mechanism};
 use crate::rulebook::{Policy, Rule, RuleId};
 
-/// A deadline that needs a certain value of one of these is about this child. Any other waits for an event that most children never have.
+/// A deadline whose conditions test one of these facts concerns this child. Any other deadline waits for an event that most
+/// children never have.
 const SITUATION: [&str; 3] = [fact::OPTION, fact::PLACEMENT_TYPE, fact::LEGAL_STATUS];
 
 /// The deadlines for the child's plan, placement or legal status that have no first day. Each finding lacks the facts that would give one.
@@ -41,7 +43,7 @@ pub fn not_started(policy: &Policy, question: &Question) -> Vec<Finding> {
     deadlines(policy).filter_map(of_rule).collect()
 }
 
-/// A clause whose deadline this fact would meet if its day were later, and the day from which that deadline runs.
+/// A clause whose deadline this fact would meet if its day were not before the deadline's start, and that start.
 pub fn too_early_for<'a>(
     policy: &'a Policy,
     question: &Question,
@@ -84,7 +86,8 @@ fn is_open(rule: &Rule, due: &DueDate, context: &Context<'_>) -> bool {
         && !context.policy().limit(rule).is_some_and(|it| it.drift_has_ended(rule, context))
 }
 
-/// The same child with a plan, a placement and a legal status that no rule names.
+/// A copy of the question with a plan, a placement and a legal status that no rule names. A rule that still applies does not
+/// depend on them.
 fn in_other_situation(question: &Question) -> Question {
     let mut other = question.clone();
     for name in SITUATION.into_iter().filter(|it| question.facts.code(it).is_some()) {

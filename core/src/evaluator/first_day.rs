@@ -1,6 +1,8 @@
-//! A repeating deadline for a plan that the council had on its first day, and whose own day is unknown.
+//! Starts a repeating deadline for a permanence plan whose date is unknown, because the plan already existed on the council's
+//! first day with this service.
 //!
-//! Without a start it would never fall due, although these children have waited longest. It counts from that first day instead.
+//! Without a start the deadline would never fall due, although these children have waited longest. So it counts from the
+//! council's first day.
 
 use chrono::NaiveDate;
 
@@ -24,7 +26,7 @@ pub(super) fn with_start(
     if !starts.any(|it| *it == fact::OPTION_CHOSEN_ON) || !facts.is_absent(fact::OPTION_CHOSEN_ON) {
         return None;
     }
-    // For a step that was due before the first day, the mechanism allows a whole period after it.
+    // If a step was due before the council's first day, the mechanism allows a whole period after that day.
     let earliest = facts.date(fact::BECAME_LOOKED_AFTER_ON).map_or(seen_on, |on| on.min(seen_on));
     let start = if rule.step.is_some() { earliest } else { first_day };
     let mut question = question.clone();
@@ -32,7 +34,7 @@ pub(super) fn with_start(
     Some((question, first_day))
 }
 
-/// The start was only assumed, so no finding shows it as the day of the plan.
+/// Removes the assumed start from the findings, so that none shows it as the day of the plan.
 pub(super) fn hide_start(answer: &mut ClauseAnswer, first_day: NaiveDate) {
     for finding in &mut answer.findings {
         finding.evidence.remove(&camel(fact::OPTION_CHOSEN_ON));

@@ -1,4 +1,5 @@
-//! The follow-ups of an answer: those that its rules state, and the actions among its findings.
+//! Collects the tasks that an answer requires (its follow-ups): those that rules state under `creates`, and the findings that
+//! create an action.
 
 use serde_json::Value;
 
@@ -7,17 +8,17 @@ use crate::code::{Code, FactName};
 use crate::evaluation::{Answer, Effect, FollowUp, FollowUpKind, add};
 use crate::rulebook::Creates;
 
-/// The follow-ups that rules create, before the results of their clauses are added.
+/// The tasks that rules create, before the results of their clauses are added as details.
 #[derive(Default)]
 pub(super) struct Created {
-    /// Those from findings, complete.
+    /// The tasks from findings, which already have their details.
     from_findings: Vec<FollowUp>,
-    /// Those that rules state, still without details.
+    /// The tasks that rules state under `creates`, still without details.
     from_rules: Vec<FollowUp>,
 }
 
 impl Created {
-    /// The follow-ups of the rules that apply.
+    /// Collects the tasks of the rules that apply.
     pub(super) fn by(parts: &[Part<'_>]) -> Self {
         let mut created = Self::default();
         for part in parts {
@@ -29,7 +30,7 @@ impl Created {
         created
     }
 
-    /// All of them, with the results of their clauses as details.
+    /// All tasks, with the results of their clauses as details.
     pub(super) fn with_details(self, answer: &Answer) -> Vec<FollowUp> {
         let mut all = self.from_findings;
         if self.from_rules.is_empty() {
@@ -56,7 +57,7 @@ fn named_by_findings(part: &Part<'_>) -> impl Iterator<Item = FollowUp> {
     creating.map(move |finding| FollowUp::of_finding(kind, finding))
 }
 
-/// The follow-up that a rule states, unless the result that it depends on is missing.
+/// The task that a rule states, unless the result that it depends on is missing.
 fn stated(part: &Part<'_>, creates: &Creates) -> Option<FollowUp> {
     let code = creates.code.clone()?;
     let result = |name: &FactName| part.said.results.get(&name.camel());

@@ -1,4 +1,4 @@
-//! The last day of the imported data behind a rule.
+//! Works out the day up to which a rule's answer is reliable: the last day of the imported data that it reads.
 //!
 //! Sources end on different days, while records entered by users are always current. A rule's result is known up to the
 //! earliest last day among the facts that it reads.
@@ -21,7 +21,7 @@ const BORN: &str = "date_of_birth";
 /// The fact with the last day for which every review is on record.
 pub(crate) const REVIEWS_KNOWN_TO: &str = "reviews_known_to";
 
-/// Facts that say, unless they are a day, that no further review was held.
+/// The facts about reviews. If one of them has no day, it says that no further review was held.
 const REVIEWS: [&str; 3] = ["reviews", "first_statutory_review_on", "second_statutory_review_on"];
 
 /// The last day up to which all these facts are known; `None` if they are current.
@@ -48,12 +48,13 @@ pub(crate) fn is_read_for_limits(fact: &FactName) -> bool {
         .contains(&fact.as_str())
 }
 
-/// Whether the facts come from records. In a question that a caller writes, a fact is often left out to say "not yet".
+/// Whether the server built the facts from records. In a question that a caller writes, a fact is often left out to say "not
+/// yet".
 pub(super) fn is_of_records(facts: &Facts) -> bool {
     !facts.is_absent(BY_FACT) || !facts.is_absent(RECORDS)
 }
 
-/// Gives derived facts the last days of those that they come from. A new fact is known as far as the records are.
+/// Gives each derived fact the last day of the facts that it comes from. A fact without one is known as far as the records are.
 pub(crate) fn inherit(from: &Facts, derived: &mut Facts) {
     let mut entries = from.list(BY_FACT).to_vec();
     if let Some(to) = from.date(RECORDS).max(listed(from, LOOKED_AFTER)) {

@@ -1,4 +1,4 @@
-//! The answer of one rule to one question.
+//! Runs one rule on one question: checks its conditions, runs its mechanism, and checks the answer of a coded rule.
 
 use serde_json::Value;
 
@@ -38,7 +38,7 @@ fn repeat(context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
     }
 }
 
-/// Gives the findings of a step the day that its rule repeats as `since`, if they have none.
+/// Sets `since` on the findings that lack it, from the day that the rule returns under that name.
 fn date_step(context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
     let fact = rule.step.and_then(|_| rule.repeats.get("since"));
     let Some((fact, day)) = fact.and_then(|it| Some((it, context.date(it)?))) else { return };

@@ -1,4 +1,5 @@
-//! A question on which rules run one after the other, with the answers that the council's code has given to it.
+//! Prepares a question so that rules can run on it one after the other. It holds the derived facts worked out so far, and the
+//! answers that the council's plugin gave for the coded rules.
 
 use std::borrow::Cow;
 
@@ -27,7 +28,7 @@ pub(super) struct Prepared<'q> {
 }
 
 impl<'q> Prepared<'q> {
-    /// Prepares questions for these rules, which must then run in this order. Also returns those of them that are coded.
+    /// Prepares questions for these rules, which must then run in this order. Also returns the coded rules among them.
     pub(super) fn all<'r>(
         policy: &Policy,
         rules: impl Iterator<Item = &'r Rule>,
@@ -64,7 +65,7 @@ impl<'q> Prepared<'q> {
         }
     }
 
-    /// Gives each question the answers of the coded rules.
+    /// Hands each question the answers that the coded rules gave to it.
     pub(super) fn note(
         all: &mut [Self],
         coded: &[&Coded],

@@ -1,5 +1,7 @@
-//! Interprets a step that has no record. Since the council records its steps here, such a step was not taken. An earlier one is
-//! unknown.
+//! Decides what it means that a step, such as a meeting, has no record.
+//!
+//! From the day on which the council began to record its steps in this service, a step without a record was not taken. Before
+//! that day, it is unknown.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +21,7 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
         return;
     }
     let would_be_recorded = ProcessStep::would_be_recorded(facts, finding);
-    // Plans have a source of their own.
+    // Plans have a separate source, so a separate fact says whether they are complete.
     let is_complete = |name: &FactName| match facts.boolean(fact::PLANS_COMPLETE) {
         Some(is_complete) if *name == fact::PERMANENCE_PLAN_ON => is_complete,
         _ => would_be_recorded && ProcessStep::is_on_record(facts, name.as_str()),
@@ -34,7 +36,7 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     let steps = needed.iter().filter(|name| is_step(context, name) && context.is_absent(name));
     let (not_taken, unknown): (Vec<&FactName>, Vec<_>) = steps.partition(|it| is_complete(it));
     let had_doubt = !finding.missing.is_empty();
-    // A deadline without a due date lacks its start, which is not a step that staff have left out.
+    // A deadline without a due date lacks the day that it counts from. That day is not a step that staff have left out.
     if finding.due_on.is_some() || !matches!(rule.rule, Mechanism::DueDate(_)) {
         finding.missing.retain(|name| !not_taken.iter().any(|step| step.is_camel(name)));
     }
@@ -55,7 +57,7 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     }
 }
 
-/// Makes a finding unknown if its step is on record for no child. The lack of a record then proves nothing.
+/// Makes a finding unknown if no child at all has its step on record. A missing record then proves nothing.
 pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, finding: &mut Finding) {
     if rule.step.is_none() || context.facts().list(ProcessStep::ON_RECORD).is_empty() {
         return;
@@ -64,7 +66,7 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
     let mut steps: BTreeSet<FactName> = meeting(rule).iter().flat_map(sources).collect();
     steps.retain(|name| is_step(context, name) && *name != ProcessStep::TRACKED_FROM);
     if let Mechanism::DueDate(due) = &rule.rule {
-        // A derived step may read the day from which its time limit runs.
+        // A derived fact for the step may also read the day from which the time limit counts, which is not itself a step.
         let starts: BTreeSet<FactName> = due.from.iter().flat_map(|it| sources(&it.fact)).collect();
         if !steps.is_subset(&starts) {
             steps.retain(|name| !starts.contains(name));
@@ -74,7 +76,7 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
     if !steps.is_empty() && !steps.iter().any(is_recorded) {
         finding.certainty = Certainty::CannotBeKnown;
         finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
-        // The short format reads a wider list of the same hearings too.
+        // A deadline in the short format also reads a second list of the same hearings that goes further back.
         let is_wider = |name: &&FactName| {
             let mut narrower = ["_also_before_care", "_ever"]
                 .into_iter()
@@ -85,7 +87,7 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
     }
 }
 
-/// The facts that would meet a rule.
+/// The facts that can satisfy a rule, such as those under `met_by`.
 fn meeting(rule: &Rule) -> BTreeSet<FactName> {
     let mut named: BTreeSet<FactName> = rule.settled_by.iter().cloned().collect();
     match &rule.rule {

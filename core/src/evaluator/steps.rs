@@ -1,4 +1,5 @@
-//! An evaluation in two steps, between which the caller gets the answers of the council's code.
+//! An evaluation in two phases. Between them the caller asks the council's plugin for the answers of the coded rules, so it need
+//! not block while they run.
 
 use super::compose::compose;
 use super::prepared::{Asked, Prepared};
@@ -7,7 +8,7 @@ use crate::evaluation::{Answer, Capability, ClauseAnswer, Question};
 use crate::mechanism::Coded;
 use crate::rulebook::{Policy, Rule};
 
-/// What [`evaluate_several`](super::evaluate_several) does, for a caller that must not block while the coded rules run.
+/// Does the work of [`evaluate_several`](super::evaluate_several) for a caller that must not block while the coded rules run.
 pub struct Evaluation<'a, const N: usize> {
     policy: &'a Policy,
     wanted: [(Capability, Extent); N],
@@ -80,7 +81,7 @@ impl<'a, const N: usize> Evaluation<'a, N> {
                         **belongs && !(has_ended && *it == Capability::Exceptions)
                     })
                     .map(|((parts, (_, extent)), _)| (parts, extent));
-                // The last one gets the part itself.
+                // The last capability gets the rule's answer itself, which saves a copy.
                 let Some((last, _)) = own.next_back() else { continue };
                 for (parts, extent) in own {
                     parts.push(if extent == Extent::Findings {

@@ -1,5 +1,5 @@
-//! Which clauses apply to a child, and which of their dates are still to be met. An answer shows neither: a rule that
-//! does not apply and one that is met both give no finding.
+//! Surveys which clauses apply to a child, and which of their due dates are still to be met. An ordinary answer shows neither: a
+//! rule that does not apply and a rule that is met both give no finding.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use crate::evaluation::{Capability, Certainty, ClauseAnswer, Effect, Finding, Qu
 use crate::mechanism::{Coded, Context, Mechanism};
 use crate::rulebook::{Policy, Rule};
 
-/// An edition whose time limits all return their date and status.
+/// A copy of an edition in which every time limit returns its date and status.
 #[derive(Debug, Clone)]
 pub struct Survey(Policy);
 
@@ -23,17 +23,17 @@ pub type Applying = BTreeMap<ClauseId, BTreeSet<NaiveDate>>;
 /// What a clause does in one case.
 #[derive(Debug, Clone, Default)]
 pub struct Verdict {
-    /// Its conditions hold, and its clock has started if it has one.
+    /// The clause's conditions hold, and its time limit has started if it has one.
     pub applies: bool,
-    /// It flags or refuses something, or finds a paper or the quorum missing.
+    /// The clause flags or refuses something, or finds a paper or the quorum missing.
     pub fires: bool,
-    /// What it asks for was done. A repeating deadline is met while it is not overdue.
+    /// What the clause asks for was done. A repeating deadline is met while it is not overdue.
     pub is_met: bool,
-    /// It creates a task.
+    /// The clause creates a task.
     pub has_task: bool,
     /// The facts without which its finding cannot be known, by their names in the API.
     pub missing: Vec<String>,
-    /// The last day in time, if it fires.
+    /// The due date, if the clause fires.
     pub due_on: Option<NaiveDate>,
 }
 
@@ -136,7 +136,7 @@ impl Survey {
         Ok(verdict)
     }
 
-    /// `None` unless the rule runs for each entry of a list.
+    /// Whether the rule's list has an entry; `None` unless the rule runs for each entry of a list.
     fn has_entry(&self, rule: &Rule, question: &Question) -> Option<bool> {
         let each = rule.for_each.as_ref()?;
         let question = self.0.with_derived([rule], question);
@@ -144,7 +144,7 @@ impl Survey {
     }
 }
 
-/// `None` if the rule does not apply, or a missing fact leaves that open.
+/// The due dates of a rule that are not met yet; `None` if the rule does not apply, or a missing fact leaves that open.
 fn days_to_meet(part: &Part<'_>, has_entry: Option<bool>) -> Option<Vec<NaiveDate>> {
     let result = |name: &Option<FactName>| part.said.results.get(&name.as_ref()?.camel());
     let day = |name: &Option<FactName>| result(name)?.as_str()?.parse::<NaiveDate>().ok();

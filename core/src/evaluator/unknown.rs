@@ -1,4 +1,5 @@
-//! What `if_unknown: report` does to the answer of a rule.
+//! Implements `if_unknown: report`: a rule whose conditions depend on a missing fact still runs, and its answer is marked as
+//! uncertain.
 
 use serde_json::Value;
 
@@ -20,7 +21,7 @@ pub(super) fn may_not_apply(context: &Context<'_>, rule: &Rule, answer: &mut Cla
     }
 }
 
-/// Takes back the results that state more than findings that cannot be known.
+/// Sets results to unknown if they would claim more than the uncertain findings do.
 pub(super) fn withdraw_results(rule: &Rule, answer: &mut ClauseAnswer) {
     let mut findings = answer.findings.iter();
     if rule.if_unknown == IfUnknown::Ignore

@@ -1,11 +1,11 @@
-//! The values of a question's facts, by their names.
+//! A small map from the names of facts to their values, built for the many look-ups that rules make in one question.
 
 use crate::code::FactName;
 
 /// Values in the order of their names.
 ///
-/// A question has a few dozen facts, and its rules look up hundreds. Going through a short [`mark`] of each name is faster
-/// than a search that compares their letters.
+/// A question has a few dozen facts, and its rules make hundreds of look-ups. Scanning a short hash ([`mark`]) of each name is
+/// faster than a search that compares the names.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct ByName<T>(Vec<(u32, FactName, T)>);
 
@@ -31,7 +31,7 @@ impl<T> ByName<T> {
     /// Sets the value of a name, or removes it.
     pub(super) fn set(&mut self, name: FactName, value: Option<T>) {
         let found = match self.0.last() {
-            // Facts are mostly copied in their order.
+            // Facts are mostly inserted in the order of their names, so try the end first.
             Some((_, last, _)) if *last < name => Err(self.0.len()),
             _ => self.0.binary_search_by(|(_, own, _)| own.cmp(&name)),
         };
@@ -60,7 +60,7 @@ impl<T> ByName<T> {
     }
 }
 
-/// A number in which most names differ: their length, and their first and middle letters.
+/// A cheap hash of a name, from its length and its first and middle letters.
 fn mark(name: &str) -> u32 {
     let letter = |place: usize| name.as_bytes().get(place).copied().unwrap_or_default();
     let [length, ..] = name.len().to_le_bytes();

@@ -12,7 +12,8 @@ use crate::rulebook::{Policy, Recorded};
 use crate::scope::{Scope, Scoped};
 use crate::vocabulary::Vocabulary;
 
-/// Only a rulebook adds names, so no caller can make them collide. A question looks up hundreds.
+/// A map with a fast hash, because a question makes hundreds of look-ups. Only a rulebook adds names, so a caller cannot force
+/// collisions.
 type HashMap<K, V> = std::collections::HashMap<K, V, foldhash::fast::RandomState>;
 
 /// The type of a fact.
@@ -135,14 +136,14 @@ pub struct Dictionary {
     by_wire_name: HashMap<String, FactName>,
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
-    /// For each of these, the places of all entries that give its fact.
+    /// For each entry of `recorded`, the positions of all entries that give the same fact.
     same_fact: Vec<Vec<usize>>,
     derived: HashMap<FactName, Vec<FactName>>,
-    /// Further types for the stored facts that a rulebook declares again.
+    /// For each shared fact that the rulebook declares again: further types in which its stored values are accepted.
     fallbacks: BTreeMap<FactName, Vec<FactType>>,
     pub(crate) wanted: BTreeSet<FactName>,
     pub(crate) after_care: BTreeSet<FactName>,
-    /// Its policy, if a fact depends on what a rule said on an earlier day. The dictionary of this copy has none.
+    /// The policy, if a fact depends on what a rule said on an earlier day. The dictionary inside this copy has no policy itself.
     pub(crate) of_policy: Option<Arc<Policy>>,
 }
 
@@ -205,7 +206,7 @@ impl Dictionary {
         self.recorded.iter().zip(same)
     }
 
-    /// Which record gives which fact, and completes which follow-up.
+    /// Which record gives which fact, and completes which task.
     pub fn recorded(&self) -> &[Recorded] {
         &self.recorded
     }
@@ -216,7 +217,7 @@ impl Dictionary {
         self.wanted.contains(name)
     }
 
-    /// Whether such a fact needs the records of a child. The age needs only the question.
+    /// Whether a fact that is worked out on demand needs the records of a child. The age needs only the question.
     pub fn wants_records(&self) -> bool {
         self.wanted.iter().any(|name| name != crate::contract::fact::AGE)
     }
@@ -304,7 +305,7 @@ impl Dictionary {
         self.with_forms(wire).map(|(name, fact, _)| (name, fact))
     }
 
-    /// The same with the older forms of the fact.
+    /// The fact of a name in camel case, with its older forms.
     pub(super) fn with_forms(
         &self,
         wire: &str,

@@ -1,4 +1,5 @@
-//! What the type of a fact says about its entries.
+//! Answers questions about the entries of a fact from its type: which members they have, and which member dates them. Conditions
+//! and derived facts use this to read lists.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +7,10 @@ use super::{Dictionary, FactType, FactValue};
 use crate::code::FactName;
 use crate::lists::add_new;
 
-/// The member under which an entry that is not a record gives itself.
+/// The member name under which a condition reads a plain entry, that is, one that is not a record.
 const ENTRY: &str = "entry";
 
-/// The members under which such an entry gives itself only if it has this type.
+/// Further member names for a plain entry, each valid only if the entry has that type.
 const FORMS: [(&str, FactType); 5] = [
     ("boolean", FactType::Boolean),
     ("code", FactType::Code(None)),
@@ -130,7 +131,7 @@ impl Dictionary {
 }
 
 impl FactValue {
-    /// A member of an entry of a list, where a plain entry gives itself under `entry` and under the name of its type.
+    /// A member of a list entry. A plain entry is itself the value of `entry`, and of the member named after its type.
     pub(crate) fn entry_member(&self, name: &str) -> Option<&Self> {
         let form = match self {
             Self::Record(members) => return members.get(name),

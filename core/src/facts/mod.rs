@@ -67,7 +67,7 @@ pub struct FactError {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Facts(ByName<FactValue>, ByName<Doubt>);
 
-/// What is not known about a derived fact. Without a range, a day that it has may be too late.
+/// What is uncertain about a derived fact. If there is no range and the value is a day, the true day may be earlier.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Doubt {
     /// The facts that would settle it; none of them is derived.

@@ -1,4 +1,4 @@
-//! Older forms of a fact, and their translation into the documented one.
+//! Translates a fact that a client sends in an older form into its documented form, so that rules see only one form.
 
 use std::collections::BTreeMap;
 
@@ -32,8 +32,8 @@ pub(super) const FOR_A_PLAIN_ANSWER: [&str; 7] =
     ["mode", "attendance_mode", "attendance_type", "outcome", "status", "received_on", "done_on"];
 
 impl OlderForms {
-    /// The documented member for an older name, if the record has that member, and the position of the name among the
-    /// older ones.
+    /// The documented member for an older name, if the record has that member, and the position of the name in the list of older
+    /// names.
     pub(super) fn member(
         &self,
         wire: &str,
@@ -54,7 +54,7 @@ pub(super) fn translate(value: FactValue, kind: &FactType) -> FactValue {
         (_, FactValue::None) => FactValue::None,
         (FactType::Date, FactValue::DateTime(moment)) => FactValue::Date(moment.date()),
         (FactType::Time, FactValue::DateTime(moment)) => FactValue::Time(moment.time()),
-        // A record of what happened on a day is that day.
+        // If a record is sent for a date, the day in the record is used.
         (FactType::Date, FactValue::Record(members)) => members
             .into_values()
             .find(|member| member.as_date().is_some())

@@ -111,7 +111,7 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Another reader of the same question, with errors of its own.
+    /// A reader for trying another form of a value. It shares the question, but collects its own errors.
     fn attempt(&self) -> Self {
         Self { errors: Vec::new(), ..*self }
     }
@@ -195,7 +195,7 @@ impl<'a> Reader<'a> {
     /// so that a wrong member of a record is named and not the whole record.
     fn one_of(&mut self, at: &At<'_>, value: &Value, kinds: &[FactType]) -> Option<FactValue> {
         let mut closest: Option<Vec<FactError>> = None;
-        // A record that the fact describes is tried before entries by their codes.
+        // An object is first tried as a record, and only then as entries given by their codes.
         let by_code =
             |kind: &&FactType| value.is_object() && matches!(kind, FactType::Entries { .. });
         let described = kinds.iter().filter(|kind| !by_code(kind));

@@ -121,7 +121,8 @@ impl Writer<'_> {
         }
     }
 
-    /// A record whose members set facts. A member that is the record's own fact has the other forms of that fact.
+    /// The schema of a record whose members set facts. A member that sets the record's own fact accepts the other forms of that
+    /// fact.
     fn setting(&self, members: &BTreeMap<FactName, FactName>) -> Value {
         let own = |kind: &FactType| match kind {
             FactType::OneOf(kinds) => {

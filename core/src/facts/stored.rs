@@ -1,6 +1,7 @@
-//! A fact that the server makes from records has its shared type, also if a rulebook declares it again.
+//! Reads the facts that the server builds from its records, if a rulebook has declared a shared fact again with another type.
 //!
-//! The declared type stays as it is for a client's question and for a compiled plugin, which would reject anything else.
+//! The server's values have the shared type, so they are accepted in that type too. A client's question and a compiled plugin
+//! still get the declared type, because the plugin would reject anything else.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +11,7 @@ use super::{Dictionary, FactError, FactType, FactValue, Facts, read};
 use crate::code::FactName;
 
 impl FactType {
-    /// Whether it is certain to accept every value of another type.
+    /// Whether this type certainly accepts every value of another type.
     fn covers(&self, other: &Self) -> bool {
         match (self, other) {
             (_, Self::OneOf(all)) => all.iter().all(|it| self.covers(it)),
@@ -27,7 +28,8 @@ impl FactType {
         }
     }
 
-    /// The types in which a stored value is read if it does not fit this one: with the members of both, or as it is shared.
+    /// The types to try if a stored value does not fit this declared type: one with the members of both types, then the shared
+    /// type.
     pub(super) fn fallbacks(&self, shared: &Self) -> Vec<Self> {
         if self.covers(shared) {
             return Vec::new();
@@ -47,7 +49,7 @@ impl Facts {
         read::stored(members, dictionary)
     }
 
-    /// Without the members and values that only the shared type accepts.
+    /// Removes the members and values that only the shared type accepts.
     pub(crate) fn into_declared(self, dictionary: &Dictionary) -> Self {
         let fits = |name: &FactName, value: &FactValue| {
             dictionary.fallbacks(name).is_empty()

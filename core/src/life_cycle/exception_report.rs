@@ -1,4 +1,4 @@
-//! The life cycle of an exception report: open until everyone has signed it who has to.
+//! The life cycle of an exception report: open until everyone who has to sign it has done so.
 
 use super::{LifeCycle, Row};
 
@@ -18,7 +18,7 @@ pub enum ExceptionReportState {
 pub enum ExceptionReportMove {
     /// One person signs, and others still have to.
     Sign,
-    /// The last person signs who has to.
+    /// The last required person signs.
     SignOff,
     /// The policy requires no signatures.
     Waive,

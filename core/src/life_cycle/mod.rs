@@ -1,5 +1,5 @@
-//! The life cycles of bookings, papers, decisions, minutes, follow-ups and exception reports: for each one table of its
-//! states and moves.
+//! The life cycles of bookings, papers, decisions, minutes, tasks and exception reports. Each has one table of its states and the
+//! moves between them.
 //!
 //! A server changes a state only by a move of its table. A move that the table does not contain is impossible, so a new
 //! state or move is added here and nowhere else.

@@ -1,17 +1,17 @@
-//! The life cycle of a follow-up: open until it is completed or no longer needed.
+//! The life cycle of a task: open until it is completed or no longer needed.
 
 use super::{LifeCycle, Row};
 
 pub use crate::panel::TaskState;
 
-/// What can happen to a follow-up.
+/// What can happen to a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum TaskMove {
     /// Its text or details are changed.
     Edit,
     /// It is done, or sent.
     Complete,
-    /// What it belongs to no longer applies.
+    /// The booking or decision that it belongs to no longer needs it.
     Cancel,
     /// It was completed or cancelled by mistake.
     Reopen,

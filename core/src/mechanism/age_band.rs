@@ -1,4 +1,5 @@
-//! An age in completed years and whether it lies in a band: "aged 16 to 19 on moving in".
+//! The mechanism `age_band`: works out an age in completed years and whether it lies in a band, as in "aged 16 to 19 on moving
+//! in".
 //!
 //! "Aged X to Y" runs from the Xth birthday to the day before the (Y+1)th.
 //! A birthday on 29 February falls on 1 March in other years.

@@ -1,4 +1,5 @@
-//! All entries of a list that fit the facts: the sections of a tracker, the routes that are open.
+//! The mechanism `candidates`: returns every entry of a list whose condition holds, such as the sections of a tracker that fit a
+//! child or the routes that are open.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! A list of required entries; the missing ones are named in the order of the clause.
+//! The mechanism `checklist`: checks a list of required entries, and names the missing ones in the order of the clause.
 //!
 //! Used for papers, attendance, contents of a paper, approvals, signatures, topics and steps.
 //! An entry is present if one of the given lists has it, or if the fact with its name has an answer other than no.
@@ -229,7 +229,7 @@ impl Works for Checklist {
             let mut finding = context
                 .finding(rule, flag, self.effect, |label| self.naming_missing(label, context));
             finding.evidence.insert("missing".into(), missing.into());
-            // Without any of the lists it is uncertain whether these are missing.
+            // If none of the lists is given, it is uncertain whether the entries are missing.
             let is_absent = |fact: &FactName| context.facts().is_absent(fact.as_str());
             if let Some(list) = self.given.first()
                 && self.given.iter().all(is_absent)

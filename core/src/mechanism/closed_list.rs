@@ -1,4 +1,5 @@
-//! A code that must be one of a closed list: an option, an outcome, a request type, a role that may do something.
+//! The mechanism `closed_list`: checks that a code is one of those allowed, such as an option, an outcome, a request type or a
+//! role that may do something.
 //!
 //! An unknown code is not checked, unless the rule says when it is required.
 
@@ -95,7 +96,8 @@ impl Works for ClosedList {
         if wrong {
             let vocabulary = context.policy().dictionary().vocabulary();
             let mut finding = context.finding(rule, &self.error, self.effect, |label| {
-                // A refusal is for the program that sent the code; other findings are for people.
+                // A refusal goes to the program that sent the code, so it shows codes. Other findings are for people, so they
+                // show labels.
                 let name = |code: &Code| match refused {
                     true => code.to_string(),
                     false => vocabulary.label(code).to_lowercase(),

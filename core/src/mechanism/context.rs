@@ -1,4 +1,5 @@
-//! The input of a rule: the policy, the day in question and the facts as of that day.
+//! The input of a rule (the policy, the day in question and the facts as of that day), with the functions by which mechanisms and
+//! plugins read facts, find sittings and build findings.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -29,7 +30,7 @@ impl<'a> Context<'a> {
         Self { policy, as_of, facts, entry: None }
     }
 
-    /// The same for one entry of a list, whose members conditions can test with `member`.
+    /// The context for one entry of a list, whose members conditions can test with `member`.
     #[must_use]
     pub fn for_entry(&self, list: &'a FactName, entry: &'a FactValue) -> Self {
         Self { entry: Some((list, entry)), ..*self }
@@ -69,7 +70,8 @@ impl<'a> Context<'a> {
         self.facts.is_absent(name.as_ref()) && self.age(name.as_ref()).is_none()
     }
 
-    /// The value of `age`, if that is the name. It is not kept among the facts, because they are also asked about for other days.
+    /// The child's age, if `name` is `age`. It is not stored among the facts, because the same facts are also used for other
+    /// days.
     pub(crate) fn age(&self, name: &str) -> Option<&'static FactValue> {
         static AGES: LazyLock<Vec<FactValue>> =
             LazyLock::new(|| (0..=150).map(FactValue::Integer).collect());
@@ -96,7 +98,7 @@ impl<'a> Context<'a> {
         self.existing(self.value(name), || self.is_planned(name.as_ref()))
     }
 
-    /// The same for a value.
+    /// Like [`Self::entries`], for a value that has already been looked up.
     pub(crate) fn existing(
         &self,
         value: Option<&'a FactValue>,
@@ -128,7 +130,7 @@ impl<'a> Context<'a> {
         days.filter(|day| *day <= self.as_of || self.is_planned(name.as_str())).collect()
     }
 
-    /// The facts that a user can enter to settle a fact: itself, or for a derived fact those that it lacks.
+    /// The facts that a user could enter to make a fact known: the fact itself or, for a derived fact, its missing inputs.
     pub fn would_settle(&self, name: &FactName) -> BTreeSet<FactName> {
         if let Some(doubt) = self.facts.doubt(name.as_str()) {
             return doubt.missing.clone();
@@ -157,7 +159,7 @@ impl<'a> Context<'a> {
         }) || self.value(code).is_some_and(says_yes)
     }
 
-    /// The same if a no counts as an answer too, as on a form; a comment on a question does not.
+    /// Like [`Self::has`], but a no counts as an answer too, as on a form. A comment on a question does not count.
     pub fn has_answer(&self, lists: &[FactName], code: &Code) -> bool {
         let answered = |value: &FactValue| match value {
             FactValue::Record(members) => answers(members, code),
@@ -179,11 +181,11 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Whether all days of an entry have come.
+    /// Whether an entry exists on `as_of`: none of its dates is later.
     pub(crate) fn exists(&self, item: &FactValue) -> bool {
         match item {
             FactValue::Record(members) => {
-                // A person attends also before they have qualified.
+                // The day on which a person qualified does not date their attendance, so it is ignored.
                 let own = members.iter().filter(|(name, _)| **name != fact::QUALIFIED_ON);
                 own.filter_map(|(_, value)| value.as_date()).all(|day| day <= self.as_of)
             }
@@ -288,7 +290,7 @@ impl<'a> Context<'a> {
         self.finding(rule, code, effect, |label| format!("{label}."))
     }
 
-    /// Lists the unknown ones of these facts in a finding, which then cannot be certain.
+    /// Adds those of these facts that are unknown to a finding's `missing`. The finding then cannot be certain.
     pub fn unsettled(&self, finding: &mut Finding, settled_by: &[FactName]) {
         let unknown = settled_by.iter().filter(|name| self.is_absent(name)).map(FactName::camel);
         finding.missing.extend(unknown);
@@ -304,10 +306,10 @@ impl<'a> Context<'a> {
             || (self.facts.doubt(name.as_str()).is_some() && self.date(name).is_some())
     }
 
-    /// Records the anchor of a clock in a finding: its day, the fact it comes from, and whether it may be earlier.
+    /// Records in a finding when its time limit started: the day, the fact that gives it, and whether it may be earlier.
     pub fn anchor(&self, finding: &mut Finding, name: &FactName, since: NaiveDate) {
         finding.since = Some(since);
-        // A derived day is also shown under the name of the fact that has it.
+        // If the day is a derived fact, the finding also names the fact that it came from.
         let has_it = |from: &&FactName| {
             let mut days = self.entries(*from).into_iter();
             days.any(|it| it.as_date().or_else(|| it.member_date()) == Some(since))

@@ -1,4 +1,4 @@
-//! Number of events in the period of the question.
+//! The mechanism `count`: counts the events in the period of the question.
 //!
 //! An event without a day counts, because nothing shows that it is outside the period.
 

@@ -1,4 +1,4 @@
-//! Follow-up actions, each with the role responsible and, where the policy gives one, a due date.
+//! The mechanism `create_actions`: creates actions, each with the role responsible and, where the policy gives one, a due date.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,5 @@
-//! A weekday and time before a sitting by which papers are due: "Thursday 13:00 before a Tuesday panel".
+//! The mechanism `cut_off`: a weekday and time before a sitting by which papers are due, as in "Thursday 13:00 before a Tuesday
+//! panel".
 //!
 //! A deadline on a non-working day is not moved; the answer reports it and recommends the same time on the previous
 //! working day.
@@ -157,7 +158,7 @@ impl Works for CutOffRule {
             let mut finding = context
                 .finding(rule, flag, Effect::Flag, |label| format!("{label}: {}.", due.date()));
             finding.severity = Severity::Information;
-            // This depends only on the calendar, not on the papers.
+            // This finding depends only on the calendar, not on the papers, so it is certain.
             finding.certainty = Certainty::Certain;
             finding.missing.clear();
             finding.due_on = Some(due.date());
@@ -172,7 +173,7 @@ impl Works for CutOffRule {
         let submitted = if self.any_of.is_empty() {
             told().or_else(|| self.by_papers(context, in_time))
         } else {
-            // The given time may be that of the last paper, although the first one was enough.
+            // The given time may be that of the last paper, although an earlier paper was enough.
             self.by_papers(context, in_time).or_else(told)
         };
         // On the day of the deadline itself the time decides, if the question gives it.

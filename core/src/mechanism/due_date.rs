@@ -1,4 +1,4 @@
-//! A due date, counted from an anchor, with its status.
+//! The mechanism `due_date`: counts a due date from an anchor (the day of an event), and gives its status.
 //!
 //! Used for deadlines after an event, notices before a sitting, and tasks that must be repeated regularly.
 //! A due date is met by an event on or before it, and is never moved. The flag is raised if it is overdue, not if it
@@ -168,7 +168,7 @@ pub(crate) enum Waiting {
 }
 
 impl DueDate {
-    /// `None` unless its rule is known to apply, and its clock runs.
+    /// What the deadline waits for; `None` unless its rule is known to apply and the deadline has started.
     pub(crate) fn waiting(&self, context: &Context<'_>, rule: &Rule) -> Option<Waiting> {
         let has_ended = self.ends_when.as_ref().is_some_and(|it| it.holds(context));
         let (due, ..) = self
@@ -196,7 +196,7 @@ impl DueDate {
                 self.met_days(context).filter(|(day, _)| (since..=context.as_of()).contains(day));
             days.max_by_key(|(day, _)| *day).map(|(day, fact)| (period, day, fact))
         });
-        // If the first one was due before the council's first day, the next is due a whole period after that day.
+        // If the first deadline was before the council's first day with this service, the next is a whole period after that day.
         let tracked_from = rule.step.and_then(|step| rule.tracked_from(step, context.facts()));
         let first = self.then_every.filter(|_| anchor.offset.from(since) < tracked_from);
         let (period, since, fact) =
@@ -227,13 +227,13 @@ impl DueDate {
         by.chain(listed).flat_map(|(days, fact)| days.into_iter().map(move |day| (day, fact)))
     }
 
-    /// Names the facts that may hide a day on which it was done.
+    /// Adds to a finding the missing facts that could show that the deadline was met.
     fn doubt(&self, finding: &mut Finding, context: &Context<'_>, rule: &Rule, since: NaiveDate) {
         let (facts, reports) = (context.facts(), rule.reports_unknown(context));
         let counts_from = (self.since_start || self.then_every.is_some())
             .then(|| self.start(context, rule, since));
         for fact in self.met_facts() {
-            // Only a repeating deadline is still overdue after a yes without a day.
+            // A yes without a day meets a one-off deadline, but a repeating deadline can still be overdue.
             let is_undated = facts.boolean(fact.as_str()) == Some(true);
             let may_lack_days = || {
                 facts.is_absent(fact.as_str())
@@ -274,7 +274,8 @@ impl Works for DueDate {
             .min();
         let done = dated.or(due.filter(|_| met));
         let may_be_late = dated.is_none() && done.is_some_and(|due| due < context.as_of());
-        // A council's rule keeps `completed_on_time`, which the examples in councils' rulebooks expect.
+        // Only the law reports this as `completed`. A council's rule keeps `completed_on_time`, which the examples in councils'
+        // rulebooks expect.
         let status = if may_be_late && statute::is_law(context.policy()) {
             Status::Completed
         } else {
@@ -283,7 +284,7 @@ impl Works for DueDate {
         let name = &self.returns;
         give(answer, &name.due, day(due));
         give(answer, &name.status, if ended { "not_applicable" } else { status.as_str() });
-        // Without its anchor it is unknown whether it is in time.
+        // Without the day that it counts from, it is unknown whether the deadline is met.
         let open = due.is_none()
             && !ended
             && self.anchors().all(|fact| context.facts().is_absent(fact.as_str()));

@@ -1,4 +1,4 @@
-//! Something that must happen in every calendar month of the period in question.
+//! The mechanism `every_month`: checks that something happens in every calendar month of the period in question.
 
 use std::collections::BTreeSet;
 

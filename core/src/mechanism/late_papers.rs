@@ -1,4 +1,4 @@
-//! Papers that arrived after their due date for a sitting, or that are still missing after it.
+//! The mechanism `late_papers`: finds papers that arrived after their due date for a sitting, or that are still missing after it.
 //!
 //! The deadline is that of the panel, with its time of day. Without any fact about papers none is reported as missing,
 //! and a paper dated after `as_of` has not arrived yet.

@@ -1,4 +1,4 @@
-//! A table of conditions and their results; the first row whose condition holds is used.
+//! The mechanism `lookup`: a table of conditions and their results. The first row whose condition holds is used.
 
 use std::collections::{BTreeMap, BTreeSet};
 

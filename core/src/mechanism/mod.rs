@@ -141,7 +141,7 @@ pub(crate) enum Combined {
     Any,
 }
 
-/// The operations of a mechanism.
+/// What the evaluator needs from every mechanism.
 pub(crate) trait Works {
     /// Answers a question that the rule applies to.
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer);
@@ -153,7 +153,7 @@ pub(crate) trait Works {
     fn answers(&self) -> Vec<FactName> {
         Vec::new()
     }
-    /// Members that the entries of `present` and `attended` can have because it reads them.
+    /// The further members that the mechanism reads in the entries of `present` and `attended`.
     fn of_attendees(&self) -> Vec<(&'static str, FactType)> {
         Vec::new()
     }

@@ -1,4 +1,5 @@
-//! Something that must be recorded once the rule applies: a plan, a meeting, a reason, a consent.
+//! The mechanism `must_be_recorded`: checks that something is recorded once the rule applies, such as a plan, a meeting, a reason
+//! or a consent.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! A quorum counted in people, with the roles and qualities that some of them must have.
+//! The mechanism `quorum`: a quorum counted in people, with the roles and qualities that some of them must have.
 //!
 //! A count is a range from those who certainly meet a need to those who may. So an unrecorded quality matters only if the
 //! quorum depends on it.
@@ -86,8 +86,8 @@ impl QuorumRule {
             && posts().all(|post| post.role != *role)
     }
 
-    /// The people of whom one is in the chair: those in the role that is recorded as the chair's. If none is recorded, or it
-    /// is a role that may chair and its holder is away, those in the first such role that is present.
+    /// The people who may be in the chair: those in the role that is recorded as chairing. If no role is recorded, or it may
+    /// chair but its holder is away, those in the first role present that may chair.
     fn in_the_chair<'a>(
         &self,
         context: &Context<'_>,
@@ -149,7 +149,7 @@ impl QuorumRule {
     }
 }
 
-/// Names the facts without which a finding is not certain.
+/// Marks a finding as uncertain because these facts are missing.
 fn doubt<'a>(finding: &mut Finding, facts: impl IntoIterator<Item = &'a str>) {
     finding.certainty = Certainty::CannotBeKnown;
     add_new(&mut finding.missing, facts.into_iter().map(camel));

@@ -1,5 +1,5 @@
-//! The recipients of something: the named roles and the people who attended, each once, and those to whom it has not
-//! been sent yet.
+//! The mechanism `recipients`: lists who must receive a document (the named roles and the people who attended, each once), and
+//! who has not been sent it yet.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -125,7 +125,7 @@ impl Works for Recipients {
         give(answer, &self.returns.recipients, codes(everybody.iter().copied()));
         let on = self.on.as_ref().and_then(|fact| context.date(fact));
         let refused = self.after.as_ref().is_some_and(|fact| match (context.date(fact), on) {
-            // A plain yes has no day.
+            // A plain yes has no day, so it cannot be compared.
             (None, _) => context.value(fact) != Some(&FactValue::Boolean(true)),
             (Some(first), Some(on)) => first > on,
             (Some(_), None) => false,

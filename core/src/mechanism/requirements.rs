@@ -1,4 +1,5 @@
-//! Several conditions that must all hold; each one that does not gives its own reason, in the order of the clause.
+//! The mechanism `requirements`: several conditions that must all hold. Each one that does not gives its own reason, in the order
+//! of the clause.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! A quorum counted in seats that different people fill, and the choice of the chair.
+//! The mechanism `seats`: a quorum counted in seats that different people fill, and the choice of the chair.
 //!
 //! An empty attendance is not quorate. If the attendance is unknown, the answer is the same, but it is not certain.
 

@@ -1,4 +1,5 @@
-//! The session of a sitting in which an item is heard, and whether it was put into another one.
+//! The mechanism `session_of`: finds the session of a sitting that should hear an item, and whether the item was put into another
+//! one.
 //!
 //! The sessions themselves are defined with the panel: request types, services and, if the policy says so, the time of
 //! day.

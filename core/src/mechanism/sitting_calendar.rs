@@ -1,4 +1,5 @@
-//! The calendar of a panel's sittings, and whether a sitting that was entered fits its pattern.
+//! The mechanism `sitting_calendar`: lists a panel's sittings in a period, and checks whether a sitting that was entered fits the
+//! panel's pattern.
 
 use std::collections::BTreeSet;
 

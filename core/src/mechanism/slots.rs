@@ -1,4 +1,5 @@
-//! Consecutive slots of a session, each of the length that the policy gives, and items that overlap.
+//! The mechanism `slots`: divides a session into consecutive slots of the length that the policy gives, and finds items that
+//! overlap.
 
 use std::collections::{BTreeMap, BTreeSet};
 

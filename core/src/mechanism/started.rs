@@ -1,4 +1,5 @@
-//! Clocks that are known to be running although their first day is not recorded.
+//! Handles a time limit that is known to have started although its first day is not recorded. Such a limit gets a finding that
+//! cannot be known, so that it is not overlooked.
 
 use super::Context;
 use crate::code::{Code, FactName};
@@ -7,9 +8,8 @@ use crate::evaluation::{Effect, Finding};
 use crate::facts::FactValue;
 use crate::rulebook::Rule;
 
-/// The fact that should give the first day of the clock: one that is only a yes, otherwise the first one without a day
-/// if the condition shows that the clock is running. A future day and a plain no are answers: that clock has not
-/// started.
+/// The fact that should give the first day of the time limit: a fact that is a plain yes or, if the condition shows that the
+/// limit has started, the first fact without a day. A future day or a plain no means that the limit has not started.
 pub(super) fn undated<'a>(
     context: &Context<'_>,
     anchors: impl IntoIterator<Item = &'a FactName>,

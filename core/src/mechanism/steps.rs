@@ -1,4 +1,4 @@
-//! Steps in a fixed order: the next one, and the missing ones.
+//! The mechanism `steps`: steps in a fixed order. It returns the next step and the missing ones.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! The target sitting of an item: the first one that is late enough, whose papers' deadline has not passed and which,
-//! if that is known, has a free slot.
+//! The mechanism `target_sitting`: finds the sitting that should hear an item. That is the first one that is late enough, whose
+//! deadline for papers has not passed and which, if that is known, has a free slot.
 
 use std::collections::BTreeSet;
 
@@ -215,7 +215,7 @@ impl Works for TargetSitting {
         let fell_through = passed && self.met_by.iter().any(is_none);
         let booked = booked.filter(|_| !fell_through);
         let in_time = heard.or(booked).and_then(|day| match self.earliest {
-            // A sitting outside the pattern may be between the last regular one and the day.
+            // A sitting outside the pattern may lie between the last regular sitting and that day.
             Earliest::LastBefore(_) => Some(day < follows),
             _ => target.map(|target| day <= target),
         });

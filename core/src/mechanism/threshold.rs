@@ -1,4 +1,5 @@
-//! A clock that runs from an anchor and passes a threshold: "more than 26 weeks since the order".
+//! The mechanism `threshold`: checks whether the time since an event has passed a limit, as in "more than 26 weeks since the
+//! order".
 //!
 //! `more_than` holds from the day after the computed date, `at_least` from that day on.
 
@@ -102,7 +103,7 @@ impl Works for Threshold {
                 format!("{label} Since {since}; from {from} on.")
             });
             context.anchor(&mut finding, &self.anchor, since);
-            // What is needed at once is due on the day of its cause, not on the day before.
+            // With a limit of zero, the due date is the day of the event, not the day before it.
             finding.due_on = Some(from.pred_opt().filter(|_| from != since).unwrap_or(threshold));
             finding.ran_out_on = Some(from);
             answer.findings.push(finding);

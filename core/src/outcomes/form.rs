@@ -1,4 +1,5 @@
-//! The JSON Schema of the body of `recordDecision` or `recordUrgentDecision` for one outcome.
+//! Builds the form for recording a decision with one outcome: the JSON Schema of the body of `recordDecision` or
+//! `recordUrgentDecision`.
 
 use serde_json::{Map, Value, json};
 
@@ -46,7 +47,7 @@ pub(super) fn schema(
     with_members(context, (members, &MEMBERS), outcome, deciders, needs)
 }
 
-/// The same for a decision outside panel.
+/// The schema of the body for a decision outside panel.
 pub(super) fn outside_panel(
     context: &Context<'_>,
     outcome: &Code,
@@ -68,7 +69,7 @@ pub(super) fn outside_panel(
     with_members(context, (members, &setting), outcome, deciders, needs)
 }
 
-/// `setting` has the facts that these members set.
+/// Completes the schema of a body with these members. `setting` pairs each fact with the member that sets it.
 fn with_members(
     context: &Context<'_>,
     (mut members, setting): (Map<String, Value>, &[(&str, &str)]),

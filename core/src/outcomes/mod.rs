@@ -32,7 +32,7 @@ const USUAL: [&str; 3] = ["approved", "rejected", "deferred"];
 /// Stands for every role that no rule names.
 const ANY_OTHER_ROLE: &str = "any_other_role";
 
-/// The rules on a decision of the panel.
+/// The capabilities whose rules judge a decision of the panel.
 const AT_PANEL: Asked = &[Capability::Decision];
 
 /// An outcome that the council's policy allows, with the form of the decision.
@@ -111,7 +111,7 @@ pub fn add_to(answer: &mut Answer, policy: &Policy, question: &Question) {
 }
 
 impl AllowedOutcome {
-    /// `None` if the rules let no one decide with this outcome.
+    /// The outcome with its form; `None` if the rules let no one decide with this outcome.
     fn of(policy: &Policy, mut question: Question, code: Code) -> Option<Self> {
         set(&mut question.facts, fact::OUTCOME, &code);
         let heard_by = question.facts.code(fact::PANEL).cloned();
@@ -157,7 +157,7 @@ fn is_usual(policy: &Policy, panel: Option<&Code>, outcome: &Code) -> bool {
         || named_codes(policy, AT_PANEL, panel, fact::OUTCOME).tested.contains(outcome)
 }
 
-/// `None` if the rules do not offer the outcome of the question to its decision maker.
+/// What the rules need for the outcome and decision maker of the question; `None` if they do not allow that outcome.
 fn verdict(policy: &Policy, asked: Asked, question: &Question, is_usual: bool) -> Option<Verdict> {
     let mut verdict = Verdict::of(policy, asked, question);
     (verdict.is_listed.unwrap_or(is_usual) && verdict.may_decide).then(|| {
@@ -166,7 +166,7 @@ fn verdict(policy: &Policy, asked: Asked, question: &Question, is_usual: bool) -
     })
 }
 
-/// The verdict for the first decision maker, with what only the others need as optional facts.
+/// Combines the verdicts for several decision makers: the first one's, with what only the others need as optional facts.
 fn together(all: impl Iterator<Item = Verdict>) -> Option<Verdict> {
     all.reduce(|mut first, mut other| {
         other.needs.retain(|it| it.is_required);
@@ -181,7 +181,7 @@ fn candidates(policy: &Policy, panel: Option<&Code>) -> Vec<Code> {
     let mut codes = distinct(
         named_codes(policy, AT_PANEL, panel, fact::OUTCOME).all().into_iter().chain(usual),
     );
-    // A form begins with the yes, and ends with the postponement.
+    // A form lists favourable outcomes first, and postponements last.
     let dictionary = policy.dictionary();
     codes.sort_by_key(|code| (!is_favourable(dictionary, code), postpones(dictionary, code)));
     codes

@@ -10,9 +10,9 @@ use crate::rulebook::Policy;
 /// The codes that the rules on decisions name as values of a fact.
 #[derive(Debug, Default)]
 pub(super) struct Named {
-    /// Those of closed lists.
+    /// The codes that closed lists allow.
     listed: Vec<Code>,
-    /// Those that conditions test for.
+    /// The codes that conditions test for.
     pub(super) tested: Vec<Code>,
 }
 

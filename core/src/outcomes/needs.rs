@@ -1,4 +1,5 @@
-//! The refusals and missing values that the rules report for a booking, or for an outcome and a deciding role.
+//! Finds the facts that a booking or a decision must state, by running the rules on it and collecting their refusals and missing
+//! values. These facts become the fields of its form.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +31,7 @@ pub(super) struct Need {
 /// What the rules say about one outcome and one decision maker.
 #[derive(Debug, Clone)]
 pub(super) struct Verdict {
-    /// Whether every list of outcomes that applies has it; `None` if none applies.
+    /// Whether every applicable list of outcomes contains this outcome; `None` if no list applies.
     pub(super) is_listed: Option<bool>,
     pub(super) may_decide: bool,
     pub(super) lacks_recommendation: bool,
@@ -135,7 +136,7 @@ impl Verdict {
     }
 
     fn checklist(&mut self, context: &Context<'_>, rule: &Rule, list: &Checklist) {
-        // Papers and people are records of their own.
+        // Papers and people are separate records, so they are not asked for as facts of the form.
         let is_required = list.effect == Effect::Block && list.flag.is_some();
         if let Some(fact) = list.given.iter().find(|it| is_of_other_record(it)) {
             let missing = list.missing(context).into_iter();
@@ -215,7 +216,7 @@ impl Verdict {
     }
 }
 
-/// The rules that are put the question.
+/// The rules of these capabilities.
 pub(super) fn rules(policy: &Policy, asked: Asked) -> impl Iterator<Item = &Rule> {
     asked.iter().flat_map(|capability| policy.rules(*capability))
 }
@@ -237,8 +238,8 @@ fn answers<'a>(
     })
 }
 
-/// The unknown facts on which a failing condition depends without testing them: the sources of a derived fact, and what a fact is
-/// compared with.
+/// The unknown facts on which a failing condition depends without testing them directly: the inputs of a derived fact, and the
+/// facts that it is compared with.
 fn behind(condition: &Condition, context: &Context<'_>) -> Vec<FactName> {
     let policy = context.policy();
     match condition {
@@ -296,7 +297,8 @@ fn wanted(condition: &Condition, context: &Context<'_>) -> Option<Vec<Need>> {
             let each: Option<Vec<Vec<Need>>> = all.iter().map(|it| wanted(it, context)).collect();
             each.map(|needs| needs.concat())
         }
-        // The first way is asked for. Other ways that need only the same fact add their values.
+        // The form asks for the first alternative. Other alternatives that need only the same fact add their values to its
+        // choices.
         Condition::Any(any) => {
             let mut ways = any.iter().filter_map(|it| wanted(it, context));
             let mut first = ways.next()?;

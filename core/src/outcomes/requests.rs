@@ -1,4 +1,4 @@
-//! What the rules ask of a booking, and of a decision outside panel.
+//! Builds the forms for a booking and for a decision outside panel, from the facts that the council's rules require of them.
 
 use serde_json::Value;
 
@@ -26,7 +26,7 @@ pub fn booking_facts(policy: &Policy, question: &Question) -> Option<Value> {
     let mut booking = Verdict::of(policy, BOOKING, question);
     booking.follow_answers(policy, BOOKING, question);
     let mut needs: Vec<&Need> = route.needs.iter().chain(&booking.needs).collect();
-    // A paper is sent after the booking, and no answer takes its place.
+    // Papers are sent after the booking, and an answer on the form cannot replace one.
     let papers = policy.dictionary().vocabulary().lists().get("documents");
     let is_paper = |name: &str| papers.is_some_and(|it| it.codes.keys().any(|code| *code == *name));
     needs.retain(|it| it.is_required || !is_paper(it.fact.as_str()));

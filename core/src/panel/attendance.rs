@@ -67,7 +67,7 @@ pub struct AttendanceDetails<I: Ids> {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Absence {
-    /// The council's id for the person. Here it gives no access.
+    /// The council's id for the person. Unlike `Attendance::person_ref`, it gives the person no access to the sitting's cases.
     pub person_ref: Option<String>,
 }
 
@@ -93,7 +93,7 @@ pub struct Apology {
     pub reason: Option<String>,
 }
 
-/// The apologies that a member has sent themselves. They are in the attendance only once their task is completed.
+/// The apologies that a member has sent themselves. They appear in the attendance only once the task to agree them is completed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SentApologies {
@@ -141,8 +141,8 @@ impl<I: Ids> Attendance<I> {
             && !self.stands_down_for(&[booking])
     }
 
-    /// The entries of those who take part in an item, given by the ids of its bookings. Siblings are heard in one room, so
-    /// attending or standing down for one is for all, and a person who was entered for each counts once.
+    /// The attendance of the people who take part in an item, given by the ids of its bookings. Siblings are heard together, so a
+    /// person who attends or stands down for one does so for all, and is counted once.
     pub fn of_item<'a>(list: &'a [Self], item: &[I::Booking]) -> Vec<&'a Self> {
         let first_booking = |entry: &Self| {
             let is_same = |it: &&Self| it.role == entry.role && it.person_ref == entry.person_ref;

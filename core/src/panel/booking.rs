@@ -1,4 +1,4 @@
-//! A case on the list of a sitting.
+//! The booking: a case on the list of a sitting, with its slot, its type of request and its status.
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use serde::{Deserialize, Serialize};

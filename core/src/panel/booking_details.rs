@@ -1,4 +1,5 @@
-//! What is noted with a booking beside its columns.
+//! The further details of a booking, which are stored together as JSON: its adjournments, carers and target sitting, among
+//! others.
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -20,7 +21,7 @@ pub struct BookingDetails<I: Ids> {
     pub adjournments: Vec<Adjournment<I>>,
     /// Who kept it on the agenda although papers were missing.
     pub maintained: Option<Maintained>,
-    /// The post that did so, if a user recorded it who does not hold it.
+    /// The post that kept it on the agenda, if the user who recorded this does not hold that post.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub on_behalf: Vec<OnBehalf>,
     /// Id of the panel's recommendation.
@@ -30,10 +31,10 @@ pub struct BookingDetails<I: Ids> {
     pub carers: Vec<Carer>,
     /// Which siblings have the same carers.
     pub sibling_carers: Option<SiblingCarers<I>>,
-    /// The bookings from whose item it was moved. They go on sharing their papers.
+    /// The siblings' bookings with which it was once heard as one item. They still share their papers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub formerly_with: Vec<I::Booking>,
-    /// The later day from which the deadline for the papers is still counted, if the item is heard earlier.
+    /// If the item was brought forward: the later day of the sitting from which the deadline for papers is still counted.
     pub papers_due_as_for: Option<NaiveDate>,
     /// Its ids in other systems.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -41,7 +42,7 @@ pub struct BookingDetails<I: Ids> {
     /// All other members, and those that cannot be read.
     #[serde(skip)]
     pub other: Map<String, Value>,
-    /// Whether one cannot be read. That stops the work on this booking, but not the lists of the council.
+    /// Whether a member cannot be read. That stops the work on this booking, but not the lists of the council.
     #[serde(skip)]
     pub is_damaged: bool,
 }
@@ -51,10 +52,10 @@ pub struct BookingDetails<I: Ids> {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct SiblingCarers<I: Ids> {
-    /// Those with the same carers.
+    /// The siblings' bookings with the same carers.
     #[serde(default = "Vec::new")]
     pub same_as_ids: Vec<I::Booking>,
-    /// Those with other carers.
+    /// The siblings' bookings with other carers.
     #[serde(default = "Vec::new")]
     pub other_than_ids: Vec<I::Booking>,
 }

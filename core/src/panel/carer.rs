@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Carer {
-    /// A redaction knows a name by the end of its key.
+    /// The carer's name. A redaction recognises names by the end of their JSON key, so keep the key as it is.
     #[serde(rename = "carerName")]
     pub name: String,
     /// The reference of the person, if the council has a record of them.

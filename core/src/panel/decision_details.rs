@@ -1,4 +1,5 @@
-//! What is noted with a decision beside its columns: who recorded it, its ratification, its withdrawal and related decisions.
+//! The further details of a decision, which are stored together as JSON: who recorded it, its ratification, its withdrawal and
+//! related decisions.
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -9,7 +10,8 @@ use super::{Carer, OnBehalf, Recorder};
 use crate::code::{ClauseId, Code};
 use crate::ids::Ids;
 
-/// The details of a decision. A member in another format is an error, or a damaged withdrawal would be a decision in force.
+/// The details of a decision. A member that cannot be read is an error; otherwise a damaged withdrawal would leave the decision
+/// in force.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", bound = "", remote = "Self")]
 pub struct DecisionDetails<I: Ids> {
@@ -35,7 +37,7 @@ pub struct DecisionDetails<I: Ids> {
     pub results: Option<Map<String, Value>>,
     /// What the policy says nothing about.
     pub silent: Option<Vec<String>>,
-    /// Unknown for the earliest decisions.
+    /// The user who recorded it; unknown for the earliest decisions.
     pub recorded_by: Option<Recorder>,
     /// Name of the person who decided, if another user recorded the decision.
     pub on_behalf_of: Option<String>,
@@ -44,7 +46,7 @@ pub struct DecisionDetails<I: Ids> {
     /// The carers whom it is about; empty if no one has named them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub carers: Vec<Carer>,
-    /// The posts that decided or ratified, where that user does not hold them.
+    /// The posts that decided or ratified it, if the user who recorded this does not hold them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub on_behalf: Vec<OnBehalf>,
     /// Date on which the decision is reviewed.
@@ -55,16 +57,16 @@ pub struct DecisionDetails<I: Ids> {
     pub recommendation_id: Option<I::Decision>,
     /// For a recommendation, the day on which the decision maker received it with the approved minutes.
     pub minutes_received_on: Option<NaiveDate>,
-    /// Only if the policy requires one.
+    /// Its ratification, if the policy requires one.
     pub ratification: Option<Ratification<I>>,
     /// The urgent decision that this one ratifies or refuses.
     pub ratifies: Option<I::Decision>,
     /// The decision that this one replaces.
     pub corrects: Option<I::Decision>,
-    /// Whether that one had the same outcome and carers.
+    /// Whether the decision that this one replaces had the same outcome and carers.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keeps_outcome: bool,
-    /// Only if it was withdrawn or replaced.
+    /// Set if the decision was withdrawn or replaced.
     pub withdrawal: Option<Withdrawal<I>>,
     /// All other members.
     #[serde(skip)]
@@ -72,7 +74,7 @@ pub struct DecisionDetails<I: Ids> {
 }
 
 impl<I: Ids> DecisionDetails<I> {
-    /// Reads them, and says whether a member has another format.
+    /// Reads the details, and says whether a member could not be read.
     fn read(all: Map<String, Value>) -> (Self, bool) {
         let mut all = Members::new(all);
         let details = Self {
@@ -166,7 +168,7 @@ pub struct Withdrawal<I: Ids> {
     pub reason: String,
     /// Id of the decision that replaces it, if it was corrected.
     pub corrected_by: Option<I::Decision>,
-    /// Whether that one has the same outcome and carers, so that only its words replace these and nothing is undone.
+    /// Whether the replacing decision has the same outcome and carers, so that only the wording changes and nothing is undone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub keeps_outcome: bool,
 }

@@ -1,4 +1,5 @@
-//! The work that a council's policy makes due for a booking on a day: notices, and its removal from the list of its sitting.
+//! Works out what a council's policy makes due for a booking on a day: notices to send, and the removal of the booking from its
+//! sitting's list if papers are missing.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +16,7 @@ use crate::life_cycle::BookingMove;
 /// Member of the notice about a removal that lists the missing papers.
 const MISSING: &str = Output::MissingPapers.name();
 
-/// Why a notice was cancelled that had not been sent by the end of its sitting.
+/// The reason for cancelling a notice that had not been sent by the end of its sitting.
 pub const SITTING_OVER: &str = "sitting_over";
 
 /// A notice to one role that is not stored yet.
@@ -49,7 +50,7 @@ impl Notice {
         }
     }
 
-    /// Whether it is not among the follow-ups of a booking for its present sitting.
+    /// Whether the booking does not have this notice yet for its present sitting.
     pub fn is_new<I: Ids>(&self, known: &[Task<I>], booking: &Booking<I>) -> bool {
         !known.iter().any(|known| {
             known.kind == FollowUpKind::Notice
@@ -89,7 +90,7 @@ pub struct Due {
 }
 
 impl Due {
-    /// What is due for a booking on the date of its assessment, beside the follow-ups that it has.
+    /// What is due for a booking on the date of its assessment, apart from the tasks that it already has.
     pub fn of<I: Ids>(booking: &Booking<I>, known: &[Task<I>], said: Assessment<'_>) -> Self {
         let removal = said.notices.iter().find(|one| one.removes_from_list);
         let removal = removal.filter(|_| !booking.maintained_by_chair);
@@ -99,7 +100,7 @@ impl Due {
             (BookingStatus::Listed, None) => None,
             _ => return Self::default(),
         };
-        // What was due while the booking was on the list is due all the same.
+        // A notice that fell due while the booking was on the list is still due after its removal.
         let last = removal.and(said.papers_due_on).unwrap_or(said.as_of).min(said.as_of);
         let others = said.notices.iter().filter(|one| !one.removes_from_list);
         let sent = others.filter(|one| one.due_on.is_some_and(|due_on| due_on <= last));
@@ -111,7 +112,8 @@ impl Due {
         }
     }
 
-    /// Without a return to the list: a booking that is off it today may have been on it at an earlier date.
+    /// Drops a return to the list, for an assessment of an earlier date: a booking that is off the list today may have been on it
+    /// then.
     #[must_use]
     pub fn at_an_earlier_date(mut self) -> Self {
         self.list = self.list.filter(|wanted| *wanted != BookingMove::Restore);
@@ -135,7 +137,7 @@ impl Due {
 }
 
 impl<I: Ids> Task<I> {
-    /// Whether it was cancelled because its booking changed, so that it can become due again.
+    /// Whether the task was cancelled because its booking changed, so that it can become due again.
     fn is_void(&self) -> bool {
         let details = &self.details;
         self.status == TaskState::Cancelled

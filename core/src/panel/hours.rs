@@ -126,13 +126,13 @@ pub fn sessions_of(panel: &Panel) -> Vec<SittingSession> {
 }
 
 impl<I: Ids> Sitting<I> {
-    /// Adds the part of the day in which slots start to sessions that were stored without it.
+    /// Fills in, from the policy, the part of the day in which slots start, for sessions that were stored without it.
     pub fn know_parts_of_day(&mut self, policy: &Policy) {
         let usual = policy.panel(Some(self.panel.as_str())).map(sessions_of).unwrap_or_default();
         self.share_parts_of_day(&usual);
     }
 
-    /// Takes the part of the day of each session from another list of them, where it is missing.
+    /// Copies the part of the day from the sessions in `usual` to the sessions that lack it.
     pub fn share_parts_of_day(&mut self, usual: &[SittingSession]) {
         for own in self.sessions.iter_mut().filter(|own| own.starts_before.is_none()) {
             let usual = usual.iter().find(|usual| usual.session == own.session);

@@ -1,4 +1,5 @@
-//! Reads the stored details of a booking, a decision or a task into fields, and writes them back with the members that have none.
+//! Reads the stored JSON details of a booking, a decision or a task into typed fields, and writes them back. Members that have no
+//! field are kept as they are, so that nothing a later version wrote is lost.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -16,7 +17,7 @@ impl Members {
         Self { rest: all, has_misfit: false }
     }
 
-    /// Takes a member. One that is null or has another format stays, so that it is written again as it was.
+    /// Takes a member out as a field. A member that is null or has another format stays, so that it is written again as it was.
     pub(super) fn take<T: DeserializeOwned>(&mut self, name: &str) -> Option<T> {
         let value = T::deserialize(self.rest.get(name).filter(|it| !it.is_null())?).ok();
         match value {
@@ -26,7 +27,7 @@ impl Members {
         value
     }
 
-    /// The same for a list or a flag, which is empty or false if it is absent.
+    /// Like [`Self::take`], for a list or a flag, which is empty or false if it is absent.
     pub(super) fn take_or_default<T: DeserializeOwned + Default>(&mut self, name: &str) -> T {
         self.take(name).unwrap_or_default()
     }
@@ -44,7 +45,7 @@ pub(super) fn stored(
     all
 }
 
-/// The same for fields that are written as any struct.
+/// The stored form, with the fields given as any struct that can be serialised.
 pub(super) fn stored_with(
     other: &Map<String, Value>,
     fields: &impl Serialize,

@@ -1,4 +1,4 @@
-//! Who recorded something, and for which post.
+//! Who recorded a decision or another step, and on behalf of which post if they do not hold it themselves.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,4 @@
-//! Places on a sitting: the session that hears a booking, a free slot, and the waiting list.
+//! Gives a booking its place on a sitting: the session that hears it and a free slot, or else a place on the waiting list.
 
 use chrono::NaiveTime;
 
@@ -47,7 +47,7 @@ pub fn place<I: Ids>(
     if let Some(with) = place.with {
         return join(booking, with, new_item, others);
     }
-    // If the case's service does not say which session hears it, the first with room does.
+    // If the case's service does not decide which session hears it, use the first session with a free place.
     if place.session.is_none() {
         for session in sitting.sessions_for(&booking.request_type, service) {
             let within = SittingPlace { session: Some(session.session.clone()), ..place.clone() };
@@ -234,7 +234,7 @@ fn no_free_slot() -> Rejection {
     Rejection::conflict_at("/sittingId", SITTING_FULL, message)
 }
 
-/// The waiting booking on a free place, if there is one for its session.
+/// Moves a booking from the waiting list to a free place, if its session has one.
 pub fn from_waiting_list<I: Ids>(
     waiting: &Booking<I>,
     sitting: &Sitting<I>,

@@ -1,4 +1,4 @@
-//! A day of a panel, with its sessions.
+//! The sitting: one meeting of a panel on a day, with its sessions, hours and chair.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Where a request stands, and what was decided on it in brief.
+//! Works out the progress of a request to a panel from its booking and its decisions, and summarises what was decided.
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Serialize};
@@ -47,7 +47,7 @@ pub struct UrgentDecision<I: Ids> {
 }
 
 impl<I: Ids> UrgentDecision<I> {
-    /// `None` for a decision that needs no ratification.
+    /// The summary of a decision outside panel; `None` if it needs no ratification.
     pub fn new(
         id: I::Decision,
         case_id: I::Case,
@@ -67,7 +67,8 @@ impl<I: Ids> UrgentDecision<I> {
         })
     }
 
-    /// The one that a booking brings to the panel: that which its decision has settled, or else the latest that waits.
+    /// The urgent decision that a booking brings to the panel: the one that the booking's decision ratified or refused, or else
+    /// the latest that awaits ratification.
     pub fn of_booking<'a>(
         all: impl Iterator<Item = &'a Self>,
         booking: &Booking<I>,
@@ -97,7 +98,8 @@ impl<I: Ids> DecisionDetails<I> {
 }
 
 impl<I: Ids> Decision<I> {
-    /// `only_recommends` is whether the policy takes it as a recommendation, although it was sent as the decision.
+    /// The decision in brief. `only_recommends` says that the policy treats it as a recommendation, although it was sent as a
+    /// decision.
     pub fn brief(&self, only_recommends: bool) -> DecisionBrief {
         DecisionBrief {
             kind: if only_recommends { DecisionKind::Recommendation } else { self.kind },
@@ -108,7 +110,8 @@ impl<I: Ids> Decision<I> {
         }
     }
 
-    /// Where its request stands; `None` if it or its booking is withdrawn. Only a recommendation needs the status of its booking.
+    /// The progress of the decision's request; `None` if the decision or its booking is withdrawn. Only a recommendation needs
+    /// the status of its booking.
     pub fn standing(
         &self,
         only_recommends: bool,
@@ -132,7 +135,8 @@ impl<I: Ids> Decision<I> {
 }
 
 impl<I: Ids> Booking<I> {
-    /// Where its request stands; `None` if it is withdrawn. `only_recommends` is about its decision, as in [`Decision::brief`].
+    /// The progress of the booking's request; `None` if it is withdrawn. `only_recommends` is about its decision, as in
+    /// [`Decision::brief`].
     pub fn standing(&self, only_recommends: bool, brings_urgent: bool) -> Option<RequestStanding> {
         Some(match self.status {
             BookingStatus::Withdrawn => return None,

@@ -1,4 +1,4 @@
-//! What follows from a booking or a decision: an action, a letter, a record, a distribution or a notice.
+//! The task: work that follows from a booking or a decision. It is an action, a letter, a record, a distribution or a notice.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use serde::{Deserialize, Serialize};
@@ -72,7 +72,7 @@ pub struct Task<I: Ids> {
     pub responsible_role: Option<Code>,
     /// Due date.
     pub due_on: Option<NaiveDate>,
-    /// Due date for sorting; 31 December 9999 if there is none.
+    /// The due date for sorting; 31 December 9999 if the task has none.
     pub due_key: NaiveDate,
     /// Id of the person who does it.
     #[serde(default)]
@@ -116,7 +116,7 @@ impl<I: Ids> Task<I> {
         self.status == TaskState::Open
     }
 
-    /// Whether a record completed it, and no user.
+    /// Whether a record completed it automatically, and not a user.
     pub fn is_completed_by_record(&self) -> bool {
         self.status == TaskState::Completed && self.details.completed_by_record.is_some()
     }

@@ -1,4 +1,5 @@
-//! What the server notes with a task, beside the details that the council's policy gives it.
+//! The further details of a task, which are stored together as JSON: what the server notes, beside the details that the council's
+//! policy gives it.
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -10,7 +11,8 @@ use crate::code::Code;
 use crate::contract::record::RecordKind;
 use crate::ids::Ids;
 
-/// The details of a task. A policy can give a result of its own any of these names, so a member of another format stays in `other`.
+/// The details of a task. A policy may use any of these names for a result of its own, so a member that does not fit its field
+/// stays in `other`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", bound = "", remote = "Self")]
 pub struct TaskDetails<I: Ids> {
@@ -24,21 +26,21 @@ pub struct TaskDetails<I: Ids> {
     pub reported_to: Option<Value>,
     /// The task that a notice is about.
     pub follow_up_id: Option<I::Task>,
-    /// Kind of that task.
+    /// For a notice: the kind of the task that it is about.
     pub kind: Option<FollowUpKind>,
-    /// Code of that task.
+    /// For a notice: the code of the task that it is about.
     pub code: Option<Code>,
-    /// Due date of that task.
+    /// For a notice: the due date of the task that it is about.
     pub due_on: Option<NaiveDate>,
-    /// Why that task was escalated.
+    /// For a notice: why the task that it is about was escalated.
     pub reason: Option<String>,
-    /// Oldest first.
+    /// The task's escalations, oldest first.
     pub escalations: Option<Vec<Escalation>>,
     /// The latest draft of a letter.
     pub draft: Option<DraftedLetter>,
     /// Date on which the chair approved minutes.
     pub approved_by_chair_on: Option<NaiveDate>,
-    /// A code of the server, or the caller's words.
+    /// Why it was cancelled: a code of the server, or the caller's words.
     pub cancelled_because: Option<String>,
     /// Roles that are to get it.
     pub recipients: Option<Vec<Code>>,
@@ -46,7 +48,7 @@ pub struct TaskDetails<I: Ids> {
     pub sent_to: Option<Vec<Code>>,
     /// Whether legal advice was taken on a recipient outside the panel.
     pub legal_advice_taken: Option<bool>,
-    /// Whether the chair consented to such a recipient.
+    /// Whether the chair consented to a recipient outside the panel.
     pub chair_consent: Option<bool>,
     /// Reference of a record in the case management system.
     pub reference: Option<String>,
@@ -54,11 +56,11 @@ pub struct TaskDetails<I: Ids> {
     pub evidence: Option<Value>,
     /// Date of what caused it, if the server creates and cancels it as the records change.
     pub occasion_on: Option<NaiveDate>,
-    /// What the server has found a fault with, such as a panel without a chair.
+    /// What the task is about if the server has found a fault, such as a panel without a chair.
     pub subject: Option<String>,
     /// First day of the period of a council's duty.
     pub period_from: Option<NaiveDate>,
-    /// Its last day.
+    /// Last day of the period of a council's duty.
     pub period_to: Option<NaiveDate>,
     /// Number of the revision of the minutes that it is about.
     pub revision: Option<i64>,
@@ -83,15 +85,15 @@ pub struct TaskDetails<I: Ids> {
     pub on_behalf: Vec<OnBehalf>,
     /// Date on which a user opened it again. Only later records complete it.
     pub reopened_on: Option<NaiveDate>,
-    /// Why they did.
+    /// Why the user reopened it.
     pub reopened_because: Option<String>,
-    /// User who asked for it, if it is an action on its own or answers their apologies.
+    /// The user who asked for it, if it is an action without a decision or is about their apologies.
     pub asked_by: Option<String>,
     /// The apologies that it answers.
     pub apologies: Option<SentApologies>,
     /// The due date that was asked for, if another user has set a later one or none.
     pub put_off_from: Option<NaiveDate>,
-    /// Why they did, if they said.
+    /// Why the due date was put off, if the user gave a reason.
     pub put_off_because: Option<String>,
     /// User who cancelled it, if the server did not.
     pub cancelled_by: Option<String>,
@@ -102,7 +104,7 @@ pub struct TaskDetails<I: Ids> {
     /// Its ids in other systems.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub external_refs: Vec<I::External>,
-    /// What no response shows.
+    /// The notes that only the server reads, and no response shows.
     #[serde(skip)]
     pub marks: Marks<I>,
     /// The policy's own members, and those that the server only writes.
@@ -116,23 +118,24 @@ pub struct TaskDetails<I: Ids> {
 pub struct Marks<I: Ids> {
     /// Whether it is about the child's carers, so that siblings with the same carers can share it.
     pub about_carers: Option<bool>,
-    /// Whether it files the note of a decision, so that a change of the decision asks for it again.
+    /// Whether it is the task to file the note of a decision. A change of the decision then requires the task again.
     pub files_decision: Option<bool>,
     /// The digest of an issued letter.
     pub issued_sha256: Option<String>,
     /// The version of the decision from which that letter was written. Letters from before version 2.0 have none.
     pub issued_for: Option<I::Decision>,
-    /// The same for one of those, from the first correction of its decision.
+    /// For a letter without `issued_for`: the version of the decision before its first correction.
     pub corrected_from: Option<I::Decision>,
     /// The digest of the letter that was issued for all siblings.
     pub joint_sha256: Option<String>,
     /// For a sitting's minutes: whether only the approval meets the policy's clauses.
     pub met_by_approval: Option<bool>,
-    /// For the chair's approval: the version of the draft. For the last child's distribution: the version that its completion gave the minutes.
+    /// The version of the minutes: for the chair's approval, that of the draft; for the last child's distribution, the one that
+    /// completing the task produced.
     pub minutes_version: Option<i64>,
     /// For an imported action: the values of its row.
     pub imported_row: Option<Value>,
-    /// For a task that arose without a date: the day from which a message mentions it. Imports and older versions do not set it.
+    /// For a task without a due date: the day from which emails mention it. Imports and older versions do not set it.
     pub mention_on: Option<NaiveDate>,
 }
 
@@ -176,14 +179,14 @@ impl<I: Ids> TaskDetails<I> {
         stored_with(&stored(&self.other, Self::serialize(self, value::Serializer)), &self.marks)
     }
 
-    /// Takes each member that the other details have.
+    /// Overwrites the members that `more` has.
     pub fn replace_with(&mut self, more: &Self) {
         let mut all = self.members();
         all.extend(more.members());
         *self = all.into();
     }
 
-    /// Takes those of them that it lacks.
+    /// Copies from `more` the members that these details lack.
     pub fn fill_from(&mut self, more: &Self) {
         let mut all = self.members();
         for (name, value) in more.members() {
@@ -192,12 +195,13 @@ impl<I: Ids> TaskDetails<I> {
         *self = all.into();
     }
 
-    /// Makes responses show a field as null while it has no value.
+    /// Makes responses show a field as null if it has no value, instead of leaving it out.
     pub fn show_null(&mut self, name: &str) {
         self.other.insert(name.to_owned(), Value::Null);
     }
 
-    /// Whether it is an action in the form of a decision. A rule can mark its own as the panel's too, but gives it no description.
+    /// Whether a user entered the action in the form of a decision. A rule can mark an action as set by the panel too, but gives
+    /// it no description.
     pub fn is_typed_at_panel(&self) -> bool {
         self.set_by_panel == Some(true)
             && (self.description.is_some() || self.other.contains_key("description"))

@@ -1,4 +1,4 @@
-//! Whether a rule applies to a question, if facts may be missing.
+//! Decides whether a rule's `when` holds for a question, and what follows if a missing fact leaves that open.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -33,13 +33,13 @@ impl Rule {
         self.when.as_ref().map_or(Some(true), |when| when.decided(context, reports))
     }
 
-    /// Whether its findings name missing facts that could meet it.
+    /// Whether the rule's findings should name the missing facts that could satisfy it.
     pub(crate) fn reports_unknown(&self, context: &Context<'_>) -> bool {
         self.if_unknown == IfUnknown::Report
             && !self.certain_when.as_ref().is_some_and(|it| it.holds(context))
     }
 
-    /// Marks a finding as unknown if a missing fact could make a condition hold that the rule requires.
+    /// Marks a finding as unknown if a missing fact could make the required condition hold.
     pub(crate) fn doubt(&self, finding: &mut Finding, it: &Condition, context: &Context<'_>) {
         if self.reports_unknown(context) && it.settled(context).is_none() {
             finding.certainty = Certainty::CannotBeKnown;

@@ -59,7 +59,7 @@ pub(super) fn editions(document: &PolicyDocument) -> Vec<Problem> {
     problems
 }
 
-/// Adds the derived facts to the dictionary, and finds the mistakes with which a rulebook cannot be used.
+/// Adds the derived facts to the dictionary, and finds the mistakes that make a rulebook unusable.
 pub(super) fn fatal<'a>(rulebook: &'a Rulebook, dictionary: &'a mut Dictionary) -> Checker<'a> {
     let of_derived = crate::derived::define(&rulebook.derived, dictionary);
     let mut found = Checker::new(rulebook, dictionary);
@@ -67,7 +67,7 @@ pub(super) fn fatal<'a>(rulebook: &'a Rulebook, dictionary: &'a mut Dictionary) 
         found.at(place);
         found.add(word.as_ref().map(FactName::as_str), text, None);
     }
-    // The server reads the facts of records and letters without the derived ones.
+    // The server reads the facts for records and letters without working out derived facts, so these may not name one.
     let recorded = rulebook.recorded.iter().flat_map(|it| it.fact.iter().chain(&it.since));
     let named = recorded.chain(rulebook.letters.iter().flat_map(|it| it.names.values()));
     for name in named.filter(|name| rulebook.derived.contains_key(*name)) {
@@ -180,7 +180,7 @@ fn clauses(found: &mut Checker<'_>) {
     }
 }
 
-/// The clauses, types of request and own steps that a rule refers to.
+/// Checks the clauses, types of request and steps that a rule refers to.
 fn references(rule: &Rule, found: &mut Checker<'_>) {
     let rulebook = found.rulebook;
     let cited = |id: &ClauseId| rulebook.clauses.iter().find(|clause| clause.id == *id);

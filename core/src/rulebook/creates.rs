@@ -1,4 +1,4 @@
-//! The follow-up that a rule creates, as stated in a rulebook.
+//! The key `creates` of a rule: the task that the rule creates when it applies.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -82,21 +82,21 @@ impl Creates {
 }
 
 impl Rule {
-    /// It must return a result with this name when it applies.
+    /// Checks that the rule returns a result with this name when it applies.
     pub(super) fn check_result(&self, name: &FactName, found: &mut Checker<'_>) {
         let returns = self.returns();
         let results = self.states.keys().chain(&returns);
         found.among(name, "a result of this rule", results, "Name it under returns");
     }
 
-    /// Whether it states a follow-up or an action with this code.
+    /// Whether the rule can create a task with this code.
     pub fn can_create(&self, code: &Code) -> bool {
         let is_action = matches!(&self.rule, Mechanism::CreateActions(it)
             if it.actions.iter().any(|one| one.action == *code));
         is_action || self.creates.as_ref().is_some_and(|it| it.code.as_ref() == Some(code))
     }
 
-    /// Finds the mistakes in what it states about its own results.
+    /// Checks the keys in which the rule refers to its own results.
     pub(super) fn check_results(&self, found: &mut Checker<'_>) {
         let unmet = self.unmet.iter().map(|unmet| &unmet.result);
         self.complete.iter().chain(unmet).for_each(|name| self.check_result(name, found));

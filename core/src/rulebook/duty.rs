@@ -40,7 +40,7 @@ pub struct Duty {
 }
 
 impl Duty {
-    /// The period of the calendar that contains a day; `None` if `every` does not divide the calendar.
+    /// The calendar period of this duty that contains a day; `None` if `every` does not divide the calendar evenly.
     pub fn period_of(&self, day: NaiveDate) -> Option<Period> {
         let from = match (self.every.unit, u32::try_from(self.every.amount).ok()?) {
             (Unit::Weeks, 1) => {

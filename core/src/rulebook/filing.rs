@@ -1,4 +1,4 @@
-//! The documents of a panel that a policy wants on a file in the council's case system.
+//! The key `filing` of a rulebook: the panel's documents that must be put on a file in the council's case system.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

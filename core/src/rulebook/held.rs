@@ -1,4 +1,4 @@
-//! Checks that a clause of kind `data` refers to something that exists.
+//! Checks the key `held_in` of a clause of kind `data`: the form, fact, list or other place that it names must exist.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use crate::code::{ClauseId, Code};
 use crate::facts::{Dictionary, FactType};
 use crate::mechanism::Mechanism;
 
-/// The names in the rules of each clause that was looked at so far. Many clauses refer to the same one.
+/// A cache of the names that the rules of each clause use, because many clauses refer to the same clause.
 pub(super) type Named = BTreeMap<ClauseId, BTreeSet<String>>;
 
 /// Finds the mistakes in a reference from a clause to the place that holds its content.

@@ -1,4 +1,5 @@
-//! What the evaluator needs to know about rules on due dates and drift.
+//! What the evaluator needs to know about rules on due dates and drift: which facts they read, when drift ends, and from which
+//! day the council records the steps that they ask for.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,14 +40,15 @@ pub enum ProcessStep {
 impl ProcessStep {
     /// The fact with the day from which a council tracks its steps.
     pub const TRACKED_FROM: &'static str = "steps_tracked_from";
-    /// The fact with the names of the facts that any child has. If it is given, no other step is taken as tracked.
+    /// The fact that lists the facts which at least one child has. If it is given, a step that is not listed counts as not
+    /// tracked.
     pub const ON_RECORD: &'static str = "steps_on_record";
-    /// The fact that asks for the one-off steps that were due before that day too. Their findings then cannot be known, and lack
-    /// only that day.
+    /// The fact that asks for one-off steps too that were due before the council began tracking. Their findings are then
+    /// `cannot_be_known`, and lack only that first day.
     pub const WITH_EARLIER: &'static str = "with_earlier_steps";
 
-    /// Whether a fact shows a child's progress towards a court order or a family. It is not a step of the council: staff are not
-    /// expected to record it unless they are asked, so it is unknown until they do.
+    /// Whether a fact shows a child's progress towards a court order or a family, and not a step of the council. Staff are not
+    /// expected to record progress unless asked, so without a record it is unknown.
     pub fn is_progress(name: &str) -> bool {
         PROGRESS.contains(&name)
     }
@@ -94,7 +96,8 @@ impl Limit {
         rulebook.rules.iter().enumerate().map(of).collect()
     }
 
-    /// Whether the findings of the rule are no longer drift. A rule that reads the age decides about adults itself.
+    /// Whether the rule's findings are no longer drift for this child. A rule that reads the age decides for itself whether it
+    /// applies to adults.
     pub(crate) fn drift_has_ended(&self, rule: &Rule, context: &Context<'_>) -> bool {
         let age = context.date("date_of_birth").and_then(|born| context.as_of().years_since(born));
         let reads_age = || ["date_of_birth", "age"].iter().any(|name| self.reads.contains(*name));

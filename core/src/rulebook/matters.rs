@@ -1,5 +1,5 @@
-//! Groups clauses into matters: the weekly list shows one reason for each. A clause is a separate matter unless the
-//! rulebook joins it to another.
+//! Groups clauses into *matters*: subjects such as "the second review", for each of which the weekly list shows one reason. A
+//! clause is a separate matter unless the rulebook joins it to another.
 
 use super::{IfUnknown, Rule};
 use crate::code::Code;
@@ -9,7 +9,7 @@ use crate::mechanism::Mechanism;
 /// Maximum length of a code.
 const MAX_CODE: usize = 80;
 
-/// Gives a matter of its own to each `due` and `requires` whose finding has the code of another clause's.
+/// Gives a separate matter to each `due` and `requires` rule whose finding has the same code as another clause's.
 pub(super) fn separate(rules: &mut [Rule]) {
     let own_matter = |rule: &Rule| {
         let is_short =

@@ -42,7 +42,7 @@ impl Rulebook {
 }
 
 fn collect(part: &impl Serialize, found: &mut BTreeSet<String>) {
-    // A rulebook comes from JSON, so it can be written as JSON.
+    // A rulebook was read from JSON, so writing it as JSON cannot fail.
     if let Ok(value) = serde_json::to_value(part) {
         each_text(&value, &mut |text| {
             // A code, or several such as `head_of_service|chair`. Sentences contain spaces and are skipped.

@@ -135,10 +135,10 @@ pub struct Rulebook {
     /// What the council has to do again and again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub duties: Vec<Duty>,
-    /// Which record gives which fact, and completes which follow-up.
+    /// Which record gives which fact, and completes which task.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub recorded: Vec<Recorded>,
-    /// For a post, the roles of the API and the other posts whose holders hold it too.
+    /// For each post, the API roles and other posts whose holders also count as holding it.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub holders: BTreeMap<Code, Vec<Code>>,
     /// Facts that only this council's clauses use.

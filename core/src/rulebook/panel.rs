@@ -1,4 +1,4 @@
-//! A panel: its sittings and hours, and the requests and rules that are its own.
+//! A panel as a rulebook defines it: when it sits, its sessions and members, and the types of request that it hears.
 
 use chrono::{NaiveDate, NaiveTime};
 use schemars::JsonSchema;
@@ -129,7 +129,7 @@ impl Panel {
         self.request_types.is_empty() || self.request_types.contains(request_type)
     }
 
-    /// Whether another edition of it has the same days and hours.
+    /// Whether the same panel in another edition has the same days and hours.
     pub fn sits_like(&self, other: &Self) -> bool {
         let calendar =
             |it: &Self| (it.sits, it.anchor, it.on_bank_holiday, it.starts_from, it.ends_by);

@@ -45,7 +45,8 @@ impl CouncilPolicy {
         }
     }
 
-    /// A policy that was in service earlier, to read and not to evaluate. One stored before 2.0 need not state its tasks.
+    /// Loads a policy that was in service earlier, for reading and not for evaluation. A policy stored before 2.0 need not state
+    /// its tasks.
     pub fn archived(document: PolicyDocument) -> Result<Self, Vec<Problem>> {
         let mut problems = check::editions(&document);
         let mut editions = Vec::with_capacity(document.editions.len());
@@ -121,14 +122,14 @@ impl Rulebook {
                 dictionary.add_member(fact::ATTENDED, name, &kind);
             }
         }
-        // A rulebook from before these were shared has given their names a meaning of its own.
+        // A rulebook that is older than these shared facts may use their names with a meaning of its own.
         let is_own =
             |name: &str| fact::OF_TIMELINE.contains(&name) || fact::ON_DEMAND.contains(&name);
         dictionary.keep_shared_types(self.facts.keys().filter(|name| !is_own(name.as_str())));
         dictionary
     }
 
-    /// A rulebook may use a name for a derived fact, or as an older name, that has since become a shared fact.
+    /// Removes the shared facts whose names the rulebook already uses for a derived fact or as an older name.
     fn free_own_names(&self, dictionary: &mut Dictionary) {
         let aliases = self.facts.values().flat_map(|fact| &fact.aliases);
         for name in self.derived.keys().chain(aliases) {
@@ -184,7 +185,8 @@ impl Policy {
             if let Some(coded) = rule.rule.coded() {
                 let reads = coded_reads.entry(coded.name.clone()).or_default();
                 rule.facts(reads);
-                // The evaluator applies the end of the data. Code that saw it would doubt limits that ran out before it.
+                // The evaluator itself allows for the last day of the data. A coded rule that saw that day would also doubt
+                // limits that ran out before it.
                 if limit.as_ref().is_some_and(|it| it.is_drift && it.reads.contains("reviews")) {
                     reads.remove(REVIEWS_KNOWN_TO);
                 }
@@ -244,7 +246,7 @@ impl Policy {
         &self,
         capabilities: [Capability; N],
     ) -> Vec<(&Rule, [bool; N])> {
-        // The indices of a capability are in order.
+        // The indices of each capability's rules are sorted.
         let own = capabilities.map(|it| self.by_capability.get(&it).map_or(&[][..], Vec::as_slice));
         let mut all = own.concat();
         all.sort_unstable();
@@ -259,7 +261,7 @@ impl Policy {
         self.rulebook.rules.iter().filter(move |rule| rule.clauses.contains(clause))
     }
 
-    /// The types of request as which a case is booked because of a finding with these clauses and this matter.
+    /// The types of request under which to book a case that has a finding with these clauses and this matter.
     pub fn requests_to_book(&self, clauses: &[ClauseId], matter: Option<&Code>) -> &[Code] {
         let booking = self.rulebook.rules.iter().filter(|rule| !rule.book_as.is_empty());
         let mut of_matter =
@@ -291,7 +293,7 @@ impl Policy {
         self.facts_for_if(coded, facts, |_| true)
     }
 
-    /// The same, but only the facts that are wanted.
+    /// Like [`Self::facts_for`], but only the facts that are wanted.
     pub fn facts_for_if(
         &self,
         coded: &Coded,

@@ -1,4 +1,5 @@
-//! The facts that rules read, including those that they read through another rule.
+//! Collects the facts that a rulebook's rules read, including those read through another rule, so that the server works out only
+//! the facts that are needed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +58,7 @@ pub(super) fn on_demand(rulebook: &Rulebook) -> BTreeSet<FactName> {
             && !is_own(name)
             && !rulebook.derived.contains_key(name)
     });
-    // Only a rule that reports unknown facts needs to learn that a child without a plan has no option.
+    // Only a rule that reports unknown facts needs to be told that a child without a plan has no option.
     let mut reported = BTreeSet::new();
     let reporting =
         rulebook.rules.iter().filter(|rule| rule.if_unknown == super::IfUnknown::Report);
@@ -93,13 +94,13 @@ pub(super) fn after_care(rulebook: &Rulebook) -> BTreeSet<FactName> {
 /// of these papers.
 pub(super) fn of_its_papers(rulebook: &Rulebook, rule: &Rule) -> BTreeSet<FactName> {
     let mut facts = rulebook.named_for_papers(rule);
-    // The rule's own plan has the facts that these come from.
+    // The rule's `plan` already lists the facts that these derived facts come from.
     facts.retain(|name| !rulebook.derived.contains_key(name));
     facts
 }
 
 impl Rulebook {
-    /// The same as the checklist names them.
+    /// The facts that the checklist of a rule's papers names, derived ones included.
     pub(crate) fn named_for_papers(&self, rule: &Rule) -> BTreeSet<FactName> {
         let is_asked = |other: &Rule| match (&rule.rule, &other.rule) {
             (
@@ -114,7 +115,7 @@ impl Rulebook {
         let mut facts = BTreeSet::new();
         for other in self.rules.iter().filter(|other| is_asked(other)) {
             other.rule.works().facts(&mut facts);
-            // Late papers are missing only from a checklist that applies.
+            // Papers can only be missing from a checklist that applies, so its conditions are read too.
             if let Mechanism::LatePapers(_) = rule.rule {
                 other.named_facts(&mut facts);
             }

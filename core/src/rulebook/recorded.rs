@@ -1,4 +1,4 @@
-//! Which record gives which fact and completes which task, as stated in a rulebook.
+//! The key `recorded` of a rulebook: which of a child's records gives which fact, and completes which task.
 //!
 //! A fact that is sent with a decision counts for the child only if it is listed here. Otherwise the date of one deferral would
 //! also apply to the next.
@@ -89,12 +89,12 @@ pub enum Take {
 }
 
 impl Recorded {
-    /// Whether a record is one of those that it names, as of a day. `since` is not applied.
+    /// Whether this entry selects a record, as of a day. `since` is not applied.
     pub fn selects(&self, record: &Record, dictionary: &Dictionary, as_of: NaiveDate) -> bool {
         let has = |(name, wanted): (&FactName, &Value)| {
             let found = record.find(name.as_str(), dictionary, as_of).unwrap_or_default();
             let wanted = each(wanted);
-            // A member that is not set answers no.
+            // A member that is not set counts as `false`.
             let is_no = found.is_null() && wanted.contains(&Value::Bool(false));
             is_no || each(&found).iter().any(|value| wanted.contains(value))
         };
@@ -105,7 +105,7 @@ impl Recorded {
             && !self.unless.iter().any(has)
     }
 
-    /// The date and the value that a record gives, if it is one of those that it names. `since` is not applied.
+    /// The date and the value that a record gives, if this entry selects it. `since` is not applied.
     pub fn read(
         &self,
         record: &Record,
@@ -122,18 +122,20 @@ impl Recorded {
         (date <= as_of).then_some(date).zip(self.value_of(record, dictionary, as_of))
     }
 
-    /// Whether its value is the day of a form's last change, which does not show the span that the form belongs to.
+    /// Whether the entry's value is the day of a form's last change. That day does not show which plan or placement the form
+    /// belongs to.
     pub fn gives_last_change(&self) -> bool {
         self.from == RecordKind::Form && self.member.as_ref().is_some_and(|it| it == DATE)
     }
 
-    /// Whether its fact ends with the record's own span. It does not if it asks for the whole time in care, or for the records of
-    /// any request.
+    /// Whether the entry's fact ends when the record's own scope ends. It does not if the entry asks for the whole time in care,
+    /// or for the records of any request.
     fn follows_record(&self) -> bool {
         let is_named = [fact::REQUEST_TYPE, "code", fact::DOCUMENT]
             .iter()
             .any(|it| self.only.contains_key(*it));
-        // The short format gives `since` to every hearing, also in files that are already built. A match still ends with its carers.
+        // The short format sets `since` on every hearing, also in rulebooks that are already built. A match must still end when
+        // the child leaves its carers.
         let is_hearing = self.fact.as_ref().is_some_and(|name| is_hearing(name.as_str()));
         (is_named || self.from == RecordKind::Form)
             && (is_hearing
@@ -153,7 +155,7 @@ impl Recorded {
         if self.members.is_empty() {
             let member = self.member.as_ref().or(self.fact.as_ref());
             let value = self.value.clone().or_else(|| get(member?))?;
-            // A timescale is a day or words, and words give no date.
+            // A timescale can be a day or free text, and free text gives no date.
             let needs_day = member.is_some_and(|it| it == "timescale")
                 && (self.fact.as_ref().and_then(|it| dictionary.get(it.as_str())))
                     .is_some_and(|it| it.kind == FactType::Date);
@@ -209,7 +211,7 @@ pub fn current_facts<'a>(
             continue;
         };
         if let Some(part) = Part::of(name.as_str()) {
-            // A hearing says which plan it was about, so it counts for an undated plan too.
+            // A hearing says which plan it was about, so it counts even if that plan has no date.
             let of_plan = || timeline.plan().map(|it| it.started_on);
             let start = first.since.as_ref().and_then(|it| match known(it) {
                 None if *it == fact::OPTION_CHOSEN_ON => of_plan(),

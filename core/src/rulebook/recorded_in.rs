@@ -1,4 +1,5 @@
-//! Where staff record the step that ends a rule's findings, if the rule states that.
+//! The key `states.recorded_in` of a rule: where staff record the step that clears the rule's findings, such as a form or a care
+//! event.
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -8,7 +9,7 @@ use super::mistakes::Checker;
 use crate::contract::record::CARE_EVENT_KINDS;
 use crate::{Code, FactName};
 
-/// The entry of `states` that has it. It is not a result.
+/// The key under `states` that holds the place. Unlike the other keys there, it is not a result.
 const KEY: &str = "recorded_in";
 
 /// The value of `states.recorded_in`, such as `{ form: care_plan }`.
@@ -36,7 +37,7 @@ pub enum RecordedIn {
 }
 
 impl Rule {
-    /// `None` if the rule does not state it, or states it wrongly.
+    /// Where the step is recorded; `None` if the rule does not state it, or states it wrongly.
     pub fn recorded_in(&self) -> Option<RecordedIn> {
         RecordedIn::deserialize(self.states.get(KEY)?).ok()
     }

@@ -1,11 +1,12 @@
-//! Names a rule of the law or of a council's policy. Rules have no names of their own, and one clause can have several.
+//! An id for a rule of the law or of a council's policy, so that a finding can be traced back to its rule. Rules have no names,
+//! and one clause can have several.
 
 use chrono::NaiveDate;
 
 use super::{Policy, Rule};
 use crate::statute;
 
-/// The place of a rule in its edition. It is never stored, because the next edition has other places.
+/// The position of a rule in its edition. It is never stored, because the positions change with the next edition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RuleId {
     /// For a rule of the law: a day on which its edition is in force.
@@ -14,7 +15,7 @@ pub struct RuleId {
 }
 
 impl RuleId {
-    /// `None` if the rule is not one of this edition's own.
+    /// The id of a rule; `None` if the rule does not belong to this edition.
     pub(crate) fn of(rule: &Rule, edition: &Policy, as_of: NaiveDate) -> Option<Self> {
         let index = edition.rulebook.rules.element_offset(rule)?;
         Some(Self { law_on: statute::is_law(edition).then_some(as_of), index })

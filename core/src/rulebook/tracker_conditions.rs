@@ -50,7 +50,7 @@ impl Rulebook {
         self.trackers.iter().flat_map(Tracker::conditions).next().is_some()
     }
 
-    /// The facts that those conditions name, derived ones included.
+    /// The facts that the trackers' conditions name, derived ones included.
     pub fn facts_of_tracker_conditions(&self) -> BTreeSet<FactName> {
         let mut facts = BTreeSet::new();
         for (_, when) in self.trackers.iter().flat_map(Tracker::conditions) {

@@ -1,4 +1,6 @@
-//! A move does not forgive a hearing that was still needed. Whether it was is asked as of the last day of each earlier placement.
+//! Finds the panel hearings that a child still needed when they moved to other carers.
+//!
+//! A move must not restart such a deadline. So each deadline is evaluated as of the last day of each earlier placement.
 
 use std::collections::{BTreeMap, BTreeSet};
 

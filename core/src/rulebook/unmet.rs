@@ -1,4 +1,4 @@
-//! The findings that a rule raises about its own results, as stated in a rulebook.
+//! The key `unmet` of a rule: a finding that the rule raises if one of its own results says that something is missing.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

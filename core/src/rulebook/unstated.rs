@@ -1,4 +1,4 @@
-//! Refuses a rulebook that leaves its tasks to be inferred.
+//! Refuses a rulebook whose rules create tasks without stating them under `creates`.
 //!
 //! Before 2.0, an edition without any `creates` got tasks from the topics of its clauses and the names of its results. Such an
 //! edition would now lose them unnoticed. An edition that has no rule of those shapes needs no `creates`.
@@ -17,7 +17,7 @@ const NOTICES: [(&str, &str); 3] = [
     ("send_to_chair_on", "papers_to_chair"),
 ];
 
-/// The same as [`mistakes`], with the edition in each place.
+/// Like [`mistakes`], with the edition added to each place.
 pub(super) fn problems(rulebook: &Rulebook) -> impl Iterator<Item = Problem> {
     let edition = &rulebook.edition.id;
     let problem =
@@ -71,7 +71,7 @@ impl<'a> Shape<'a> {
         Self { rule, clauses, capabilities, results }
     }
 
-    /// The keys of `creates` for each task that was inferred.
+    /// The `creates` that the rule would need for each task that earlier versions inferred.
     fn tasks(&self) -> Vec<String> {
         use Capability::{Booking, Decision, FollowUp, Paperwork, UrgentDecision};
         let mut tasks = Vec::new();
@@ -109,7 +109,7 @@ impl<'a> Shape<'a> {
         tasks
     }
 
-    /// The task that followed from the results of a clause with its topic.
+    /// The task that earlier versions inferred from the topic and the results of a clause.
     fn task_of_topic(&self, clause: &Clause) -> Option<String> {
         let due = self.results.iter().find_map(|name| name.as_str().strip_suffix("_due_on"));
         let has_recipients = self.returns("recipients") || self.returns("missing_recipients");
@@ -127,7 +127,7 @@ impl<'a> Shape<'a> {
         Some(format!("kind: {kind}, code: {code}{due}"))
     }
 
-    /// The kind that the tasks among its findings got from their topic, unless they were actions.
+    /// The kind that earlier versions gave the tasks among the rule's findings, from their topic; `None` if they were actions.
     fn kind_of_findings(&self) -> Option<&'static str> {
         let kind = match self.clauses.first()?.topic.as_str() {
             "letter" => "letter",
@@ -139,7 +139,7 @@ impl<'a> Shape<'a> {
         (creates || self.can_say("create_action")).then_some(kind)
     }
 
-    /// Its results that were combined with those of an earlier rule because their names end in `complete`.
+    /// The rule's results that earlier versions combined with another rule's because their names end in `complete`.
     fn uncombined<'b>(
         &'b self,
         rulebook: &'b Rulebook,
@@ -161,7 +161,7 @@ impl<'a> Shape<'a> {
         self.results.iter().any(|own| *own == result)
     }
 
-    /// Whether the rule has this word. Code can give any word.
+    /// Whether the rule can give this word. A coded rule can give any word.
     fn can_say(&self, word: &str) -> bool {
         let mut has = self.rule.rule.coded().is_some();
         if let Ok(rule) = serde_json::to_value(self.rule) {

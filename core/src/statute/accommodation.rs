@@ -1,4 +1,4 @@
-//! The facts for the ban on unregistered accommodation under 16 (regulation 27A).
+//! Prepares the facts for the statutory rule that bans unregistered accommodation for children under 16 (regulation 27A).
 
 use chrono::NaiveDate;
 
@@ -14,7 +14,7 @@ pub(super) const OF_CARE: Placed = Placed { kind: "placement_type", since: "plac
 pub(super) const OF_BREAK: Placed =
     Placed { kind: "short_break_placement_type", since: "short_break_placed_on" };
 
-/// The facts with the type and the first day of a placement.
+/// The names of the two facts with the type and the first day of a placement.
 pub(super) struct Placed {
     pub(super) kind: &'static str,
     pub(super) since: &'static str,
@@ -26,7 +26,7 @@ pub(super) fn add(input: &mut Input<'_>, placed: &Placed) {
         () if UNREGISTERED.iter().any(|kind| input.is(placed.kind, kind)) => {
             "unregistered_under_16_on"
         }
-        // Every placement that the law allows has a type of its own.
+        // Every placement that the law allows has its own type, so `other` is not one of them.
         () if input.is(placed.kind, "other") => "unlisted_under_16_on",
         () => return,
     };

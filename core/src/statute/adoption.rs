@@ -1,5 +1,5 @@
-//! The facts for the reviews of regulation 36 of the Adoption Agencies Regulations 2005: while a child waits for
-//! adopters, lives with them, or has come back from them.
+//! Prepares the facts for the statutory rules on reviews under regulation 36 of the Adoption Agencies Regulations 2005: while a
+//! child waits for adopters, lives with them, or has come back from them.
 
 use chrono::{Days, Months, NaiveDate};
 
@@ -23,7 +23,7 @@ pub(super) fn is_placed(input: &Input<'_>) -> bool {
     let Some(placed) = input.in_period(PLACED) else {
         return is_adoptive && input.sent.date(PLACED) <= Some(input.as_of);
     };
-    // A list of adoptions keeps the day of a placement that has ended.
+    // The list of adoptions (Annex A list 10) still has the day of a placement after the placement has ended.
     let is_elsewhere = !is_adoptive && input.sent.code("placement_type").is_some();
     let moved = input.past("placement_started_on").filter(|_| is_elsewhere);
     input.past(RETURNED).max(moved) <= Some(placed)
@@ -65,7 +65,7 @@ pub(super) fn add_placed(input: &mut Input<'_>, mut reviews: Reviews) {
     }
     if is_past_first {
         input.set_yes("needs_later_placement_review");
-        // It may be a late first review, after which the next was due sooner.
+        // The last review may be a late first review, after which the next was due sooner.
         if series.first == Known::Unknown && Some(last) < placed.checked_add_months(SECOND_WITHIN) {
             input.set_bound(LAST, last);
         }

@@ -1,5 +1,5 @@
-//! The facts for the steps that need an approval, or have conditions: long-term fostering (regulation 22B), a placement
-//! with a parent (regulations 18 and 19), and the end of care (regulation 39).
+//! Prepares the facts for the statutory rules on steps that need an approval or have conditions: long-term fostering (regulation
+//! 22B), a placement with a parent (regulations 18 and 19), and the end of care (regulation 39).
 
 use chrono::{Months, NaiveDate};
 
@@ -21,10 +21,10 @@ pub(super) const BY_OFFICER: &str = "leaving_care_approved_on";
 pub(super) const BY_DIRECTOR: &str = "leaving_care_director_approved_on";
 const PLACED: &str = "placement_started_on";
 
-/// An approval that is older than this when a placement begins was for an earlier one.
+/// An approval from more than this long before a placement began was for an earlier placement.
 const APPROVAL_HOLDS_FOR: Months = Months::new(6);
 
-/// Working days in care after which their end needs an approval.
+/// After this many working days in care, ending the care needs an approval.
 const APPROVAL_NEEDED_AFTER: i32 = 20;
 
 /// The day on which the present regulation 39 came into force.
@@ -66,7 +66,7 @@ pub(super) fn add_parent(input: &mut Input<'_>) {
     }
 }
 
-/// For a child who has left care, or is still in care and about to leave it.
+/// Adds the facts for a child who has left care, or is about to leave it.
 pub(super) fn add_leaving(input: &mut Input<'_>, has_left: bool) {
     let facts = input.sent;
     let (day, began, status) = match has_left {

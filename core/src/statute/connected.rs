@@ -1,4 +1,5 @@
-//! The facts for the temporary approval of a connected person as a foster carer (regulations 24 and 25).
+//! Prepares the facts for the statutory rules on the temporary approval of a connected person as a foster carer (regulations 24
+//! and 25).
 
 use chrono::{Days, NaiveDate};
 
@@ -27,7 +28,7 @@ pub(super) fn add(input: &mut Input<'_>) {
     if let Some(approved) = recorded.filter(|day| is_of_this_placement(input, *day)) {
         return add_approval(input, approved, false);
     }
-    // No import shows the kind of approval. If it is temporary, it began with the placement.
+    // No import shows the kind of approval. If it is a temporary one, it began with the placement.
     let may_be_temporary = input.is("placement_type", "connected_person")
         && facts.boolean("matched") != Some(true)
         && facts.get(APPROVED) != Some(&FactValue::None);

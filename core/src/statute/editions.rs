@@ -28,7 +28,7 @@ pub(super) struct Law {
     facts: BTreeMap<FactName, FactDefinition>,
 }
 
-/// Further provisions, with the facts that only they read.
+/// A file with further provisions, and the facts that only they read.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Part {

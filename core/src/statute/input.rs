@@ -1,4 +1,5 @@
-//! The facts of a question as the statutory rules read them, and which regulations apply to the child.
+//! Turns the facts of a question into the input of the statutory rules, and decides which regulations apply to the child. The
+//! other files of this folder each add the facts for one duty.
 
 use chrono::NaiveDate;
 
@@ -91,13 +92,13 @@ pub(super) struct Input<'a> {
 /// The clauses that raise no finding about a child.
 #[derive(Default)]
 pub(super) struct Quiet {
-    /// No import shows their duty, and the council has recorded nothing about it.
+    /// Clauses whose duty no import shows, and about which the council has recorded nothing.
     pub(super) unrecorded: Vec<&'static str>,
-    /// Their step is only proposed, so that only a decision gets their findings.
+    /// Clauses whose step is only proposed. Their findings are given only in a question about a decision.
     pub(super) proposed: Vec<&'static str>,
 }
 
-/// A day as far as it is known.
+/// A day that may be known, known not to exist, or unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Known {
     Day(NaiveDate),
@@ -152,7 +153,7 @@ fn in_care(input: &mut Input<'_>) {
 
 /// Regulation 48 replaces the ordinary reviews and the plan for permanence, but only within its limits.
 fn short_breaks(input: &mut Input<'_>) {
-    // A caller may give the place of a short break as the child's placement.
+    // A caller may send the placement of a short break as the child's own placement.
     let has_own = !input.sent.is_absent(accommodation::OF_BREAK.kind);
     accommodation::add(
         input,
@@ -190,7 +191,7 @@ impl Input<'_> {
         self.sent.date(name).filter(|day| *day <= self.as_of)
     }
 
-    /// The day on which a step was taken. A day that has not come, or lies before the birth, shows no step.
+    /// The day on which a step was taken. A day in the future or before the birth does not count.
     pub(super) fn done(&self, name: &str) -> Option<NaiveDate> {
         self.past(name).filter(|day| Some(*day) >= self.sent.date("date_of_birth"))
     }
@@ -246,7 +247,7 @@ impl Input<'_> {
         if is_bound { self.set_bound(name, day) } else { self.set_day(name, day) }
     }
 
-    /// Lets a clause give its dates, but no finding and no status.
+    /// Marks a clause so that it returns its dates, but no finding and no status.
     pub(super) fn withhold(&mut self, clause: &'static str) {
         self.quiet.unrecorded.push(clause);
     }
@@ -283,7 +284,7 @@ impl Input<'_> {
         age.map(i64::from).or_else(|| self.sent.integer("age"))
     }
 
-    /// Whether the facts come from records. A caller who writes a question leaves out what it is not about.
+    /// Whether the server built the facts from records. A caller who writes a question leaves out the facts that it is not about.
     pub(super) fn is_of_records(&self) -> bool {
         !self.sent.is_absent(fact::FACTS_KNOWN_TO)
     }

@@ -67,8 +67,8 @@ pub(crate) fn reads(capability: Capability, as_of: NaiveDate, fact: &FactName) -
     }
 }
 
-/// Whether a fact is the day of an approval or an assessment that no import shows. The law also needs such a day if it has
-/// not come: the step is then outstanding, whereas without the fact nothing is known about it.
+/// Whether the law needs this fact even if its day is in the future. That is so for approvals and assessments that no import
+/// shows: a future day means that the step is outstanding, whereas a missing fact means that nothing is known.
 pub fn needs_later_day(fact: &FactName) -> bool {
     [
         approvals::PARENT_APPROVED,
@@ -105,7 +105,7 @@ pub fn beside<const N: usize>(
     let (facts, quiet) = input::derive(&question.facts, question.as_of);
     let mut settled = Question { as_of: question.as_of, facts };
     crate::evaluator::inherit(&question.facts, &mut settled.facts);
-    // None of its rules is coded, so this cannot fail.
+    // No rule of the law is coded, so this cannot fail.
     let mut found = None;
     let ran = Evaluation::begin(law, wanted, &[&settled])
         .with_parts(Vec::new(), |_, parts| found = Some(parts));

@@ -1,4 +1,4 @@
-//! The facts for the assessment of needs that precedes the pathway plan (regulations 40 and 42).
+//! Prepares the facts for the statutory rule on the assessment of needs before a pathway plan (regulations 40 and 42).
 
 use chrono::{Days, Months, NaiveDate};
 

@@ -1,4 +1,4 @@
-//! The facts for the plan for permanence: whether the child needs one, has one, and by when.
+//! Prepares the facts for the statutory rules on the plan for permanence: whether the child needs one, has one, and by when.
 
 use chrono::NaiveDate;
 
@@ -36,7 +36,7 @@ pub(super) fn add(input: &mut Input<'_>, reviews: &Reviews, series: Series) {
     };
     let second_on_record = reviews.days().nth(1);
     let is_past = second_on_record.is_some() || facts.date("reviews_known_from") > Some(limit);
-    // A dated plan is not called late on an estimate.
+    // A dated plan is not reported as late if the day of the second review is only estimated.
     match series.second {
         Known::None if may_have_none => input.set_day(LIMIT, limit),
         Known::Unknown

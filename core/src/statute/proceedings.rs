@@ -1,4 +1,4 @@
-//! The facts for the length of care proceedings.
+//! Prepares the facts for the statutory rule on the length of care proceedings.
 //!
 //! No import has the day of issue. An interim care order shows that proceedings are running, and that they were issued
 //! on its first day at the latest. A final order shows that they have ended.
@@ -15,7 +15,7 @@ const EXTENDED: &str = "proceedings_extended_to";
 const INTERIM_ORDER: &str = "interim_care_order";
 const FINAL_ORDERS: [&str; 2] = ["care_order", "placement_order"];
 
-/// Whether a fact with this day is about proceedings before those of the child's latest interim care order.
+/// Whether a fact with this day belongs to earlier proceedings than those of the child's latest interim care order.
 pub fn is_of_earlier(fact: &str, day: NaiveDate, timeline: &Timeline) -> bool {
     let statuses = timeline.times_in_care().last().map_or(&[][..], |it| &it.legal_statuses);
     let mut orders = statuses.iter().rev().filter(|it| it.status == LegalStatus::InterimCareOrder);

@@ -36,11 +36,11 @@ pub fn review_due_on(number: usize, after: NaiveDate) -> Option<NaiveDate> {
 }
 
 pub(super) struct Reviews {
-    /// The day from which they are counted.
+    /// The day from which reviews are counted.
     began: Option<NaiveDate>,
-    /// In order.
+    /// The reviews on record, in order.
     held: Vec<Held>,
-    /// The day from which none is missing; `None` if any may be.
+    /// The day from which no review can be missing; `None` if any may be.
     complete_from: Option<NaiveDate>,
     as_of: NaiveDate,
 }
@@ -85,8 +85,8 @@ impl Reviews {
         Self { began, held, complete_from: listed.then_some(from), as_of }
     }
 
-    /// Records that end on this day do so because their source does not hold the later reviews. What is missing then
-    /// is a record of reviews, not a newer file.
+    /// Notes that the source holds no reviews after this day. A finding then asks for the reviews to be recorded, not for a newer
+    /// file.
     pub(super) fn doubt_after(&mut self, input: &mut Input<'_>, day: Option<NaiveDate>) {
         let to = input.sent.date("reviews_known_to");
         if to.is_some_and(|to| to < self.as_of) && to <= day {
@@ -102,7 +102,7 @@ impl Reviews {
         if self.latest_before_records().is_some() {
             input.set("statutory_reviews_held", FactValue::Integer(self.count().max(2)));
         }
-        // The only review since the first day on record may be the first, after which the next is due sooner.
+        // If only one review is on record, it may be the child's first, after which the next is due sooner.
         if let ([only], Some(began)) = (self.held.as_slice(), self.began)
             && (series.first, series.second) == (Known::Unknown, Known::Unknown)
             && only.number.is_none()
@@ -177,7 +177,7 @@ impl Reviews {
     fn add_numbered(&self, input: &mut Input<'_>, due: Option<NaiveDate>) -> Series {
         let first = self.numbered(input, FIRST, 1).unwrap_or(match self.held.first() {
             None if self.complete_from == Some(NaiveDate::MIN) => Known::None,
-            // Whichever review it is, it was held in time.
+            // Whatever its number is, this review was held in time for a first review.
             Some(Held { on, number: None }) if Some(*on) <= due => Known::Day(*on),
             _ => Known::Unknown,
         });
@@ -206,7 +206,7 @@ impl Reviews {
         }
     }
 
-    /// The review that follows one.
+    /// The next review after the one on this day.
     fn after(&self, review: NaiveDate) -> Known {
         match self.is_complete_after(review) {
             true => self.days().find(|day| *day > review).map_or(Known::None, Known::Day),
@@ -214,7 +214,7 @@ impl Reviews {
         }
     }
 
-    /// How many reviews there have been at least.
+    /// The least number of reviews that there have been.
     fn count(&self) -> i64 {
         let counted = self.held.iter().zip(1..).map(|(it, count)| it.number.unwrap_or(count));
         counted.max().unwrap_or_default()
@@ -224,8 +224,8 @@ impl Reviews {
         self.complete_from.is_some_and(|from| from.pred_opt() <= Some(day))
     }
 
-    /// The last day on which a review that is not on record can have been held, because the records begin after it;
-    /// `None` unless the next review would be overdue even then.
+    /// The last day before the records begin, on which an unrecorded review could have been held; `None` unless the next review
+    /// would be overdue even then.
     fn latest_before_records(&self) -> Option<NaiveDate> {
         let latest = self.complete_from?.pred_opt().filter(|day| Some(*day) >= self.began)?;
         let due = latest.checked_add_months(LATER_WITHIN)?;

@@ -148,7 +148,7 @@ fn a_review_outside_the_records_cannot_be_known() {
             .collect()
     };
     let one = |clause: &str, fact: &str| vec![(clause.to_owned(), vec![fact.to_owned()])];
-    // Nothing about reviews.
+    // The facts say nothing about reviews.
     assert_eq!(
         unsure(json!({ "becameLookedAfterOn": "2025-09-01" })),
         one("ENG-REVIEW-01", "firstStatutoryReviewOn")
@@ -275,7 +275,7 @@ fn six_months_of_records_without_a_review_are_enough() {
             Some((Certainty::AtLeast, day("2025-03-31"), day("2025-09-30")))
         );
     }
-    // A return that ends before does not show it.
+    // A return that ends before the due date cannot show that the review was missed.
     let early = json!({ "becameLookedAfterOn": "2022-01-06", "reviewsKnownFrom": "2025-04-01",
         "reviewsKnownTo": "2025-09-30" });
     assert!(found("2025-10-01", early).iter().all(|it| it.certainty == Certainty::CannotBeKnown));
@@ -297,7 +297,7 @@ fn short_breaks_have_reviews_of_their_own() {
     let one = facts(json!([{ "reviewOn": "2025-09-30", "reviewNumber": 1 }]));
     assert_eq!(certain("2026-03-30", one.clone()), Vec::<String>::new());
     assert_eq!(certain("2026-03-31", one), ["ENG-REVIEW-05"]);
-    // With only its own fact, and between two breaks.
+    // The child has only the fact about short breaks, and is between two breaks.
     let told = json!({ "shortBreaksStartedOn": "2025-06-30", "shortBreaksReviewedOn": null });
     assert_eq!(certain("2025-10-01", told), ["ENG-REVIEW-04"]);
     // A return does not contain their reviews.

@@ -1,4 +1,4 @@
-//! Why a task exists, and whether two tasks are for the same work.
+//! Works out why a task exists (its [`Cause`]), and whether two tasks are for the same work, so that none is created twice.
 
 use chrono::NaiveDate;
 
@@ -7,10 +7,10 @@ use crate::contract::code::task::{APPROVE_MINUTES, FOR_EACH_POST};
 use crate::ids::Ids;
 use crate::panel::{FollowUpKind, Task};
 
-/// The names of the subject in the tasks about a sync, an email address and a hidden case.
+/// The members of the details that name what a task is about: a sync, an email address or a hidden case.
 const SUBJECTS: [&str; 3] = ["system", "recipient", "hiddenFrom"];
 
-/// Why a task exists. It follows from the stored row, so the tasks of every release have one.
+/// Why a task exists. It is worked out from the stored row, so tasks from every release have a cause.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Cause<I: Ids> {
     /// A state of the child's records that began on this day, such as an item without a decision.
@@ -59,7 +59,7 @@ impl<I: Ids> Task<I> {
         }
     }
 
-    /// A policy can give its own details any name, so only a task of the server has one.
+    /// What a task of the server is about. Other tasks have no subject, because a policy may use these member names for anything.
     fn subject(&self) -> Option<&str> {
         let details = self.clauses.is_empty().then_some(&self.details)?;
         let named = || SUBJECTS.into_iter().find_map(|name| details.other.get(name)?.as_str());

@@ -1,4 +1,4 @@
-//! Who closed a task, and how a verdict changes it.
+//! Finds out who closed a task, and applies a [`Verdict`] to a task: cancels, completes, reopens, dates or assigns it.
 
 use chrono::NaiveDate;
 use serde_json::json;

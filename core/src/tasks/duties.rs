@@ -1,5 +1,5 @@
-//! An action for each period of each of the council's duties. A record that shows the duty as done completes the action, which
-//! opens again when that record goes.
+//! Creates the tasks for a council's recurring duties, such as a monthly report: one action for each period. A record that shows
+//! the duty as done completes the action, which opens again if that record is removed.
 
 use chrono::NaiveDate;
 
@@ -23,9 +23,9 @@ pub struct Records<'a> {
     pub duty: &'a Duty,
     /// The day up to which actions are created.
     pub as_of: NaiveDate,
-    /// The days for which a record shows the duty as done, in order. Only a sitting can be ahead.
+    /// The days for which a record shows the duty as done, in order. Only a sitting can be in the future.
     pub done_on: Vec<NaiveDate>,
-    /// The day from which the council has the duty; `None` while it has not.
+    /// The day from which the council has the duty; `None` if it does not have it yet.
     pub start: Option<NaiveDate>,
     /// The day on which the present rules came into service.
     pub activated_on: Option<NaiveDate>,
@@ -38,7 +38,8 @@ pub fn completing<'a>(policy: &'a Policy, duty: &'a Duty) -> impl Iterator<Item 
     policy.rulebook.recorded.iter().filter(move |entry| entry.completes.contains(&duty.code))
 }
 
-/// A tracker entry has only its latest content and section, so the actions of such a duty have to keep its history.
+/// Whether the duty is done through tracker entries. An entry keeps only its latest content, so the actions have to keep the
+/// duty's history.
 pub fn is_of_trackers(policy: &Policy, duty: &Duty) -> bool {
     completing(policy, duty).any(|entry| entry.from != RecordKind::Form)
 }
@@ -63,7 +64,7 @@ impl<'a> Records<'a> {
         }
     }
 
-    /// Brings a plan with the actions of this duty into agreement with the records.
+    /// Updates the actions of this duty in a plan so that they agree with the records.
     pub fn follow<I: Ids>(&self, plan: &mut Plan<I>, today: NaiveDate) {
         plan.judge(|action, _| self.verdict(action, today));
         plan.want(&self.wanted(plan.tasks()), |_| None);
@@ -91,7 +92,7 @@ impl<'a> Records<'a> {
         let Some(start) = self.start.filter(|start| *start <= self.as_of) else {
             return Vec::new();
         };
-        // An upgrade or a reload can add a duty, which no one could record before.
+        // An upgrade or a reload can add a duty. No one could record it before, so earlier periods get no action.
         let begun = actions.iter().filter_map(|it| match it.cause() {
             Cause::Period(from) => Some(from),
             _ => None,
@@ -131,7 +132,7 @@ impl<'a> Records<'a> {
             _ => (known, known),
         };
         let mut to = duty.every.from(counted_from)?;
-        // An action that was cancelled, or done on its first day, must not end the series.
+        // An action that was cancelled, or done on the first day of its period, must not stop later periods from getting one.
         while closed.iter().any(|action| action.due_key == to) {
             if closed.iter().any(|it| it.due_key == to && it.status == TaskState::Cancelled) {
                 (from, to) = (to.succ_opt()?, duty.every.from(to)?);

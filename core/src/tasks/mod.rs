@@ -1,7 +1,7 @@
 //! Decides which tasks there should be, without IO.
 //!
-//! Each kind of task is a function from records to the tasks that are [`WantedTask`]. A [`Plan`] compares these with the stored
-//! tasks, and returns the difference for the server to write.
+//! Each kind of task is a function from records to a list of [`WantedTask`]s. A [`Plan`] compares these with the stored tasks,
+//! and returns the difference for the server to write.
 
 mod cause;
 mod closing;

@@ -30,7 +30,7 @@ pub fn leave_sitting<I: Ids>(plan: &mut Plan<I>, booking: &Booking<I>, because: 
     });
 }
 
-/// Replaces the tasks to which the policy has given a date with those that it asks for at the booking's present place.
+/// Replaces the booking's dated tasks from the policy with those that the policy requires for its present sitting.
 pub fn follow_place<I: Ids>(plan: &mut Plan<I>, mut asked: Vec<WantedTask<I>>, because: &str) {
     asked.retain(|it| it.due_on.is_some());
     plan.want(&asked, |task| is_dated_by_policy(task).then(|| Verdict::cancel(because)));

@@ -1,4 +1,4 @@
-//! The notices that a task is overdue or has a reminder: one for each date.
+//! Creates the notices about other tasks: that a task is overdue, or that its reminder date has come. Each date gets one notice.
 
 use chrono::NaiveDate;
 

@@ -1,4 +1,5 @@
-//! Compares the wanted tasks with the stored ones.
+//! Compares the tasks that the records call for with the stored tasks, and returns the rows that the server has to create or
+//! change.
 
 use chrono::{DateTime, NaiveDate, Utc};
 
@@ -9,10 +10,10 @@ use crate::ids::Ids;
 use crate::panel::FollowUpKind;
 use crate::panel::Task;
 
-/// Why a task was cancelled whose cause is gone.
+/// The reason for cancelling a task whose cause is gone.
 pub const NO_LONGER_NEEDED: &str = "no_longer_needed";
 
-/// Why a notice was cancelled whose task is no longer open.
+/// The reason for cancelling a notice whose task is no longer open.
 const TASK_CLOSED: &str = "follow_up_closed";
 
 /// What the records say about a stored task.
@@ -20,7 +21,7 @@ const TASK_CLOSED: &str = "follow_up_closed";
 pub enum Verdict<I: Ids> {
     /// It is no longer needed, for the reason with this code.
     Cancel(String),
-    /// Its cause has ended, which is what it asked for.
+    /// The problem that the task asked someone to solve has ended.
     Complete {
         /// The day of completion.
         on: NaiveDate,
@@ -48,7 +49,7 @@ impl<I: Ids> Verdict<I> {
 #[derive(Debug, Clone)]
 pub struct Plan<I: Ids> {
     stored: Vec<Task<I>>,
-    /// The stored ones in their order, then the new ones.
+    /// The stored tasks in their order, then the new tasks.
     tasks: Vec<Task<I>>,
     now: DateTime<Utc>,
     new_id: fn() -> I::Task,
@@ -88,7 +89,8 @@ impl<I: Ids> Plan<I> {
         &self.tasks
     }
 
-    /// Makes these the open tasks of their kind. `unwanted` says what becomes of any other open task; `None` if it is of another kind.
+    /// Makes the wanted tasks the only open tasks of their kind. `unwanted` says what happens to any other open task, and returns
+    /// `None` for a task of another kind.
     pub fn want(
         &mut self,
         wanted: &[WantedTask<I>],
@@ -101,7 +103,7 @@ impl<I: Ids> Plan<I> {
             let mut same: Vec<&mut Task<I>> = self.tasks.iter_mut().take(known).collect();
             same.retain(|one| one.is_same_as(&new));
             let before = kept.len();
-            // A user can open a task again after another has taken its place. Both then stay.
+            // A user can reopen a task after a new task has replaced it. Both then stay open.
             for open in same.iter_mut().filter(|one| one.is_open()) {
                 update(open, it);
                 kept.push(open.id);
@@ -132,7 +134,7 @@ impl<I: Ids> Plan<I> {
         self.tasks.extend(new.into_iter().map(|it| it.into_task((self.new_id)(), self.now)));
     }
 
-    /// Applies what the records say about each task, which the function gets with all tasks of the plan.
+    /// Applies the verdicts that a function returns for each task. The function also gets all tasks of the plan.
     pub fn judge<V: IntoIterator<Item = Verdict<I>>>(
         &mut self,
         verdicts: impl Fn(&Task<I>, &[Task<I>]) -> V,

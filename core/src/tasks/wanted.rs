@@ -8,20 +8,20 @@ use crate::ids::Ids;
 use crate::panel::Task;
 use crate::panel::{Booking, FollowUpKind, SITTING_OVER, TaskDetails, TaskState};
 
-/// The time for each of the server's own steps.
+/// The time allowed for a task that the server creates.
 pub const A_WEEK: Days = Days::new(7);
 
 /// Whether a task comes back if it is closed while its cause lasts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum ComesBack {
-    /// Closing it is the last word.
+    /// Once it is closed, it is never created again.
     #[default]
     Never,
-    /// Closing it removes its cause, so it is wanted again only for a new one.
+    /// Closing it removes its cause, so it is created again as soon as there is a new cause.
     AtOnce,
-    /// A week after it was closed.
+    /// It is created again a week after it was closed.
     AfterAWeek,
-    /// A week after a completion, but not after a cancellation: no other operation can decline the step.
+    /// It is created again a week after a completion, but not after a cancellation, which is the only way to decline the step.
     UnlessCancelled,
 }
 
@@ -44,13 +44,15 @@ pub struct WantedTask<I: Ids> {
     pub occasion_on: Option<NaiveDate>,
     /// Whether it comes back.
     pub returns: ComesBack,
-    /// Who closes it because its cause has ended. If it is wanted again, the cause is back, so that closing does not count.
+    /// Who closes the task when its cause ends. If the task is wanted again, the cause is back, so a task closed in this way does
+    /// not prevent a new one.
     pub ended_by: Option<Closer>,
     /// A task that was closed before this day was for an earlier cause.
     pub since: Option<NaiveDate>,
-    /// Whether an open task takes these details.
+    /// Whether these details replace those of the open task.
     pub updates_details: bool,
-    /// Whether an open task takes this due date. One that is counted from today must not, or the task would never be overdue.
+    /// Whether this due date replaces that of the open task. A date that is counted from today must not, or the task would never
+    /// be overdue.
     pub updates_due_date: bool,
 }
 
@@ -78,7 +80,7 @@ impl<I: Ids> WantedTask<I> {
         }
     }
 
-    /// The same for a booking on its present sitting.
+    /// Attaches the task to a booking on its present sitting.
     #[must_use]
     pub fn of_booking(self, booking: &Booking<I>) -> Self {
         Self {
@@ -89,14 +91,14 @@ impl<I: Ids> WantedTask<I> {
         }
     }
 
-    /// The same for the records to which another task belongs.
+    /// Attaches the task to the same records as another task.
     #[must_use]
     pub fn beside(self, task: &Task<I>) -> Self {
         let Task { case_id, booking_id, sitting_id, decision_id, .. } = *task;
         Self { case_id, booking_id, sitting_id, decision_id, ..self }
     }
 
-    /// The same with another answer to whether it comes back.
+    /// Sets whether the task comes back after it was closed.
     #[must_use]
     pub fn returning(self, returns: ComesBack) -> Self {
         Self { returns, ..self }
@@ -158,7 +160,7 @@ impl<I: Ids> WantedTask<I> {
             ComesBack::UnlessCancelled => counting.any(|it| it.status == TaskState::Cancelled),
         };
         let back_on = closed_on.checked_add_days(A_WEEK).filter(|on| !is_final && *on <= today)?;
-        // A deadline of the policy stays.
+        // A due date from the policy is kept.
         let in_a_week = back_on.checked_add_days(A_WEEK).filter(|_| !self.updates_due_date);
         Some(self.due_on.max(in_a_week))
     }
@@ -168,7 +170,7 @@ impl<I: Ids> WantedTask<I> {
         // The server cancels a task whose cause is gone, and a notice that would come too late.
         let has_lapsed = matches!(task.cause(), Cause::Task(_))
             || task.details.cancelled_because.as_deref() == Some(SITTING_OVER);
-        // Work that was done after the occasion counts, so the correction of a date does not repeat it.
+        // Work that was done after the event counts, so correcting the event's date does not create the task again.
         let is_for_occasion = self.occasion_on.is_none_or(|on| {
             task.cause() == Cause::Condition(on)
                 || (self.booking_id.is_none() && task.completed_on > Some(on))

@@ -13,7 +13,7 @@ use crate::code::{Code, FactName};
 use crate::facts::{FactDefinition, FactType, OlderForms};
 use crate::scope::{Scope, Scoped};
 
-/// The code list in which a rulebook gives labels to facts. As a list, it is accepted by the libraries of every release.
+/// The code list in which a rulebook gives labels to facts. It is a code list so that plugins built with any release can read it.
 const FACT_LABELS: &str = "fact_labels";
 
 /// One code of a list.

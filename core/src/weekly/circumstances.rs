@@ -1,6 +1,6 @@
 //! A child's carers, legal status, plan and match, and how they differ from those of an earlier day.
 //!
-//! A difference is the news of the weekly page, and ends an accepted delay.
+//! The weekly list reports such a difference as news, and it can end a delay that a manager has accepted.
 
 use chrono::{Days, Months, NaiveDate};
 use serde::{Deserialize, Serialize};
@@ -10,9 +10,9 @@ use crate::care::{Home, is_same_plan};
 use crate::contract::fact;
 use crate::{Code, FactValue};
 
-/// A move or a match is entered within this time. An older date that differs is a correction.
+/// Staff enter a move or a match within this time. If an older date changes, that is a correction and not a new event.
 const ENTERED_WITHIN: Months = Months::new(3);
-/// So is a date that has moved by no more than this.
+/// A date that changes by no more than this is a correction and not a new event.
 const CORRECTION: Days = Days::new(7);
 
 /// What is compared between two days. `None` means that the records do not show it.
@@ -48,7 +48,7 @@ pub enum Difference {
     MatchEnded,
 }
 
-/// The circumstances of today, with what dates them.
+/// Today's circumstances, with the days on which they began.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Present {
     /// The values.
@@ -145,7 +145,7 @@ impl Difference {
     }
 }
 
-/// Annex A has one plan for both orders.
+/// The code for a plan of special guardianship or child arrangements, which Annex A does not tell apart.
 const ORDER_FOR_CARERS: &str = "special_guardianship_or_child_arrangements";
 
 fn is_same(one: &str, other: &str) -> bool {

@@ -1,4 +1,5 @@
-//! What the tracker and the warnings read from a child's facts and timeline.
+//! Reads the course of a child's present time in care from their facts and timeline: the carers, the plan, the legal status, and
+//! since when. The stages of the tracker and the warnings of drift are built on these answers.
 
 use chrono::{Months, NaiveDate};
 
@@ -23,7 +24,7 @@ const CARERS_OPTIONS: [&str; 3] =
     ["special_guardianship", "child_arrangements", "care_order_with_move_to_sgo_or_cao"];
 const CARERS_ORDERS: [&str; 2] = ["special_guardianship_order", "child_arrangements_order"];
 
-/// The present time in care. Facts come first, because a user can correct them by name.
+/// A child's present time in care. Facts take precedence over the timeline, because a user can correct them.
 #[derive(Clone, Copy)]
 pub(super) struct Course<'a> {
     pub(super) facts: &'a Facts,
@@ -52,7 +53,7 @@ impl Course<'_> {
         self.facts.date(fact::PLACEMENT_STARTED_ON).or(self.usual_home().map(|it| it.started_on))
     }
 
-    /// The home of an earlier list, while the latest shows only a temporary stay.
+    /// The child's placement according to an earlier Annex A list, if the latest list shows only a temporary stay.
     fn usual_home(&self) -> Option<&Home> {
         let home = self.timeline.in_care()?.placements.last()?;
         let is_untold = [fact::PLACEMENT_TYPE, fact::PLACEMENT_STARTED_ON]
@@ -67,7 +68,7 @@ impl Course<'_> {
         since.and_then(|on| on.checked_add_months(time)).is_some_and(|day| day <= self.as_of)
     }
 
-    /// Neither is a home, however long the stay.
+    /// Whether the child is in a secure unit or a hospital. Neither counts as a home, however long the stay.
     pub(super) fn is_in_secure_unit_or_hospital(&self) -> bool {
         let home = self.timeline.in_care().and_then(|time| time.placements.last());
         matches!(
@@ -80,7 +81,7 @@ impl Course<'_> {
         self.lives_in(&["foster_placement", "connected_person"])
     }
 
-    /// The code of the placement does not count against a panel's refusal.
+    /// Whether the child is in long-term foster care. A panel's refusal of the match overrides the code of the placement.
     pub(super) fn is_long_term(&self) -> bool {
         let is_coded = self.facts.boolean(fact::MATCHED) == Some(true)
             || self.usual_home().is_some_and(|it| it.is_long_term);
@@ -97,7 +98,7 @@ impl Course<'_> {
         let mut orders = self.facts.list(fact::LEGAL_ORDERS).iter().filter_map(|it| it.as_code());
         match self.option() {
             _ if orders.any(|it| CARERS_ORDERS.contains(&it.as_str())) => Some(true),
-            // Relatives can be foster carers as well as guardians.
+            // A plan with relatives does not say whether they will be foster carers or guardians.
             Some(_) if self.plans(&["family_and_friends"]) => None,
             Some(_) => Some(self.plans(&CARERS_OPTIONS)),
             None if self.has_plan() == Some(true) => self.facts.boolean("plan_is_order_for_carers"),
@@ -119,7 +120,8 @@ impl Course<'_> {
         self.option().is_some_and(|it| options.contains(&it))
     }
 
-    /// The option of the plan. A list that names another one counts before a decision for adoption that nobody has reversed.
+    /// The option of the plan. An Annex A list that names another option overrides a decision for adoption, even one that was not
+    /// reversed.
     pub(super) fn option(&self) -> Option<&str> {
         match self.is_plan_contested() {
             true => self.timeline.plan()?.option().filter(|it| !is_adoption_option(it)),
@@ -148,12 +150,12 @@ impl Course<'_> {
 
     pub(super) fn has_plan(&self) -> Option<bool> {
         let option = self.facts.code(fact::OPTION).map(|_| true);
-        // A rulebook with its own meaning of that fact gets only the day of the plan.
+        // If a rulebook gives that fact its own meaning, only the day of the plan is available.
         let dated = self.facts.date(fact::PERMANENCE_PLAN_ON).map(|_| true);
         option.or(self.facts.boolean(fact::HAS_PERMANENCE_PLAN)).or(dated)
     }
 
-    /// A placement order implies that plan, until a record names another or ends it.
+    /// Whether the plan is adoption. A placement order implies it, until a record names another plan or ends it.
     pub(super) fn is_for_adoption(&self) -> bool {
         if self.facts.code(fact::OPTION).is_some() {
             return self.option().is_some_and(is_adoption_option);
@@ -168,7 +170,8 @@ impl Course<'_> {
         self.facts.date(fact::BECAME_LOOKED_AFTER_ON).or(on_record)
     }
 
-    /// Whether only lists show the child. They have no earlier placements, so a wait may be shorter than it seems.
+    /// Whether the child is known only from Annex A lists. These have no earlier placements, so the wait may be shorter than it
+    /// seems.
     pub(super) fn is_only_listed(&self) -> bool {
         self.timeline.in_care().is_none_or(|time| time.episodes.is_empty())
     }
@@ -189,7 +192,8 @@ impl Course<'_> {
         self.timeline.plan().filter(|it| counts_from_plan && it.is_undated())
     }
 
-    /// The first day of the legal status; for an interim order, of the proceedings. A list alone dates only these two orders.
+    /// The first day of the legal status; for an interim order, of the proceedings. An Annex A list gives a date only for these
+    /// two orders.
     pub(super) fn status_since(&self) -> Option<NaiveDate> {
         let ordered_on = if self.has_placement_order() {
             self.facts.date(fact::PLACEMENT_ORDER_ON)
@@ -237,7 +241,7 @@ impl Course<'_> {
         timescale::last_day(plan.details.get("timescale")?.as_str()?, plan.on)
     }
 
-    /// The first of the latest episodes that are coded as long-term.
+    /// The day since which every episode has been coded as long-term.
     pub(super) fn long_term_since(&self) -> Option<NaiveDate> {
         self.timeline.in_care()?.long_term_since()
     }
@@ -256,13 +260,13 @@ impl Course<'_> {
         home.is_none_or(|it| it.code.is_none())
     }
 
-    /// The moves by the count in list 8. Episodes are more exact, because they show temporary stays.
+    /// The number of moves according to Annex A list 8. Episodes are more exact, because they show temporary stays.
     pub(super) fn listed_moves(&self) -> Option<i64> {
         let placements = self.facts.integer("placements_in_twelve_months");
         placements.filter(|_| self.is_home_only_listed()).map(|count| count.saturating_sub(1))
     }
 
-    /// Whether what the records show from this day may have begun before they do.
+    /// Whether something that the records show from this day may have begun before the records do.
     pub(super) fn may_be_earlier(&self, day: NaiveDate) -> bool {
         self.timeline.in_care().is_some_and(|time| {
             let first = time.episodes.first().map_or(time.started_on, |it| it.started_on);
@@ -275,7 +279,7 @@ fn is_listed(entry: &PlanEntry) -> bool {
     entry.source == PlanSource::Undated
 }
 
-/// The end of a plan, unless that is only the day of the first list, which has the next plan.
+/// The day on which a plan ended, unless that is only the date of the first Annex A list that shows the next plan.
 fn known_end(plan: &Plan, next: Option<&Plan>) -> Option<NaiveDate> {
     let listed = next.filter(|it| it.entries.first().is_some_and(is_listed));
     let was_listed = plan.entries.last().is_some_and(is_listed);

@@ -1,4 +1,5 @@
-//! The permanent homes that a child has lost.
+//! Finds the placements that were meant to be a child's permanent home and have broken down, for the weekly list and the warnings
+//! of drift.
 
 use chrono::{Months, NaiveDate};
 
@@ -8,7 +9,7 @@ use crate::Facts;
 use crate::care::{Home, PlacementGroup, Status, Timeline};
 use crate::contract::fact;
 
-/// The law allows no more time between two reviews.
+/// The longest time that the law allows between two reviews.
 const NEXT_REVIEW: Months = Months::new(6);
 
 /// The days of the present time in care on which the child lost a permanent home.
@@ -22,13 +23,13 @@ impl Course<'_> {
         self.homes().iter().filter(|home| is_meant_to_last(home))
     }
 
-    /// The end of the last of these, also if the child moved on as planned.
+    /// The end of the last placement that was meant to last, also if the child moved on as planned.
     pub(super) fn home_lost_on(&self) -> Option<NaiveDate> {
         let ends = self.lasting_homes().filter_map(|home| home.ended_on);
         ends.chain(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON)).max()
     }
 
-    /// The last day on which such a placement ended, unless the move was a step towards permanence.
+    /// The last day on which a placement that was meant to last ended, unless the move was a step towards permanence.
     pub(super) fn loss_on(&self) -> Option<NaiveDate> {
         self.losses().max()
     }
@@ -40,7 +41,7 @@ impl Course<'_> {
             .chain(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON))
     }
 
-    /// That day, until a review has followed it or is overdue itself.
+    /// The day of [`Self::loss_on`], until a review has followed it or that review is itself overdue.
     pub(super) fn unreviewed_loss_on(&self) -> Option<NaiveDate> {
         let reviewed_on = self.timeline.in_care()?.reviews.last().copied();
         self.loss_on().filter(|on| {
@@ -80,7 +81,7 @@ impl Course<'_> {
             }
             _ => false,
         };
-        // In a list, the return from a holiday or a hospital looks like a move, and so can a new code.
+        // In an Annex A list, a return from a holiday or a hospital looks like a move, and so can a new placement code.
         let may_be_same = next.code.is_none()
             && left.is_long_term == next.is_long_term
             && (left.is_long_term || left.group == next.group);

@@ -1,5 +1,8 @@
-//! The weekly list: sorts the findings on a child into what is overdue, accepted, due soon or unknown, with one reason
-//! for each matter. Beside it are the stages of the tracker and the warnings of drift.
+//! The weekly list of children who need attention. This file sorts the findings on a child into overdue, accepted, due soon and
+//! unknown, with one reason for each matter (a group of clauses on one subject).
+//!
+//! The other files of this folder work out each child's stage on the permanence tracker, their wait for a permanent home, and the
+//! warnings of drift.
 
 mod circumstances;
 mod course;
@@ -66,7 +69,7 @@ pub struct Reported {
 pub struct Assessment {
     /// Time limits that are known to have run out.
     pub overdue: Vec<Reason>,
-    /// Such limits whose delay is accepted until a review date.
+    /// Time limits that have run out, but whose delay is accepted until a review date.
     pub accepted: Vec<Reason>,
     /// Time limits that end within the window, or have just ended after the last day of the data.
     pub due_soon: Vec<Reason>,
@@ -102,7 +105,7 @@ impl Window {
 }
 
 impl Reported {
-    /// Whether it is about this delay, and not about an earlier one with the same code.
+    /// Whether the report is about this delay, and not about an earlier delay with the same code.
     pub fn covers(self, finding: &Finding) -> bool {
         finding.ran_out_on.is_none_or(|day| day <= self.on)
     }
@@ -121,7 +124,7 @@ impl Assessment {
         for findings in by_matter(outlook.findings.iter().filter(|it| is_known(it))) {
             let Some(reason) = Reason::of(&findings, AssessmentPart::Duty, as_of) else { continue };
             let mut accepted_until = review_date(findings.iter().copied(), &report);
-            // Only an acceptance of a finding of the law covers one.
+            // A finding of the law counts as accepted only if the report was on a finding of the law.
             if reason.basis == Basis::Law {
                 let of_law = findings.iter().copied().filter(|it| is_of_law(it));
                 accepted_until = accepted_until.min(review_date(of_law, &report));
@@ -146,12 +149,12 @@ impl Assessment {
                 is_open && window.is_near(due) && !is_listed(finding)
             })
         });
-        // The earliest limit of a matter is the one to meet, whoever sets it.
+        // The earliest limit of a matter is the one to meet, whether the law or the policy sets it.
         let soon = by_matter(soon)
             .into_iter()
             .filter_map(|it| Reason::of(&earliest(it), AssessmentPart::DueSoon, as_of));
         let soon: Vec<Reason> = soon.collect();
-        // A delay under the policy does not settle a question of the law on the same matter.
+        // A delay under the policy does not hide an unknown finding of the law on the same matter.
         let is_asked = |reason: &Reason| {
             let mut late = assessment.overdue.iter().chain(&assessment.accepted);
             !late.any(|it| {
@@ -179,7 +182,7 @@ impl Assessment {
         self.overdue.iter().filter(|it| !earlier.is_late(&it.matter)).cloned().collect()
     }
 
-    /// The delays of the assessment of an earlier day that have ended. One that has only become unknown has not.
+    /// The delays in the assessment of an earlier day that have since ended. A delay that has only become unknown has not ended.
     pub fn resolved_since(&self, earlier: &Self, day: NaiveDate) -> Vec<Reason> {
         let late = earlier.overdue.iter().chain(&earlier.accepted);
         late.filter(|it| self.has_resolved(&it.matter, day)).cloned().collect()
@@ -204,7 +207,7 @@ fn is_known(finding: &Finding) -> bool {
     finding.certainty != Certainty::CannotBeKnown
 }
 
-/// The review date of the latest report on some findings of one matter. A limit that runs out after that report ends it.
+/// The review date of the latest report on some findings of one matter; `None` if another limit has run out since that report.
 fn review_date<'a>(
     mut findings: impl Iterator<Item = &'a Finding> + Clone,
     report: impl Fn(&Finding) -> Option<Reported>,

@@ -42,7 +42,7 @@ pub struct Retrospect {
 }
 
 impl WaitLimits {
-    /// Those of a council's warnings.
+    /// The limits from a council's warnings of drift.
     pub fn of(practice: &Practice) -> Self {
         Self {
             same_carer: practice.limit(Practice::SAME_CARER),
@@ -60,7 +60,7 @@ impl WaitLimits {
 }
 
 impl Retrospect {
-    /// `match_refused_on` is the day on which a panel refused the match with the present carers.
+    /// A history to read backwards. `match_refused_on` is the day on which a panel refused the match with the present carers.
     pub const fn new(
         timeline: Timeline,
         date_of_birth: Option<NaiveDate>,

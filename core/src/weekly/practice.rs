@@ -44,7 +44,7 @@ struct Warning {
     rule: Value,
 }
 
-// A test of this module shows that both exist.
+// The embedded rulebook of the warnings. A test of this module shows that it is valid.
 static FILE: LazyLock<Option<File>> =
     LazyLock::new(|| serde_json::from_str(include_str!("practice.json")).ok());
 static USUAL: LazyLock<Option<Policy>> = LazyLock::new(|| rulebook(|_| None));
@@ -56,15 +56,15 @@ pub struct Practice(Cow<'static, Policy>);
 impl Practice {
     /// The matter of the warning that the whole [`Wait`] is too long.
     pub const WHOLE_WAIT: &'static str = "permanent_home";
-    /// The matter of the warning that is a question about the record: years with one carer, and no long-term code.
+    /// The matter of the warning that a child has been with one carer for years, but the placement is not coded as long-term.
     pub const SAME_CARER: &'static str = "same_carer";
 
-    /// With the usual limits. `None` only if the embedded rulebook is invalid.
+    /// The warnings with the default limits. `None` only if the embedded rulebook is invalid.
     pub fn usual() -> Option<Self> {
         USUAL.as_ref().map(Cow::Borrowed).map(Self)
     }
 
-    /// With the limits of an edition.
+    /// The warnings with the limits of an edition.
     pub fn of(policy: &Policy) -> Option<Self> {
         let own = |id: &ClauseId| policy.clause(id)?.values.get(LIMIT);
         match all().any(|warning| own(&warning.clause.id).is_some()) {
@@ -94,7 +94,7 @@ impl Practice {
         Some(Clause { kind: ClauseKind::Text, ..clause })
     }
 
-    /// What is wrong with such a clause.
+    /// The mistake in a clause that sets the limit of a warning, if there is one.
     pub(crate) fn problem(clause: &Clause) -> Option<String> {
         let usual = all().find(|warning| warning.clause.id == clause.id)?.limit();
         let limit = clause.values.get(LIMIT).unwrap_or(&Value::Null);
@@ -138,7 +138,8 @@ impl Practice {
         unseen(progress, &Course { facts, timeline, as_of })
     }
 
-    /// The warnings about a child in care, the most telling first. None denies what the records do not show.
+    /// The warnings about a child in care, the most important first. No warning says that something is absent if the records
+    /// cannot show it.
     pub fn findings(
         &self,
         progress: &Progress,
@@ -159,7 +160,7 @@ impl Practice {
             finding.message =
                 filled(&finding.message, &question, child.may_be_later(progress.stage));
             finding.known_to = facts.date(fact::RECORDS_KNOWN_TO);
-            // Its rule is in neither the law nor the council's policy.
+            // The rule of a warning is in neither the law nor the council's policy, so it has no id.
             finding.rule = None;
         }
         findings.sort_by_key(|it| {
@@ -208,7 +209,7 @@ fn rulebook<'a>(own_limit: impl Fn(&ClauseId) -> Option<&'a Value>) -> Option<Po
     let edition = json!({ "id": "practice", "title": file.council.name });
     let rulebook =
         json!({ "edition": edition, "facts": file.facts, "clauses": clauses, "rules": rules });
-    // With `from_value`, the large reader of rulebooks would be compiled a second time.
+    // Parse from text: `from_value` would compile the large rulebook deserialiser a second time.
     Policy::new(&file.council, serde_json::from_str(&rulebook.to_string()).ok()?).ok()
 }
 
@@ -245,7 +246,7 @@ fn input(progress: &Progress, wait: &Wait, child: &Course<'_>) -> Facts {
 
 /// Fits the words of a warning to the child's stage, and to what the records can show.
 fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course<'_>) {
-    // Nothing is due before its cause.
+    // A due date must not be earlier than the event that caused the warning.
     finding.due_on = match finding.code.as_str() {
         "long_without_permanent_home" => finding.due_on.max(progress.unreviewed_loss_on),
         "repeated_moves" => finding.due_on.max(child.recent_moves().last()),
@@ -316,7 +317,7 @@ fn whole_wait(finding: &mut Finding, progress: &Progress, wait: &Wait) -> String
     message
 }
 
-/// In a message, a number in braces stands for its value, and a date for the time since then.
+/// Fills in a message: the name of a number in braces becomes its value, and the name of a date the time since then.
 fn filled(message: &str, question: &Question, may_be_later: bool) -> String {
     let bounds = question.facts.list(fact::LOWER_BOUNDS);
     question.facts.iter().fold(message.to_owned(), |message, (name, value)| {

@@ -1,4 +1,5 @@
-//! The permanence tracker: the one stage of each child in care, and since when.
+//! Works out a child's stage on the permanence tracker, such as "waiting for court" or "matched", and the day on which that stage
+//! began.
 
 use chrono::{Months, NaiveDate};
 use serde::{Deserialize, Serialize};
@@ -78,7 +79,7 @@ pub enum Stage {
 pub struct Progress {
     /// The stage.
     pub stage: Stage,
-    /// Its first day on record.
+    /// The first day of the stage on record.
     pub since: Option<NaiveDate>,
     /// Whether it may have begun later, because it counts from a plan that is older than the first file that has it.
     pub may_be_later: bool,
@@ -100,7 +101,7 @@ pub struct Progress {
     pub unreviewed_loss_on: Option<NaiveDate>,
     /// Whether the plan is adoption, or a placement order implies it.
     pub is_for_adoption: bool,
-    /// What a later day is compared with.
+    /// The child's present circumstances, for comparison with another day.
     pub present: Present,
     /// The day since which the child has a permanent home.
     pub(super) home_since: Option<NaiveDate>,
@@ -238,7 +239,8 @@ impl Progress {
     }
 }
 
-/// No home is permanent while a court has yet to decide, or adopters are sought.
+/// The day since which the child has had a permanent home. No home is permanent while a court has yet to decide, or adopters are
+/// sought.
 fn home_since(stage: Stage, child: &Course<'_>) -> Option<NaiveDate> {
     let since = match stage {
         Stage::WaitingForOrder if child.lives_in(&["adoptive_placement"]) => {
@@ -256,7 +258,7 @@ fn home_since(stage: Stage, child: &Course<'_>) -> Option<NaiveDate> {
     since.max(child.placed_on()).or(Some(child.as_of))
 }
 
-/// Where the child lives and what a court has ordered decide before the plan does.
+/// The child's stage and its first day. Where the child lives and what a court has ordered take precedence over the plan.
 fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
     let (facts, placed_on) = (child.facts, child.placed_on());
     if child.lives_in(&["adoptive_placement"]) {

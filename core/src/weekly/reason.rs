@@ -1,4 +1,5 @@
-//! One reason for which a child is on a list: the findings of one matter.
+//! One reason for which a child is on the weekly list. It combines the findings of one matter (a group of clauses on one subject)
+//! into a message, a due date and a next step.
 
 use chrono::{Datelike as _, NaiveDate};
 use serde::{Deserialize, Serialize};
@@ -38,7 +39,7 @@ pub enum AssessmentPart {
 /// A reason for which a child is on a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reason {
-    /// With the matter and the code, it tells a child's reasons apart.
+    /// The part of the assessment. Together with the matter and the code, it identifies a reason of a child.
     pub part: AssessmentPart,
     /// What it is about.
     pub matter: Code,
@@ -58,11 +59,11 @@ pub struct Reason {
     pub known_to: Option<NaiveDate>,
     /// What to do, if a rule or the server says so.
     pub next_step: Option<String>,
-    /// The rule that says so, or else that of the main finding.
+    /// The rule that gives the next step, or else the rule of the main finding.
     pub rule: Option<RuleId>,
     /// The day on which the clock of the main finding started.
     pub since: Option<NaiveDate>,
-    /// The role that is to do it, if a rule names one.
+    /// The role that is to take the next step, if a rule names one.
     pub owner: Option<Code>,
     /// The facts that would settle it.
     pub missing: Vec<String>,
@@ -101,7 +102,7 @@ impl Reason {
         })
     }
 
-    /// The same as a reminder: the message of a rule speaks of a limit that has run out.
+    /// Rewords the reason as a reminder, because a rule's own message speaks of a limit that has already run out.
     pub(super) fn due_soon(self, as_of: NaiveDate) -> Self {
         let Some(due) = self.due_on else { return self };
         let (label, day) = (self.matter.label(), long_date(due));
@@ -144,7 +145,7 @@ pub(super) fn matter(finding: &Finding) -> &Code {
 }
 
 pub(super) fn due_on(finding: &Finding) -> Option<NaiveDate> {
-    // What is needed at once is due on the day of its cause, not on the day before.
+    // With a limit of zero, the due date is the day of the event, not the day before it.
     let at_once = finding.since.filter(|day| Some(*day) == finding.ran_out_on);
     finding.due_on.max(at_once).or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
 }

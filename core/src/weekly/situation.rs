@@ -1,4 +1,5 @@
-//! What a list shows about a child, and the gaps in it.
+//! The basic facts that the weekly list shows about a child, such as the legal status and placement, and the reasons to list the
+//! child if one of them is missing.
 
 use chrono::NaiveDate;
 
@@ -10,7 +11,7 @@ use crate::{Certainty, Code, Facts};
 /// The fact that is missing if no rule can check a child.
 const IN_CARE: &str = "lookedAfter";
 
-/// The facts that decide which duties a child has. While one is missing, a duty may vanish without being done.
+/// The facts that decide which duties a child has. If one is missing, a duty may disappear from the list without being done.
 pub(super) const DECIDE_DUTIES: [&str; 3] = [IN_CARE, "legalStatus", "placementType"];
 
 /// A child on one day. `None` means that the records do not show it.
@@ -52,7 +53,8 @@ impl Situation {
         birthday(self.date_of_birth?, ADULT_AGE)
     }
 
-    /// The gaps for which rules stay silent, so that the child would otherwise be on no list.
+    /// The reasons to list a child because basic facts are missing. Rules stay silent without these facts, so the child would
+    /// otherwise be on no list.
     pub(super) fn gaps(&self, as_of: NaiveDate) -> Vec<Reason> {
         let is_adult = self.age(as_of).is_some_and(|age| age >= ADULT_AGE);
         let gap = match self.is_involved {
@@ -80,7 +82,7 @@ impl Situation {
         gap.into_iter().collect()
     }
 
-    /// A reason that is about the records themselves; `None` if `matter` is no code.
+    /// A reason that is about the records themselves; `None` if `matter` is not a valid code.
     pub fn gap(&self, matter: &str, fact: &str, message: &str, next_step: &str) -> Option<Reason> {
         let matter = Code::new(matter).ok()?;
         Some(Reason {

@@ -1,4 +1,5 @@
-//! What the warnings of drift depend on and a child's files do not show. It is "not checked", and no message denies it.
+//! Lists what the warnings of drift could not check, because a child's imported files do not show it. Reports show these points
+//! after "Not checked:", so that no one takes a missing warning as good news.
 
 use super::course::Course;
 use super::{Progress, Stage};
@@ -8,7 +9,7 @@ const MATCHES: &str = "matches with adopters";
 const CONSENT: &str = "the parents' consent to adoption";
 const REVOCATION: &str = "applications to revoke a placement order";
 
-/// The fact with which staff can supply what these words of [`Practice::not_checked`](super::Practice::not_checked) name.
+/// The fact that staff can enter to supply what one entry of [`Practice::not_checked`](super::Practice::not_checked) names.
 pub fn fact_of_unseen(words: &str) -> Option<&'static str> {
     match words {
         MATCHES => Some(fact::MATCHED_ON),
@@ -18,7 +19,7 @@ pub fn fact_of_unseen(words: &str) -> Option<&'static str> {
     }
 }
 
-/// Each as words that can follow "Not checked:".
+/// What the child's files do not show, each as words that can follow "Not checked:".
 pub(super) fn unseen(progress: &Progress, child: &Course<'_>) -> Vec<&'static str> {
     let lacks = |name: &str| child.facts.is_absent(name);
     let adoption_at = |stage: Stage| child.is_for_adoption() && progress.stage == stage;

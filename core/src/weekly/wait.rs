@@ -13,7 +13,7 @@ use crate::care::{EndReason, Home, LegalStatus, Placement, PlacementGroup, Statu
 /// Below this age, years with one foster carer are drift and not a missing code.
 const SCHOOL_AGE: u32 = 5;
 
-/// A home that ended sooner was not permanent. Otherwise a row of breakdowns would leave no wait at all.
+/// A home that ended sooner than this was not permanent. Otherwise a series of breakdowns would leave no wait at all.
 const LASTING: Months = Months::new(24);
 
 /// Whether a child in care still waits for a permanent home.
@@ -42,18 +42,20 @@ pub struct Wait {
     pub times: usize,
     /// The last day within the limit for the child's age; `None` unless the child waits and the limit is on.
     pub due_on: Option<NaiveDate>,
-    /// The days of it that may have been in a long-term home without its code. They do not move a child up a list.
+    /// The days of the wait that may have been spent in a long-term home that was not coded as one. They do not move a child up a
+    /// list.
     pub doubtful_days: i64,
-    /// The day on which it would have begun without its breaks.
+    /// The day on which the wait would have begun if it had been unbroken.
     pub(super) since: NaiveDate,
-    /// `due_on`, or the earlier day on which a finished step of this wait passed its own limit. After the loss of a home, the day before it.
+    /// The day after which the wait is late: `due_on`, or the earlier day on which a finished stage of it passed its own limit.
+    /// After the loss of a home, the day before the loss.
     pub(super) late_after: Option<NaiveDate>,
     /// The day from which a new home counts, for a child who is past the limit and has lost one before.
     pub home_counts_from: Option<NaiveDate>,
 }
 
 impl Wait {
-    /// `limit` returns the period of the warning with a name, unless that is turned off.
+    /// Works out a child's wait. `limit` returns the period of a warning by its name, unless that warning is turned off.
     pub(super) fn of(
         progress: &Progress,
         child: &Course<'_>,
@@ -146,7 +148,7 @@ fn due_on(limit: Offset, age: Option<u32>, since: NaiveDate) -> Option<NaiveDate
 }
 
 fn state(progress: &Progress, child: &Course<'_>, same_carer: Option<Offset>) -> WaitState {
-    // For a younger child, a parallel plan says that another home is still sought.
+    // For a younger child, a parallel plan means that another home is still being sought.
     let is_open = child.plans_order_for_carers() == Some(false) && child.age() <= Some(10);
     let may_stay = (child.option().is_none() && !is_open)
         || child.plans(&["permanent_fostering", "family_and_friends"]);
@@ -195,7 +197,8 @@ fn lasting(time: &TimeInCare, home: &Home) -> Option<(NaiveDate, NaiveDate)> {
         .then(|| (coded.map_or(home.started_on, |it| it.started_on), end))
 }
 
-/// The time beyond `limit` with each earlier foster carer, and before the first placement on record.
+/// The days that may have been in a long-term home without its code: the time beyond `limit` with each earlier foster carer, and
+/// the time before the first placement on record.
 fn doubtful_days(child: &Course<'_>, limit: Offset) -> i64 {
     let Some(time) = child.timeline.in_care().filter(|_| !child.has_placement_order()) else {
         return 0;
@@ -225,7 +228,7 @@ fn slow_step(child: &Course<'_>, limit: &impl Fn(&str) -> Option<Offset>) -> Opt
     child.timeline.in_care()?.legal_statuses.iter().filter_map(late_after).min()
 }
 
-/// The time before the first placement on record may have had a permanent home.
+/// The words "at least" or "up to" for the length of the wait, if the records do not show all of it.
 fn bound(child: &Course<'_>, earlier: &[&TimeInCare]) -> &'static str {
     let time = child.timeline.in_care();
     let first_home = time.and_then(|it| it.placements.first()).map(|it| it.started_on);

@@ -1,4 +1,5 @@
-//! Bank holidays that a configuration adds and moves. The setting holds for a whole process, so this test has its own.
+//! Tests bank holidays that a configuration adds and moves. The setting holds for a whole process, so this test runs in a
+//! separate one.
 
 use permanence_core::calendar::bank_holidays::{in_year, is_bank_holiday};
 use permanence_core::calendar::proclaimed::{AlreadySet, Changes, set};

@@ -1,4 +1,4 @@
-//! The timeline of invented lives, against what the generator knows about them.
+//! Generates random histories of care, and checks that their timelines agree with what the generator did.
 
 use chrono::{Days, NaiveDate};
 use permanence_core::care::{CareHistory, Episode, PlanEntry, PlanSource, Teller, Timeline, facts};
@@ -20,7 +20,7 @@ fn day(number: u64) -> NaiveDate {
     NaiveDate::from_ymd_opt(2020, 1, 1).unwrap() + Days::new(number)
 }
 
-/// Something that happens some days after the turn before it.
+/// An event in a generated history, some days after the previous event.
 #[derive(Debug, Clone, Copy)]
 enum Turn {
     Moves(&'static str),

@@ -34,7 +34,7 @@ pub(crate) fn is_stored(context: &Context<'_>) -> bool {
     !context.facts().is_absent("facts_known_to")
 }
 
-/// The papers of the question. Of a stored booking only the last version of each counts.
+/// The papers of the question. For a stored booking, only the last version of each paper counts.
 pub(crate) fn papers<'a>(context: &Context<'a>, mut all: Vec<&'a FactValue>) -> Vec<&'a FactValue> {
     if is_stored(context) {
         let mut seen = Vec::new();

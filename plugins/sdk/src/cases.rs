@@ -78,7 +78,7 @@ impl Case {
         Ok(Self::read_with_files(folder)?.into_iter().map(|(case, _)| case).collect())
     }
 
-    /// The same, with the file of each case.
+    /// Like [`Self::read`], with the file of each case.
     pub(crate) fn read_with_files(folder: &Path) -> Result<Vec<(Self, PathBuf)>, String> {
         let mut files: Vec<_> = std::fs::read_dir(folder)
             .map_err(|error| format!("{}: {error}", folder.display()))?

@@ -153,7 +153,7 @@ impl<E: Exported> Instance<E> {
 }
 
 fn read_policy(rulebook: &str) -> Result<CouncilPolicy, String> {
-    // The reader of `PolicyDocument::from_json` is optimised for speed, and makes a plugin larger.
+    // `PolicyDocument::from_json` is optimised for speed, which makes a plugin larger.
     let document = PolicyDocument::from_json(rulebook)
         .map_err(|error| format!("its rulebook cannot be read: {error}"))?;
     CouncilPolicy::new(document)

@@ -1,4 +1,4 @@
-//! The follow-ups of an answer as lines of text, for tests.
+//! Formats the tasks that an answer requires (its follow-ups) as lines of text, for tests.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Finds answers that are too certain: without one fact, they accept what was refused or omit what was found.
+//! Finds rules that are too certain when a fact is missing: without the fact, they accept a request that they refused, or drop a
+//! finding.
 //!
 //! Each worked case is repeated without one of its facts, and with `true` in place of a date.
 //! Then a refusal must not become an acceptance, a quorum must not become a certain lack of quorum, and a finding of drift must

@@ -1,4 +1,5 @@
-//! Checks that the links of clauses of kind `data` work in practice, and do not only name something that exists.
+//! Checks that the places which a clause of kind `data` names under `held_in` (its links) work in practice, and do not only
+//! exist.
 //!
 //! A link to the entries of a rule needs a worked case in which the rule returns these entries.
 //! A form field with the name of a fact must only accept values that the fact accepts, so that the rules that read the fact can

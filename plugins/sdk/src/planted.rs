@@ -88,7 +88,7 @@ fn unmet(edition: &Policy) -> Result<Vec<String>, String> {
         tracker.when = None;
         tracker.sections.iter_mut().for_each(|section| section.when = None);
     }
-    // These need the rules that create their follow-ups.
+    // Letters need the rules that create their tasks.
     bare.letters.clear();
     bare.recorded.retain(|entry| entry.completes.is_empty());
     for clause in &mut bare.clauses {

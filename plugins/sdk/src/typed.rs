@@ -34,7 +34,7 @@ use permanence_core::evaluation::{Certainty, Effect, Finding};
 
 use crate::{ClauseAnswer, Code, CodedError, Context, Rule, reading};
 
-/// What a rule, or a question for one fact, gives.
+/// The result of a typed rule, or of reading one fact.
 pub type Outcome<T> = Result<T, NoAnswer>;
 
 /// Why a rule has no answer.

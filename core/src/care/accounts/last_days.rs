@@ -1,4 +1,4 @@
-//! The day up to which each imported fact is known.
+//! Works out the day up to which each imported fact is known. After that day the import cannot show whether something happened.
 
 use std::collections::BTreeMap;
 
@@ -32,14 +32,14 @@ pub(super) fn by_fact(settled: &BTreeMap<String, Settled>) -> Value {
 
 fn known_to(settled: &BTreeMap<String, Settled>, name: &str, fact: &Settled) -> Option<NaiveDate> {
     if let Some(group) = GROUPS.iter().find(|group| group.contains(&name)) {
-        // The sources of a group agree, so the latest confirms the others. Its first fact says what the state is.
+        // The sources of a group agree, so the latest source confirms the others. The group's first fact holds its state.
         let state = group.first().and_then(|first| settled.get(*first)).unwrap_or(fact);
         let is_imported = fact.by.is_import() && state.by.is_import();
         return is_imported.then_some(state.told.known_on.max(fact.told.known_on));
     }
     match &fact.told.value {
         _ if !fact.by.is_import() => None,
-        // Only "not yet" goes out of date with its own source. Reviews have a last day of their own.
+        // Only a "not yet" goes out of date when its source ends. Reviews have a separate last day.
         Value::Null | Value::Bool(false) if name != "second_statutory_review_on" => {
             Some(fact.told.known_on)
         }

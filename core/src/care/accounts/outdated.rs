@@ -29,13 +29,13 @@ fn value<'a>(settled: &'a Facts, name: &str) -> Option<&'a Value> {
     settled.get(name).map(|fact| &fact.told.value)
 }
 
-/// A list that is older than this time in care describes an earlier one.
+/// Drops the facts of a list that is older than the present time in care, because they describe an earlier time in care.
 fn earlier_time_in_care(settled: &mut Facts) {
     let began = settled.get("became_looked_after_on").filter(|it| !it.told.may_be_earlier);
     let Some(began) = began.and_then(|it| day(&it.told.value)) else { return };
     let shared = Vocabulary::shared();
     settled.retain(|name, it| {
-        // The state of the child and the reviews come from several sources together.
+        // These facts are merged from several sources, so no single list makes them out of date.
         let is_merged = GROUPS.iter().any(|group| group.contains(&name.as_str()))
             || reviews::NAMES.contains(&name.as_str());
         let is_old = it.by.is_import() && it.told.known_on < began;
@@ -43,7 +43,8 @@ fn earlier_time_in_care(settled: &mut Facts) {
     });
 }
 
-/// A dated plan replaces a no, and a yes that is only inferred. A decision to place for adoption replaces a no.
+/// Drops a "no plan" or an inferred plan if another source has a dated plan, and a "no plan" if there is a decision to place for
+/// adoption.
 fn plan(settled: &mut Facts) {
     if value(settled, "permanence_plan_on").and_then(day).is_some() {
         let is_inferred = |it: &Settled| matches!(it.by, Teller::Api | Teller::Ssda903);
@@ -57,7 +58,7 @@ fn plan(settled: &mut Facts) {
     }
 }
 
-/// A return has no second review, but a later source has more reviews.
+/// Drops a statutory return's "no second review" if a later source has more reviews.
 fn second_review(settled: &mut Facts) {
     if !value(settled, SECOND).is_some_and(Value::is_null) {
         return;

@@ -35,12 +35,12 @@ struct Known {
 pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account]) {
     let mut known: Vec<Known> =
         ranked(accounts, &[LIST, FROM]).into_iter().filter_map(read).collect();
-    // An empty cell of a list is a gap, and not "none", if another source has a review in this time in care.
+    // If another source has a review in this time in care, an empty cell of a list means "not filled in" and not "no review".
     let began = settled.get("became_looked_after_on").and_then(|it| day(&it.told.value));
     let days = known.iter().flat_map(|it| &it.held).filter_map(held_on);
     let first = days.filter(|on| Some(*on) >= began).min().unwrap_or(NaiveDate::MAX);
     known.retain(|it| it.by != Teller::AnnexA || !it.held.is_empty() || it.to < first);
-    // In the order of their last day.
+    // Sort the sources by the last day that they cover.
     known.sort_by_key(|known| known.to);
     let Some(all) = known.into_iter().reduce(join) else {
         return settled.extend(choose(accounts, &[TO]).into_values().map(|it| (TO.to_owned(), it)));
@@ -59,7 +59,7 @@ pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account])
 }
 
 fn read(account: &Account) -> Option<Known> {
-    // A return that begins during the time in care and has no review gives only its first day.
+    // A return that begins during the time in care and has no review still gives the first day that it covers.
     let list = account.facts.get(LIST).or_else(|| account.facts.get(FROM))?;
     let on = |name: &str| account.facts.get(name).and_then(|told| day(&told.value));
     Some(Known {

@@ -11,7 +11,7 @@ use crate::care::ADULT_AGE;
 /// A child on the last day in care. `None` means that the records do not show it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Leaver {
-    /// The age on the day after, because care often ends on the eve of the 18th birthday.
+    /// The child's age on the day after, because care often ends on the eve of the 18th birthday.
     pub age: Option<u32>,
     /// The last legal status.
     pub legal_status: Option<LegalStatus>,
@@ -109,7 +109,7 @@ impl EndReason {
         !matches!(self, Self::NextEpisode)
     }
 
-    /// Whether care can have ended for this reason. What the records do not show is no objection.
+    /// Whether this child's care can have ended for this reason. A condition that the records cannot answer counts as met.
     #[must_use]
     pub fn fits(self, child: &Leaver) -> bool {
         let Conditions { least_age, can_end_order, statuses, placements } = self.conditions();
@@ -139,8 +139,9 @@ impl EndReason {
         )
     }
 
-    /// The ages are those of the return's checks 387, 389 and 460, and of criminal responsibility. A child who is found to be an
-    /// adult has a disputed date of birth, so only a young child rules that out.
+    /// What must be true of a child for care to end for this reason. The ages come from the return's checks 387, 389 and 460, and
+    /// from the age of criminal responsibility. A child who is found to be an adult has a disputed date of birth, so only a young
+    /// age rules that reason out.
     const fn conditions(self) -> Conditions {
         use LegalStatus::{PoliceDetention, Remand, YouthRehabilitationOrder};
         use PlacementGroup::{Adoptive, ConnectedPerson, Foster};

@@ -1,4 +1,5 @@
-//! Placement codes of the return, and their groups. A clock restarts when the group changes.
+//! The placement codes of the statutory return (SSDA903), and the groups into which rules sort them. A time limit that counts
+//! from the start of a placement restarts when the group changes.
 
 use std::fmt;
 

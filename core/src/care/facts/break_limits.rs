@@ -22,7 +22,7 @@ pub(super) fn add(
 ) {
     let (mut days, mut too_long) = (BTreeSet::new(), BTreeSet::new());
     for (at, episode) in breaks.iter().enumerate() {
-        // An open break that another follows ended on an unrecorded day.
+        // If another break follows an open break, the open one ended on an unrecorded day and cannot be measured.
         let is_measured = episode.ended_on.is_some() || at + 1 == breaks.len();
         if is_measured && episode.legal_status == Some(LegalStatus::ShortBreaksEach) {
             let end = last_known_day(history, episode).map_or(as_of, |end| end.min(as_of));
@@ -43,13 +43,14 @@ pub(super) fn add(
     }
 }
 
-/// Unlike other episodes, an open break is not assumed to continue after the last day of its source.
+/// The last day on which a break is known to have lasted. Unlike other episodes, an open break is not assumed to continue after
+/// the last day of its source.
 fn last_known_day(history: &CareHistory, episode: &Episode) -> Option<NaiveDate> {
     let returned = || Some(history.coverage.last_run(&episode.source.years, NaiveDate::MAX)?.to);
     episode.ended_on.or(episode.source.known_on).or_else(returned)
 }
 
-/// The first of the days over a limit since the breaks last kept to it for twelve months.
+/// The day since which the breaks have been over a limit. Twelve months within the limit start the count again.
 fn since(over: &BTreeSet<NaiveDate>, as_of: NaiveDate) -> Option<NaiveDate> {
     over.iter().rev().fold(None, |first, day| {
         is_within_a_year(*day, first.unwrap_or(as_of)).then_some(*day).or(first)

@@ -9,8 +9,8 @@ use chrono::NaiveDate;
 use crate::care::state::Reading;
 use crate::care::{CareHistory, Episode};
 
-/// The history as it counts and as far as the data has the child, and the last day of that data. There is no such day for a history that
-/// is kept by hand.
+/// The history as the rules should read it, cut off after the last data that has the child, and the last day of that data. A
+/// history that staff keep by hand has no last day.
 pub(in crate::care) fn known(
     history: &CareHistory,
     as_of: NaiveDate,
@@ -31,7 +31,7 @@ pub(in crate::care) fn known(
     (history, Some(last))
 }
 
-/// The last day that is known, if the data does not continue the latest episode.
+/// The last day on which the child is known, if later data does not continue their latest episode.
 fn lost_after(history: &CareHistory, latest: &Episode, as_of: NaiveDate) -> Option<NaiveDate> {
     if latest.is_short_break() {
         return None;

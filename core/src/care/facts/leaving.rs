@@ -41,7 +41,7 @@ fn eligible(history: &CareHistory, as_of: NaiveDate) -> Option<Start<'_>> {
     None
 }
 
-/// The period of care that has ended, unless its end was not the council's decision.
+/// Adds the facts about a period of care that has ended, unless the end was not the council's decision.
 fn left(facts: &mut CareFacts, history: &CareHistory, standing: &Standing<'_>) {
     let Some(last) = standing.latest().filter(|it| it.end.is_some_and(is_decided)) else { return };
     let Some(ended_on) = last.ended_on else { return };

@@ -60,13 +60,13 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
         Some(second) => {
             facts.set_day("second_statutory_review_on", second.held_on, Some(&second.source))
         }
-        // There was none up to `reviews_known_to`.
+        // No second review was held up to `reviews_known_to`.
         None if whole && held.len() < 2 => facts.none("second_statutory_review_on"),
         None => {}
     }
 }
 
-/// Whether a review is older than the year of its file. Such a file has the child's history, from that review on.
+/// Whether a review is older than the year of its file. Such a file has all the child's reviews from that one on.
 fn is_of_earlier_year(review: &Review, run: Run) -> bool {
     let mut years = review.source.years.iter().map(|year| year.first_day());
     years.any(|from| review.held_on < from && run.has(from))

@@ -42,7 +42,8 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     let before = first.started_on.checked_sub_months(SERIES_ENDS_AFTER);
     let start = Start {
         on: first.started_on,
-        // An agreement has a first day of its own; of single breaks, an earlier one may be missing from the returns.
+        // An agreement records its own first day. If breaks are recorded one by one, an earlier break may be missing from the
+        // returns.
         may_be_earlier: first.legal_status == Some(LegalStatus::ShortBreaksEach)
             && !covered.is_some_and(|run| before.is_some_and(|before| run.has(before))),
         shown_by: first,
@@ -59,7 +60,7 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     if let Some(review) = held.next().filter(|it| it.held_on >= first.started_on) {
         let on = CareValue::Day(review.held_on);
         facts.set("short_breaks_reviewed_on", on, Some(&review.source));
-        // No source covers the days after it.
+        // No source covers the days after this review.
         if review.held_on < as_of {
             facts.set_day("reviews_known_to", review.held_on, None);
         }
@@ -82,7 +83,7 @@ fn series<'a>(breaks: &[&'a Episode]) -> Option<&'a Episode> {
     }))
 }
 
-/// An open break that later returns leave out ended on an unrecorded day.
+/// Whether the latest returns still contain an open break. If they leave it out, it ended on an unrecorded day.
 fn is_still_returned(history: &CareHistory, episode: &Episode) -> bool {
     let (None, Some(latest)) = (episode.ended_on, history.coverage.episodes.iter().max()) else {
         return true;

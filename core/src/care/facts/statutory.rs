@@ -8,7 +8,7 @@ use crate::care::homes::group;
 use crate::care::spells::Standing;
 use crate::care::{CareHistory, Episode, LegalStatus, PlacementGroup};
 
-/// Adds them to the other facts of a child in care.
+/// Adds these facts to the other facts of a child in care.
 pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     let Standing { history, as_of, .. } = *standing;
     if facts.get("looked_after").is_none_or(|fact| fact.value != CareValue::Answer(true)) {
@@ -18,7 +18,7 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     match standing.legal_status() {
         Some((start, LegalStatus::InterimCareOrder)) => facts.start("interim_care_order_on", start),
         Some((_, LegalStatus::Remand)) => {
-            // Detention by the police leads up to the remand.
+            // Police detention leads up to a remand, so it counts as part of it.
             let is_other = |it| !matches!(it, LegalStatus::Remand | LegalStatus::PoliceDetention);
             if let Some(other) = period.iter().find(|it| it.legal_status.is_some_and(is_other)) {
                 let yes = CareValue::Answer(true);
@@ -40,8 +40,8 @@ fn after_adopters<'a>(latest_first: &[&'a Episode]) -> Option<&'a Episode> {
     since.find(|it| group(it).is_some_and(|group| group != PlacementGroup::Temporary))
 }
 
-/// A return may leave out the reviews of a child who is placed for adoption. Unless one is on record, it proves nothing
-/// about the days after the placement.
+/// A return may leave out the reviews of a child who is placed for adoption. So unless a later review is on record, reviews count
+/// as known only up to the placement.
 fn end_reviews_at_placement(facts: &mut CareFacts, history: &CareHistory, as_of: NaiveDate) {
     let day = |name: &str| facts.get(name).and_then(|fact| fact.value.day());
     let Some(placed) = day("placed_for_adoption_on") else { return };

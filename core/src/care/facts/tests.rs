@@ -246,7 +246,7 @@ fn a_return_extracted_in_october_knows_the_reviews_to_october() {
     assert_eq!(second("2024-10-15"), "null");
     assert_eq!(second("2024-10-16"), "null");
     assert_eq!(shown(&history, "2024-10-16", "reviews_known_to"), "2024-10-15");
-    // The next year is covered, the months between are not.
+    // The next year is covered, but the months in between are not.
     assert_eq!(second("2025-06-01"), "not known");
     assert_eq!(shown(&history, "2025-06-01", "reviews_known_from"), "2025-04-01");
     assert_eq!(shown(&history, "2024-10-15", "reviews_known_from"), "not known");

@@ -1,4 +1,4 @@
-//! The facts of a care history, by name.
+//! The types that hold the facts worked out from a care history: each fact's name, its value, and the record that shows it.
 
 use std::collections::BTreeMap;
 

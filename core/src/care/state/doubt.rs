@@ -1,4 +1,5 @@
-//! Why the records of a child cannot all be true, and what settles it.
+//! The contradictions that a child's care records can have, such as a closed case whose child is still in care. Each has a code,
+//! a message and the next step that would resolve it.
 
 /// A contradiction in a child's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,7 +55,8 @@ pub enum Doubt {
 }
 
 impl Doubt {
-    /// The doubts about records that are unusual, but can be right. The others are missing data.
+    /// The doubts that a manager can dismiss by confirming the records, which are unusual but can be right. The other doubts mean
+    /// that data is missing.
     pub const CONFIRMABLE: &[Self] = &[
         Self::EndDoesNotFit,
         Self::ReviewAfterEnd,
@@ -71,7 +73,7 @@ impl Doubt {
         Self::CONFIRMABLE.iter().copied().find(|it| it.code() == code)
     }
 
-    /// Whether it is about an end of care that has its day and its reason.
+    /// Whether the doubt is about an end of care that is recorded with its day and its reason.
     pub const fn is_about_recorded_end(self) -> bool {
         matches!(self, Self::EndDoesNotFit | Self::ReviewAfterEnd | Self::RecordAfterEnd)
     }
@@ -86,12 +88,12 @@ impl Doubt {
         self.texts().1
     }
 
-    /// What settles it, as a sentence.
+    /// What staff should do to resolve the doubt, as a sentence.
     pub const fn next_step(self) -> &'static str {
         self.texts().2
     }
 
-    /// Whether it is about being in care, or since when. Every time limit depends on that.
+    /// Whether the doubt is about whether the child is in care, or since when. Every time limit depends on that.
     pub const fn is_about_care(self) -> bool {
         !matches!(
             self,

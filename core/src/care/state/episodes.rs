@@ -1,4 +1,5 @@
-//! Reads the episodes and reviews of one source as they count on a day.
+//! Cleans up the episodes and reviews of one source as of a day: drops duplicates, resolves overlaps, and notes each
+//! contradiction as a [`Doubt`].
 //!
 //! The facts and the timeline are built from the result, so they agree: a child is in care if its last episode does not end care.
 //! The stored records never change.
@@ -15,7 +16,7 @@ use crate::care::{
     PlacementGroup,
 };
 
-/// Statutory reviews are never further apart.
+/// The longest time that the law allows between two statutory reviews.
 const MAX_REVIEW_GAP: Months = Months::new(6);
 
 /// A series of short breaks is over after this long without a break.
@@ -27,7 +28,7 @@ const WRITE_UP_DAYS: i64 = 14;
 /// An overlap that ended this long ago can change no present duty.
 const OVERLAP_MATTERS_FOR: Months = Months::new(12);
 
-/// A history as it counts on a day.
+/// A history as of a day, with its duplicates and overlaps resolved.
 pub(in crate::care) struct Reading<'a> {
     pub history: Cow<'a, CareHistory>,
     pub state: CareState,
@@ -90,14 +91,15 @@ impl<'a> Reading<'a> {
         age.is_some_and(|age| age >= ADULT_AGE)
     }
 
-    /// Whether two episodes that overlap up to this day, or without an end, are worth a question.
+    /// Whether an overlap of two episodes is recent enough to report. `until` is its last day, if it has ended.
     fn is_recent_overlap(&self, until: Option<NaiveDate>) -> bool {
         until
             .and_then(|on| on.checked_add_months(OVERLAP_MATTERS_FOR))
             .is_none_or(|on| on >= self.as_of)
     }
 
-    /// Of two episodes with the same first day, the longer counts. One that ends on its first day can be followed by another.
+    /// Keeps only the longer of two episodes with the same first day. An episode that ends on its first day is not a duplicate of
+    /// the next.
     fn drop_second_entries(&mut self) {
         let mut at = 0;
         while let Some((one, next)) = self.pair(at) {
@@ -112,7 +114,8 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// If the last episode ends care and an earlier one is still open, that one counts, unless something shows that it is over.
+    /// Handles an earlier episode that is still open although the last episode ends care. The child counts as in care, unless
+    /// something shows that the open episode is over.
     fn end_earlier_episodes(&mut self) -> Option<Doubt> {
         let (count, last) = (self.begun().len(), self.begun().last()?.clone());
         if !last.is_short_break() && (self.is_open(&last) || !last.ends_care()) {
@@ -159,7 +162,7 @@ impl<'a> Reading<'a> {
                 && ((one.end == Some(EndReason::NextEpisode)
                     && one.ended_on == Some(next.started_on))
                     || (doubt.is_some() && one.end.is_none()));
-            // Going home from such a stay does not end the order.
+            // Going home from such a stay does not end the care order.
             let end = next.end.filter(|it| {
                 *it == EndReason::NextEpisode || !ends_only_a_break(*it) || self.is_adult()
             });
@@ -173,7 +176,7 @@ impl<'a> Reading<'a> {
         doubt
     }
 
-    /// No one is admitted while in care.
+    /// Resolves episodes that overlap, because a child cannot be admitted while already in care.
     fn join_overlaps(&mut self) {
         for at in 0..self.begun().len() {
             let Some((one, next)) = self.pair(at) else { break };
@@ -186,7 +189,7 @@ impl<'a> Reading<'a> {
             let (is_same, files) =
                 (has_same_origin(one, next), [one, next].map(Episode::is_from_file));
             if overlaps && (is_same || (next.starts_care() && files != [true; 2])) {
-                // An admission decides since when the child is in care, however long ago it was.
+                // A doubtful admission changes since when the child is in care, so it matters however long ago it was.
                 let matters =
                     next.starts_care() || one.ends_care() || self.is_recent_overlap(one.ended_on);
                 // A file may be too old to show that the child had left.
@@ -213,7 +216,8 @@ impl<'a> Reading<'a> {
         last.checked_add_months(MAX_REVIEW_GAP).is_none_or(|due| day <= due)
     }
 
-    /// Of two reviews within a week and one time in care, the first counts. Once a later review is held, no duty depends on that.
+    /// Keeps only the first of two reviews that are within a week of each other in one time in care. The doubt is not reported
+    /// once a later review is held, because no duty depends on it then.
     fn count_reviews_once(&mut self) {
         let mut at = 0;
         while let Some([one, next]) = self.history.reviews.get(at..at + 2) {
@@ -235,7 +239,7 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// The state that the last episode shows. A reason for leaving that does not fit is taken away.
+    /// The state that the last episode shows. A reason for leaving care that does not fit the child is ignored.
     fn last_episode(&mut self) -> CareState {
         let Some(last) = self.begun().last() else { return CareState::NoRecord };
         let Some(ended_on) = last.ended_on.filter(|_| !self.is_open(last)) else {
@@ -310,13 +314,14 @@ fn order(episode: &Episode) -> (NaiveDate, NaiveDate) {
     (episode.started_on, episode.ended_on.unwrap_or(NaiveDate::MAX))
 }
 
-/// Whether the same data has both episodes. Otherwise one of them is newer, and the other could not show its own end.
+/// Whether two episodes come from the same data. Otherwise one is newer, and the older data could not show the end of its
+/// episode.
 fn has_same_origin(one: &Episode, other: &Episode) -> bool {
     let origin = |it: &Episode| {
         let source = &it.source;
         (source.years.last().copied(), source.known_on, it.is_from_file() || source.id.is_some())
     };
     let (one_origin, other_origin) = (origin(one), origin(other));
-    // An episode that has an end stays in the return of that year.
+    // An episode that has ended appears only in the return of its own year.
     one_origin == other_origin || (one.ended_on.is_some() && one_origin.2 == other_origin.2)
 }

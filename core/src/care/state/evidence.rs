@@ -1,4 +1,5 @@
-//! Decides between the sources of a child, and compares the result with the status of the case.
+//! Decides whether a child is in care when several sources have a view, and compares the answer with the status of the case. A
+//! contradiction gives a [`Doubt`].
 
 use chrono::{Months, NaiveDate};
 
@@ -6,13 +7,14 @@ use super::episodes::is_long_after;
 use super::{CareState, Doubt, Involvement, SourceState};
 use crate::care::ADULT_AGE;
 
-/// Data that ends longer than this before a closure says nothing against it. A council may have only its yearly return.
+/// Data that ends more than this long before the closure of a case cannot contradict the closure. A council may have only its
+/// yearly return.
 const OUTDATED_AFTER: Months = Months::new(12);
 
 /// All that decides whether a child is in care.
 #[derive(Debug, Clone, Default)]
 pub struct Evidence {
-    /// If two are equally new and agree, the first counts.
+    /// What each source says. If two are equally new and agree, the first is used.
     pub sources: Vec<SourceState>,
     /// Date of birth.
     pub date_of_birth: Option<NaiveDate>,
@@ -22,15 +24,16 @@ pub struct Evidence {
     pub closed_on: Option<NaiveDate>,
     /// The day on which a user last reopened the case.
     pub reopened_on: Option<NaiveDate>,
-    /// Whether a source closes the case when the child leaves, unless it has a doubt.
+    /// Whether an import or a sync closes the case when the child leaves care without any doubt.
     pub is_closed_by_source: bool,
     /// The days of the records that only a child in care can have, each with the doubt that it casts on an earlier end of care.
     pub records: Vec<(NaiveDate, Doubt)>,
-    /// The last day of the newest data of which a row on the child's care was refused. That row may be such a record.
+    /// The last day of the newest import that had a row about the child's care refused. That row may be a record that only a
+    /// child in care can have.
     pub refused_to: Option<NaiveDate>,
     /// The first day of care that a user has set as a fact.
     pub stated_start: Option<NaiveDate>,
-    /// What the facts say that rules will read.
+    /// What the facts, which the rules will read, say about the child.
     pub in_facts: Option<Involvement>,
 }
 
@@ -55,7 +58,8 @@ impl Evidence {
         }
     }
 
-    /// Believes the recorded end of care on this day. A source that has the child in care still casts doubt on it.
+    /// Accepts the recorded end of care on this day, as a manager has confirmed it. A source that has the child in care still
+    /// casts doubt on it.
     pub fn confirm_end(&mut self, left_on: NaiveDate) {
         self.records.clear();
         for source in &mut self.sources {
@@ -65,7 +69,8 @@ impl Evidence {
         }
     }
 
-    /// The answer of the sources, unless a later record casts doubt on an end of care. Imports close and reopen cases by it.
+    /// The state according to the sources, unless a later record casts doubt on an end of care. Imports use it to close and
+    /// reopen cases.
     pub fn recorded(&self, as_of: NaiveDate) -> (CareState, Option<&SourceState>) {
         let (state, source) = self.by_sources();
         let Some(left_on) = state.left_on().filter(|_| !self.is_adult(as_of)) else {
@@ -76,7 +81,7 @@ impl Evidence {
         let later =
             self.records.iter().filter(|(on, _)| is_long_after(*on, left_on) && *on <= as_of);
         match later.map(|(_, doubt)| *doubt).min().filter(|_| !is_explained) {
-            // The record stays, however old the source of the end is.
+            // The doubt remains, however old the source that shows the end of care is.
             Some(doubt) => (CareState::InDoubt(doubt), None),
             None if self.refused_to >= Some(left_on) => {
                 (CareState::InDoubt(Doubt::RowRefused), source)
@@ -101,7 +106,7 @@ impl Evidence {
         let is_as_new = |it: &SourceState| !first.is_own && it.known_on == first.known_on;
         let (doubt, other) = match first.state {
             CareState::Left(day) => {
-                // A user can know of the end on the day itself, before any source does.
+                // A user can know that care has ended on the day itself, before any source shows it.
                 let is_after =
                     |it: &SourceState| it.known_on > day || (!first.is_own && it.known_on == day);
                 let contradicts = |it: &&SourceState| {
@@ -122,7 +127,7 @@ impl Evidence {
                     |it: &&SourceState| is_newer(it) && it.state.left_on() > first.changed_on;
                 (Doubt::LeftElsewhere, sources().find(has_left))
             }
-            // Only the episodes show what has changed, so a list does not fill a gap in them.
+            // Only episodes show what has changed, so an Annex A list does not fill a gap in them.
             CareState::InCare => {
                 let mut others = sources().filter(|it| !first.shows_return(it));
                 let gap = others.find_map(SourceState::breaks_off);
@@ -140,7 +145,7 @@ impl Evidence {
         self.date_of_birth.and_then(|born| day.years_since(born)) >= Some(ADULT_AGE)
     }
 
-    /// Another legal status, such as a supervision order, explains an open case and further work on it.
+    /// Whether the child has a legal status outside care, such as a supervision order, which explains an open case.
     const fn has_other_status(&self) -> bool {
         matches!(self.in_facts, Some(Involvement::OtherStatus | Involvement::ShortBreaks))
     }
@@ -154,7 +159,8 @@ impl Evidence {
         };
         match (state, next_start) {
             _ if self.stated_start > Some(now) => CareState::InDoubt(Doubt::StartsInFuture),
-            // Rules read only the facts, so a child whom these do not have in care must not pass as checked.
+            // Rules read only the facts. If the facts do not have the child in care, no rule checks the child, so that must be
+            // reported.
             (CareState::InCare, _) if self.in_facts.is_some_and(|it| it != Involvement::InCare) => {
                 CareState::InDoubt(Doubt::InCareElsewhere)
             }
@@ -186,7 +192,7 @@ impl Evidence {
             }
             _ if !state.may_be_in_care() => state,
             _ if is_adult || source.is_some_and(is_outdated) => CareState::NoRecord,
-            // The closure agrees with the newer source.
+            // The closure of the case agrees with the newer source, so there is no doubt.
             CareState::InDoubt(Doubt::LeftElsewhere) => source.map_or(state, |it| it.state),
             CareState::InCare | CareState::InDoubt(Doubt::InCareElsewhere | Doubt::RowRefused) => {
                 CareState::InDoubt(Doubt::ClosedInCare)

@@ -1,4 +1,5 @@
-//! Whether the facts of a question have a child in care. The law, the tracker and the weekly list all read it here.
+//! Reads from a child's facts whether they are in care, have short breaks, or neither. The law, the tracker and the weekly list
+//! all use this one answer.
 
 use chrono::NaiveDate;
 
@@ -21,7 +22,7 @@ pub enum Involvement {
 }
 
 impl Involvement {
-    /// Reads it from the facts of a child, as of a day.
+    /// Reads the involvement from the facts of a child, as of a day.
     pub fn of(facts: &Facts, as_of: NaiveDate) -> Self {
         let status = facts.code("legal_status").map(|it| it.as_str());
         let has_begun = facts.date(fact::BECAME_LOOKED_AFTER_ON).is_some();

@@ -8,7 +8,7 @@ use crate::care::{CareHistory, Episode};
 /// What one source says about a child on a day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SourceState {
-    /// Its answer.
+    /// Whether the source has the child in care.
     pub state: CareState,
     /// The last day of its data. For records that users keep, the day of the last change.
     pub known_on: NaiveDate,
@@ -18,9 +18,9 @@ pub struct SourceState {
     pub changed_on: Option<NaiveDate>,
     /// The first day of care that it has after the day in question.
     pub next_start: Option<NaiveDate>,
-    /// Whether users or a sync keep it. Such a source comes before files.
+    /// Whether users or a sync keep the source up to date. Such a source takes precedence over files.
     pub is_own: bool,
-    /// Whether it can go out of date, unlike the records that users keep.
+    /// Whether the source is imported or synced, and so can go out of date.
     pub is_delivered: bool,
     /// Whether newer data lacks the child.
     pub is_superseded: bool,
@@ -29,10 +29,10 @@ pub struct SourceState {
 }
 
 impl SourceState {
-    /// The days by which files or another system may be newer than a sync that still runs, as after a weekend.
+    /// A running sync is not overruled by files or another system that are at most this many days newer, as after a weekend.
     pub const MARGIN: i64 = 3;
 
-    /// A file with this answer.
+    /// The state of a file that gives this answer.
     pub const fn new(state: CareState, known_on: NaiveDate) -> Self {
         Self {
             state,
@@ -62,7 +62,7 @@ impl SourceState {
         }
     }
 
-    /// Whether it has a time in care that began when that of `other` was over.
+    /// Whether this source has a time in care that began after the time in care of `other` was over.
     pub(super) fn shows_return(&self, other: &Self) -> bool {
         let over_on = other.state.left_on().or(other.changed_on.filter(|_| other.has_ended()));
         self.state.may_be_in_care()
@@ -76,7 +76,7 @@ impl SourceState {
         (self.known_on - other.known_on).num_days() > margin
     }
 
-    /// Why its episodes break off, unless newer data has replaced them.
+    /// The doubt if the source's episodes stop without an end of care, unless newer data has replaced them.
     pub(super) fn breaks_off(&self) -> Option<Doubt> {
         let is_gap = |it: &Doubt| matches!(it, Doubt::EndWithoutReason | Doubt::NextEpisodeMissing);
         self.state.doubt().filter(|it| is_gap(it) && !self.is_superseded)

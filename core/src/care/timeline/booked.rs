@@ -1,4 +1,4 @@
-//! Whether the child has left the carers whom a request to a panel was about.
+//! Finds out whether a child has moved away from the carers whom a panel booking is about. The booking may then be out of date.
 
 use chrono::NaiveDate;
 
@@ -7,7 +7,8 @@ use crate::care::PlacementGroup;
 use crate::scope::Scope;
 
 impl Timeline {
-    /// The first move, from the day of a booking on, that took the child away from its carers. A move to them is none.
+    /// The day of the first move since a booking that took the child away from the booking's carers. A move to those carers does
+    /// not count.
     pub fn carers_left_on(
         &self,
         scope: Scope,
@@ -20,7 +21,7 @@ impl Timeline {
         let (left, next) = moves.clone().next()?;
         let is_for_later = match about {
             About::NextCarers => true,
-            // The records do not show which came first.
+            // The move is on the day of the booking, and the records do not show which came first.
             _ if next.started_on == booked_on && may_be_proposed(scope, left, next) => true,
             About::PresentCarers => false,
             About::Unsaid | About::Plan(_) => {
@@ -42,7 +43,8 @@ fn may_be_meant(scope: Scope, home: &Home) -> bool {
         || (scope != Scope::ConnectedPlacement && home.may_become(scope))
 }
 
-/// Whether a move can be the one to the carers whom such a request proposed. Those found after a breakdown are not, unless the code says so.
+/// Whether a move can be the move to the carers whom the request proposed. Carers found after a breakdown are not those, unless
+/// the placement's code says so.
 fn may_be_proposed(scope: Scope, left: &Home, next: &Home) -> bool {
     is_new_kind(scope, left, next)
         || next.scopes().contains(&scope)

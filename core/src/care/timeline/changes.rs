@@ -1,14 +1,15 @@
-//! When one plan, placement or legal status follows another, and which records were made for the new one.
+//! Records the days on which one plan, placement or legal status replaced another, and decides whether a record from shortly
+//! before such a day belongs to the old one or the new one.
 //!
-//! A meeting or a date does not say what it was for, so it belongs to the span whose first day is nearer. A hearing
-//! [does say](super::About).
+//! A meeting or a date does not say what it was for, so it belongs to the one whose first day is nearer. A hearing [does
+//! say](super::About).
 
 use chrono::{Days, NaiveDate};
 
 use super::{End, Timeline};
 use crate::scope::Scope;
 
-/// A move after a breakdown is not prepared for longer than this.
+/// After a breakdown, only records from this long before the move can be about the new placement.
 const PREPARES_SUDDEN_MOVE: Days = Days::new(7);
 
 /// The start of a plan, a placement or a legal status that follows another in the same time in care.
@@ -25,7 +26,7 @@ pub struct SpanChange {
 }
 
 impl SpanChange {
-    /// For how many days a span is prepared, unless a clause says otherwise.
+    /// The number of days before a span begins in which a record can have been made for it, unless a clause says otherwise.
     pub const USUAL_DAYS_BEFOREHAND: u8 = 28;
 }
 
@@ -57,7 +58,7 @@ impl Timeline {
             _ => Scope::PreparedLegalStatus,
         };
         let usual = before(Days::new(SpanChange::USUAL_DAYS_BEFOREHAND.into()));
-        // A fact from before a breakdown is more likely about the carers whom the child has lost.
+        // A record from before a breakdown is more likely about the previous carers than the new ones.
         let keeps_from = if is_sudden { on } else { prepared_from.max(usual) };
         self.ends.push(End { of, on, scope, keeps_from });
     }

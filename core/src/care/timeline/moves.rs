@@ -1,4 +1,4 @@
-//! The placements of a time in care, and what ends with each move.
+//! Builds the placements of a time in care, and decides which matches and approvals stop counting when the child moves.
 //!
 //! - A long-term match of a fostered child belongs to the present carers, unless the child moves without a breakdown to
 //!   a placement that is coded as long-term.
@@ -13,9 +13,9 @@ use crate::care::placements::keeps_carer;
 use crate::care::{Episode, Placement, PlacementGroup};
 use crate::scope::Scope;
 
-/// A panel's approval that is older than this at a move was for other carers.
+/// A panel's approval from more than this long before a move was for other carers than the new ones.
 const PREPARES_MOVE: Months = Months::new(3);
-/// Relatives and parents are approved in the last days before the child comes.
+/// An approval of relatives or parents from at most this long before a move is for the new placement.
 const PREPARES_FAMILY: Days = Days::new(14);
 const FAMILY: [Scope; 2] = [Scope::ConnectedPlacement, Scope::ParentPlacement];
 /// The kinds of placement that a panel approves shortly before the move.
@@ -54,7 +54,7 @@ impl Home {
         matches!(self.group, Some(PlacementGroup::Foster | PlacementGroup::ConnectedPerson))
     }
 
-    /// Whether its carers can be those of a match of this kind, under a code that does not say so yet.
+    /// Whether the carers can be those of a match of this kind, although the placement's code does not say so yet.
     pub(super) fn may_become(&self, scope: Scope) -> bool {
         use PlacementGroup::{ConnectedPerson, Foster};
         let is_early = self.scopes().contains(&Scope::EarlyPermanencePlacement);
@@ -66,7 +66,7 @@ impl Home {
         }
     }
 
-    /// The kinds of placement that it is.
+    /// The scopes for the kinds of placement that this home is.
     pub(super) fn scopes(&self) -> Vec<Scope> {
         let of_group = match self.group {
             Some(PlacementGroup::Adoptive) => Some(Scope::AdoptivePlacement),
@@ -86,7 +86,7 @@ impl Home {
 }
 
 impl Timeline {
-    /// Whether the second of two approvals in one placement was for the next placement of the same kind, which lasts.
+    /// Whether the second of two approvals during one placement was for the next placement of the same kind, which has not ended.
     pub fn is_for_next_placement(&self, scope: Scope, first: NaiveDate, second: NaiveDate) -> bool {
         let Some(home) = self.in_care().and_then(|time| time.placements.last()) else {
             return false;
@@ -142,7 +142,7 @@ impl Timeline {
         }
         self.change(Scope::Placement, before.started_on, on, change == Change::Breakdown);
         ended.extend([Scope::Placement, Scope::PlanAndPlacement]);
-        // A match is with the present foster carers even if nobody has changed the code of the placement.
+        // A match can be with the present foster carers even if no one has changed the code of the placement.
         let may_be_matched = before.is_foster_care() || before.group.is_none();
         if may_be_matched && (change == Change::Breakdown || !home.is_long_term) {
             ended.push(Scope::LongTermPlacement);

@@ -1,4 +1,5 @@
-//! The one dated list of a child's plans. Care events, forms, decisions and imports all add to it, and the latest entry wins.
+//! Builds the one dated list of a child's permanence plans. Care events, forms, decisions and imports all add entries to it, and
+//! the latest entry wins.
 //!
 //! An entry without a date has the day of its record, or of the first list 8 that had this plan. A child whose plan has
 //! ended without another has no plan.
@@ -13,7 +14,7 @@ use crate::care::{PlacementGroup, Settled, Teller, Told};
 use crate::contract::fact;
 use crate::scope::Scope;
 
-/// The options that are one plan, because they are steps to the same order.
+/// The permanence options that count as one plan, because they are steps towards the same order.
 const ADOPTION: [&str; 3] = ["adoption", "early_permanence", "fostering_for_adoption"];
 
 pub(crate) fn is_adoption_option(option: &str) -> bool {
@@ -48,7 +49,7 @@ pub struct PlanEntry {
     pub by: Teller,
     /// The details of a care event, such as `orders` and `contingency`.
     pub details: Value,
-    /// For an entry of a list: the day of the last list which said that there was no plan.
+    /// For an entry from an Annex A list: the day of the last list that showed no plan.
     pub none_until: Option<NaiveDate>,
 }
 
@@ -81,7 +82,7 @@ impl Plan {
         self.choice()?.option.as_deref()
     }
 
-    /// The latest plan that is a care event. Only these have details.
+    /// The latest entry that is a care event. Only care events have details.
     pub fn event(&self) -> Option<&PlanEntry> {
         self.entries.iter().rfind(|entry| entry.source == PlanSource::Event)
     }
@@ -108,7 +109,7 @@ impl Plan {
             .option()
             .zip(entry.option.as_deref())
             .is_none_or(|(own, other)| is_same_plan(own, other));
-        // A list ends a plan only for one that differs, even if that has no single option.
+        // An entry of an imported list ends a plan only if it shows a different plan, even one without a single option.
         let is_replaced = entry.option.is_none()
             && entry.source == PlanSource::Undated
             && (self.entries.last())
@@ -117,7 +118,7 @@ impl Plan {
     }
 
     fn add(&mut self, entry: PlanEntry) {
-        // The latest care event says when the plan ends, and a later record of any kind takes it up again.
+        // The latest care event says when the plan ends. A later record of any kind resumes the plan.
         let can_end = entry.source == PlanSource::AdoptionDecision && self.event().is_none();
         if entry.source == PlanSource::Event || can_end {
             self.ended_on = entry.ended_on;
@@ -166,7 +167,7 @@ impl Timeline {
         for (previous, on) in &changes {
             self.change(Scope::Plan, *previous, *on, false);
         }
-        // A list does not show when the plan changed, so the work before it may be for the new plan.
+        // An Annex A list does not show when the plan changed, so work from before its date may be for the new plan.
         for (on, was_for_adoption) in ended.into_iter().filter(|(on, _)| !undated.contains(on)) {
             self.end(Scope::Plan, on, &[Scope::Plan, Scope::PlanAndPlacement]);
             if !changes.iter().any(|(_, next)| *next == on || next.pred_opt() == Some(on)) {
@@ -186,7 +187,7 @@ impl Timeline {
         &self.proposed
     }
 
-    /// The plans of the latest time in care while that counts, or those since.
+    /// The plans of the latest time in care or, once that is closed, the plans made since.
     pub fn plans(&self) -> &[Plan] {
         let latest =
             self.times.last().filter(|time| self.counts(Scope::TimeInCare, time.started_on));
@@ -202,7 +203,7 @@ impl Timeline {
     pub fn plan_facts(&self) -> BTreeMap<String, Settled> {
         let Some(plan) = self.plan() else { return BTreeMap::new() };
         let all = || self.plans().iter().flat_map(|plan| &plan.entries);
-        // A form or a decision that repeats the plan is no update.
+        // A form or a decision that only repeats the plan does not count as an update of it.
         let is_typed = |of_ssd: &PlanEntry| {
             all().any(|it| it.source == PlanSource::Event && it.on == of_ssd.on)
         };
@@ -242,7 +243,8 @@ impl Timeline {
         facts.into_iter().filter_map(settled).collect()
     }
 
-    /// Whether the first plan with a day is a change from one that an SSD extract had without a day.
+    /// Whether the day of the child's first plan is unknown: an SSD extract had that plan without a day, and the first dated plan
+    /// replaced it.
     fn has_lost_first_day(&self) -> bool {
         let mut plans = self.plans().iter();
         let is_written = |plan: &&Plan| plan.entries.iter().any(PlanEntry::is_written);

@@ -7,8 +7,8 @@ use crate::care::homes::group;
 use crate::care::{Placement, PlacementGroup};
 
 impl Timeline {
-    /// Leaves the times in care, placements, legal statuses and reviews as they were on a day that is not later than its own.
-    /// All plans go, because few sources have those of past years.
+    /// Resets the times in care, placements, legal statuses and reviews to how they were on an earlier day. All plans are
+    /// removed, because few sources have the plans of past years.
     pub(crate) fn rewind(&mut self, day: NaiveDate) {
         let mut times = std::mem::take(&mut self.times);
         times.retain(|time| time.started_on <= day);
@@ -22,7 +22,7 @@ impl Timeline {
             time.placements.retain(|it| it.started_on <= day);
             if let Some(home) = time.placements.last_mut() {
                 home.ended_on = None;
-                // The same carers may have had another code then.
+                // On that day, the placement with the same carers may have had another code.
                 let coded = time.episodes.iter().filter(|it| it.started_on >= home.started_on);
                 let mut coded = coded.filter(|it| group(it) != Some(PlacementGroup::Temporary));
                 if let Some(code) = coded.next_back().and_then(|it| it.placement) {

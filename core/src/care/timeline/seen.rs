@@ -1,4 +1,5 @@
-//! Adds events from lists and users that are newer than the episodes: an admission, a move, or the end of care.
+//! Extends a timeline with events that its episodes do not show yet: an admission, a move or an end of care from a newer Annex A
+//! list or from a user.
 
 use std::collections::BTreeMap;
 
@@ -24,8 +25,8 @@ pub enum EarlierSpan {
 }
 
 impl Timeline {
-    /// Adds what the facts of all sources show after the episodes. `episodes_to` is the last day of the data that has the
-    /// episodes, if they are imported: up to that day another date is a mistake, and not news.
+    /// Adds what the facts of all sources show after the episodes. `episodes_to` is the last day of the imported episodes. A date
+    /// up to that day that differs from the episodes is a mistake, not a new event.
     #[must_use]
     pub fn with_facts(
         mut self,
@@ -73,7 +74,7 @@ impl Timeline {
             (None, Some(on)) if self.times.is_empty() => self.admit(on, true),
             _ => {}
         }
-        // A list has the first day of a time in care whose episodes begin later.
+        // An Annex A list can give the true first day of a time in care whose episodes begin later.
         if let [time] = self.times.as_mut_slice()
             && time.may_be_earlier
         {
@@ -85,7 +86,7 @@ impl Timeline {
             }
         }
         let group = group_of(told(fact::PLACEMENT_TYPE).and_then(|it| it.value.as_str()));
-        // A list of adoptions keeps the day of a placement that has ended.
+        // The list of adoptions (Annex A list 10) still has the day of a placement after the placement has ended.
         let with_adopters = (accounts.iter())
             .filter_map(|it| day(&it.facts.get(fact::PLACED_FOR_ADOPTION_ON)?.value))
             .filter(|on| is_news(on) && Some(*on) < placed_on)

@@ -1,4 +1,5 @@
-//! The plan and the carers that a hearing was about.
+//! Finds the plan or the carers that a panel's hearing was about. The hearing stops counting when that plan ends or the child
+//! leaves those carers.
 
 use chrono::NaiveDate;
 
@@ -11,7 +12,8 @@ use crate::scope::Scope;
 /// What a booking or a decision says that it is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum About<'a> {
-    /// The plan in force, or else the first plan. A match is about the present carers, or the next ones if the child moves soon.
+    /// The record does not say. It is then about the plan in force, or else the first plan. A match is about the present carers,
+    /// or the next ones if the child moves soon.
     Unsaid,
     /// The plan with this option: the one in force, or else the next.
     Plan(&'a str),
@@ -22,7 +24,7 @@ pub enum About<'a> {
 }
 
 impl<'a> About<'a> {
-    /// From a value of the fact `hearing_about`.
+    /// Reads a value of the fact `hearing_about`.
     pub fn from_code(code: &'a str) -> Self {
         match code {
             "present_carers" => Self::PresentCarers,
@@ -31,20 +33,20 @@ impl<'a> About<'a> {
         }
     }
 
-    /// From the fact `hearing_about` of a record, or else its `option`.
+    /// Reads the fact `hearing_about` of a record, or else its `option`.
     pub fn of(record: &'a Record) -> Self {
         let said = record.text("hearingAbout").or_else(|| record.text(fact::OPTION));
         said.map_or(Self::Unsaid, Self::from_code)
     }
 }
 
-/// Whether two options are one plan.
+/// Whether two permanence options count as the same plan.
 pub fn is_same_plan(one: &str, other: &str) -> bool {
     one == other || (is_adoption_option(one) && is_adoption_option(other))
 }
 
 impl Timeline {
-    /// The day on which a record of this scope and day stopped counting, if it says which carers it is about or not.
+    /// The day on which a record of this scope and day stopped counting, taking into account which carers it says it is about.
     pub fn ended_on(&self, scope: Scope, day: NaiveDate, about: About<'_>) -> Option<NaiveDate> {
         let end = |scope: Scope, day: NaiveDate| self.end_of(scope, day).map(|end| end.on);
         let from = match about {
@@ -53,7 +55,8 @@ impl Timeline {
             About::PresentCarers => day,
             About::NextCarers => match self.next_home(day) {
                 None => return end(Scope::TimeInCare, day),
-                // Neither a children's home nor carers who were found after a breakdown are the matched ones, unless the code says so.
+                // The matched carers are not a children's home, or carers found after a breakdown, unless the placement's code
+                // says so.
                 Some(home)
                     if (home.follows_breakdown || !home.may_become(scope))
                         && scope.follows_carers()

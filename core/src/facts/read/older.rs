@@ -1,4 +1,5 @@
-//! Reads older forms of a fact as the documented one.
+//! The part of the fact reader that accepts a fact or a member under an older name or in an older form, and returns the
+//! documented form.
 
 use serde_json::Value;
 

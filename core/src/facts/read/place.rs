@@ -1,4 +1,5 @@
-//! The position of a value in the JSON of a question, and the members that are allowed there.
+//! Tracks where the fact reader is in the JSON of a question, for the pointer in an error, and which members a record may have
+//! there.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Records that set other facts, or that hold the entries of a list by their codes.
+//! The part of the fact reader for two shorthand forms: a record whose members set other facts, and a list written as an object
+//! with one member for each code.
 
 use std::collections::BTreeMap;
 
@@ -86,7 +87,7 @@ impl Reader<'_> {
             return Some(BTreeMap::new());
         }
         if told.is_object() {
-            // Under an older name the record may repeat the code.
+            // Under an older name, the record may repeat the code as one of its members.
             let again = self.forms.is_some_and(|forms| forms.members.contains_key(key));
             let key = again.then_some((key, &FactType::Answer));
             return self.record(at, told, Members { named: members, key });

@@ -1,4 +1,5 @@
-//! Checks facts that already have their types, without writing them as JSON.
+//! Checks facts that the server has built as typed values against a council's dictionary, which is faster than writing them as
+//! JSON and reading them again.
 
 use std::collections::BTreeMap;
 

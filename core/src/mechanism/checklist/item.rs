@@ -87,7 +87,7 @@ impl Item {
         }
     }
 
-    /// The same as a readable label.
+    /// The name of a missing entry as a readable label.
     pub(super) fn label(&self, vocabulary: &Vocabulary) -> String {
         let label = |code: &Code| vocabulary.label(code).to_lowercase();
         match self {

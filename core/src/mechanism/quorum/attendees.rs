@@ -1,4 +1,5 @@
-//! Reads who attends, in which roles and with which qualities, and who substitutes for whom.
+//! Reads from the facts of a sitting who attends, in which roles and with which qualities, and who substitutes for whom. The
+//! quorum mechanisms count these people.
 
 use std::collections::BTreeSet;
 
@@ -18,10 +19,10 @@ const SUBSTITUTE: &str = "substitute";
 const MEMBER: &str = "member";
 pub(super) const SUBSTITUTE_GRADE: &str = "substitute_grade";
 
-/// The lists of those who came.
+/// The facts that list who came to a sitting.
 const LISTS: [&str; 2] = [fact::PRESENT, fact::ATTENDED];
 
-/// The other facts that a rule can be given.
+/// The facts that describe a substitute outside those lists.
 const OF_SUBSTITUTES: [&str; 8] = [
     SUBSTITUTES,
     MEMBERS,
@@ -89,7 +90,8 @@ impl Attendee<'_> {
         stated.map(FactValue::is_yes).min().or_else(|| by_role().then_some(true))
     }
 
-    /// Whether the person has so many years of experience on a day. A day of qualifying that is none means no.
+    /// Whether the person has at least this many years of experience on a day. A person who is known not to have qualified has
+    /// none.
     pub(super) fn has_experience(&self, years: u8, on: NaiveDate) -> Option<bool> {
         let months = Months::new(u32::from(years) * 12);
         let by_day = self.values(fact::QUALIFIED_ON).map(|value| {
@@ -163,7 +165,7 @@ impl<'a> Given<'a> {
     /// Everyone who came, and every substitute who is named outside these lists.
     pub(super) fn places(&self) -> Vec<Place<'a>> {
         let [mut came, mut attended] = LISTS.map(|list| self.entries(list));
-        // The server gives the same people under both names.
+        // The server sends the same people under both facts, so do not count them twice.
         attended.retain(|entry| !came.contains(entry));
         came.extend(attended);
         let came = came.into_iter().filter(|entry| !absent(entry)).map(|entry| {

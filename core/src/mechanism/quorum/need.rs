@@ -1,4 +1,4 @@
-//! One need of a quorum: how many people, in which roles and with which qualities.
+//! One requirement of a quorum: how many people must be present, in which roles and with which qualities.
 
 use std::collections::BTreeSet;
 
@@ -132,7 +132,7 @@ impl QuorumNeed {
         words
     }
 
-    /// Tests the need on a day. `chairs` are the people of whom one is in the chair.
+    /// Tests the need on a day. `chairs` are the people who may be in the chair.
     pub(super) fn tally(
         &self,
         people: &[Attendee<'_>],
@@ -210,7 +210,7 @@ impl QuorumNeed {
         Some(open)
     }
 
-    /// What is wrong with it.
+    /// The mistake in the need's parameters, if there is one.
     pub(super) fn problem(&self) -> Option<&'static str> {
         if !self.of.is_empty() && !self.each_of.is_empty() {
             Some("it has either of or each_of")

@@ -1,4 +1,4 @@
-//! A substitute has the same grade as the member whom they replace.
+//! The mechanism `same_grade`: checks that a substitute has the same grade as the member whom they replace.
 
 use std::collections::BTreeSet;
 

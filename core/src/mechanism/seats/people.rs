@@ -40,7 +40,7 @@ impl<'a> People<'a> {
         places.into_iter().flatten().collect()
     }
 
-    /// Finds a person for a seat, if need be one whose own seat a colleague can take.
+    /// Finds a person for a seat. If need be, it moves a person whose present seat a colleague can take.
     fn fill(
         &self,
         seat: &'a Code,

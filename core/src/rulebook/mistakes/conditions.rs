@@ -1,4 +1,4 @@
-//! Conditions that can never hold, because the fact cannot have the value that they ask for.
+//! Finds conditions in a rulebook that can never hold, because the fact cannot have the value that they ask for.
 
 use super::Checker;
 use super::types::{Need, Typed};
@@ -10,7 +10,7 @@ impl<'a> Checker<'a> {
         self.conditions_on(self.each, conditions);
     }
 
-    /// Conditions whose members are those of the entries of these lists.
+    /// Checks conditions whose members belong to the entries of these lists.
     pub(super) fn conditions_on(
         &mut self,
         lists: &'a [FactName],
@@ -59,7 +59,7 @@ impl<'a> Checker<'a> {
                     member.can_be(Need::Code) && self.codes_of(member).lists.is_empty()
                 });
                 for (at, code) in codes.iter().enumerate() {
-                    // The codes after the first can be those of any member.
+                    // Only the first code must be the entry's key. The others can belong to any member.
                     if at > 0 && has_free {
                         self.not_misspelt(code.as_str(), &known.names);
                     } else {
@@ -99,7 +99,7 @@ impl<'a> Checker<'a> {
         members.into_iter().filter(|member| member.name == name).reduce(Typed::or)
     }
 
-    /// Returns whether the fact can be compared with `word`, which needs this of it.
+    /// Checks that the fact has the type that the test `word` needs, and returns whether it has.
     fn fits(&mut self, fact: &Typed<'a>, need: Need, word: &str) -> bool {
         let fits = fact.can_be(need);
         if !fits {

@@ -1,4 +1,4 @@
-//! Mistakes in the definitions of codes and facts, and in letters, trackers, reports and duties.
+//! Finds mistakes in a rulebook's definitions of codes and facts, and in its letters, trackers, reports and duties.
 
 use std::collections::BTreeSet;
 
@@ -64,7 +64,7 @@ pub(super) fn once<'a>(
     }
 }
 
-/// A scope for a name that does not exist would leave the right name with the default.
+/// Checks that each name with a scope exists. A misspelt name would silently leave the right one with the default scope.
 fn scopes(what: Scoped, list: &CodeList, found: &mut Checker<'_>) {
     let (names, rulebook) = (list.codes.keys(), found.rulebook);
     match what {

@@ -1,4 +1,4 @@
-//! The codes in each key of a rule, and the types of the facts that it names.
+//! Finds mistakes in the parameters of each rule: codes that do not exist, and facts of the wrong type.
 
 use std::collections::BTreeMap;
 
@@ -191,7 +191,7 @@ fn checklist<'a>(it: &'a Checklist, found: &mut Checker<'a>) {
     found.listed("roles", it.waived.iter().flat_map(|waived| &waived.by));
 }
 
-/// Each code must be one that the lists can have, or the name of a defined fact, which then answers it.
+/// Checks that each code is one that the lists can contain, or the name of a fact that can stand in for the entry.
 fn entries<'a>(
     key: &str,
     lists: &'a [FactName],
@@ -235,7 +235,7 @@ fn recipients<'a>(it: &'a Recipients, found: &mut Checker<'a>) {
     found.needs("after", Need::DayOrYes, &it.after);
 }
 
-/// The codes in fixed results that the server acts on.
+/// Checks the codes in the fixed results that the server acts on.
 fn results(results: &BTreeMap<FactName, Value>, found: &mut Checker<'_>) {
     for (name, value) in results {
         let lists: &[&str] = match name.as_str() {

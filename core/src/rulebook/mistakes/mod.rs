@@ -1,6 +1,7 @@
-//! Finds the mistakes in a rulebook, each once, with the word that is wrong and the one that was probably meant.
+//! Finds the mistakes in a rulebook, each once, with the word that is wrong and the word that was probably meant.
 //!
-//! `check.rs` has those with which a rulebook cannot be used. The others would only make a rule act wrongly, or never.
+//! `check.rs` finds the mistakes that make a rulebook unusable. The mistakes in this folder would only make a rule act wrongly,
+//! or never.
 
 mod conditions;
 mod entries;
@@ -118,7 +119,7 @@ impl<'a> Checker<'a> {
     }
 
     fn mistakes(self) -> Vec<Mistake> {
-        // A word that is misspelt where it is introduced makes each right use of it look wrong.
+        // If a word is misspelt where it is defined, every correct use of it looks wrong too.
         let words = self.found.iter().filter_map(|(it, meant)| it.word.clone().zip(meant.clone()));
         let misspelt: BTreeSet<(String, String)> = words.collect();
         let listed = Vocabulary::shared().with_lists(&self.rulebook.codes);

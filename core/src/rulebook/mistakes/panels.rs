@@ -1,4 +1,4 @@
-//! Mistakes in the panels: their codes, their times and their sessions.
+//! Finds mistakes in a rulebook's panels: their codes, their times and their sessions.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ pub(super) fn check(found: &mut Checker<'_>) {
     }
 }
 
-/// A panel can have any code, but one that nearly is a shared code was meant to be it.
+/// A panel can have any code, but a code that is very close to a shared code is probably a misspelling of it.
 fn is_spelt_right(code: &Code, found: &mut Checker<'_>) {
     const LIST: &str = "panels_and_meetings";
     let shared = Vocabulary::shared();

@@ -144,16 +144,16 @@ fn collect(part: &impl Serialize, into: &mut Vec<Offset>) {
 /// The periods of some clauses.
 #[derive(Default)]
 struct Periods {
-    /// Those that their rules apply.
+    /// The periods that their rules apply.
     applied: Vec<Offset>,
-    /// Those that a panel or a coded rule may apply.
+    /// The periods that a panel or a coded rule may apply.
     others: Vec<Offset>,
-    /// Those among their values.
+    /// The periods among their `values`.
     values: Vec<Offset>,
 }
 
 impl Periods {
-    /// The period of a text that has no counterpart, and the applied one that the text does not name.
+    /// A period in the text that no rule applies, and an applied period that the text does not name.
     fn differing<'a>(&self, text: &'a str) -> Option<(Named<'a>, Offset)> {
         let named = named_in(text);
         // A coded rule takes its periods from the values.
@@ -165,7 +165,7 @@ impl Periods {
             if is_in(applied) || is_in(&self.others) {
                 return None;
             }
-            // A value that repeats the text shows nothing if the rule has a period that no value has.
+            // A value that agrees with the text does not excuse it if the rule applies a period that is not among the values.
             let is_value =
                 |it: Offset| self.values.iter().any(|value| length(*value) == length(it));
             let rivals =
@@ -244,7 +244,7 @@ fn of_derived(rule: &Rule, rulebook: &Rulebook, into: &mut Vec<Offset>) {
     }
 }
 
-/// Returns whether the text differs.
+/// Reports a text whose period differs from the rules', and returns whether it does.
 fn report(text: &str, periods: &Periods, found: &mut Checker<'_>) -> bool {
     let Some((Named { words, .. }, applied)) = periods.differing(text) else { return false };
     let applied = Offset { amount: applied.amount.abs(), ..applied }.to_string().replace('_', " ");

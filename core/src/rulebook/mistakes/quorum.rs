@@ -1,4 +1,4 @@
-//! A quorum that the members of the panel can never make.
+//! Finds a quorum in a rulebook that the panel's members could never meet.
 
 use super::Checker;
 use crate::code::Code;
@@ -9,7 +9,8 @@ use crate::rulebook::{Panel, Rule, Rulebook};
 /// Roles that any number of members can have.
 const OF_MANY: [&str; 3] = ["member", "independent_member", "specialist_member"];
 
-/// The panels that a rule can be about. There are none if one of them lists no members but its chairs, or has a mistake.
+/// The panels that a rule can be about. Empty, so that nothing is checked, if one of them has a mistake or lists no members but
+/// its chairs.
 fn panels<'a>(rule: &Rule, found: &Checker<'a>) -> Vec<&'a Panel> {
     let all = found.rulebook.panels.iter().filter(|it| !rule.is_for_other_panels(&it.code));
     let is_known = |panel: &Panel| {
@@ -30,7 +31,7 @@ fn has(panel: &Panel, role: &Code, rulebook: &Rulebook) -> bool {
 /// Each need must name a member's role, and the panel must have enough members.
 pub(super) fn people(rule: &Rule, it: &QuorumRule, found: &mut Checker<'_>) {
     let (rulebook, panels) = (found.rulebook, panels(rule, found));
-    // A rule with a flag can be about guests.
+    // A rule that only raises a flag may be about guests, who are not members.
     if panels.is_empty() || it.flag.is_some() || found.has_mistake(&found.place) {
         return;
     }

@@ -1,4 +1,4 @@
-//! Values in the entries of `recorded` that no record can have.
+//! Finds entries under `recorded` in a rulebook that ask for a value which no record can have.
 
 use serde_json::{Map, Value};
 
@@ -73,7 +73,7 @@ fn member<'a>(entry: &Recorded, name: &'a FactName, value: &Value, found: &mut C
         (_, "placement") => of_return::<Placement>(word, found),
         (_, "provider") => of_return::<Provider>(word, found),
         (_, "clauses") => {
-            // A clause of the law begins with other letters than those of the council.
+            // The ids of the law's clauses have a different prefix from the council's.
             let ids = found.rulebook.clauses.iter().map(|clause| clause.id.as_str());
             if ids.clone().any(|id| id.split('-').next() == word.split('-').next()) {
                 found.all_among([word], "a clause of this edition", ids);
@@ -103,7 +103,7 @@ fn of_return<T: CodedValue>(word: &str, found: &mut Checker<'_>) {
 
 fn of_fact<'a>(fact: &Typed<'a>, value: &Value, found: &mut Checker<'a>) {
     match serde_json::from_value(value.clone()) {
-        // A member that is not set answers no.
+        // A member that is not set counts as `false`, so any record can match.
         Ok(Literal::Boolean(false)) | Err(_) => {}
         Ok(Literal::Code(code)) if fact.can_be(Need::Entries) && fact.can_be(Need::Codes) => {
             found.code(code.as_str(), fact.name, &found.codes_within(fact));

@@ -1,4 +1,4 @@
-//! What a fact of a type can be, and which codes it can have.
+//! Works out which values and codes a fact can have from its type, so that the checks can find a rule that uses a fact wrongly.
 
 use super::Checker;
 use crate::code::{Code, FactName};
@@ -29,7 +29,7 @@ pub(super) enum Need {
     Entries,
 }
 
-/// The lists of facts whose type names none. A name that starts with `_` is an ending.
+/// The code lists that a fact's name implies if its type names none. A name that starts with `_` matches the end of a name.
 const IMPLIED: [(&str, &[&str]); 7] = [
     ("_by", &["roles", "panels_and_meetings"]),
     ("_role", &["roles"]),
@@ -44,7 +44,7 @@ const IMPLIED: [(&str, &[&str]); 7] = [
 #[derive(Debug, Clone)]
 pub(super) struct Typed<'a> {
     pub name: &'a str,
-    /// None of them is `one_of`.
+    /// The types that it can have, with each `one_of` flattened.
     forms: Vec<&'a FactType>,
     /// The list of the code, if this is the key of a list of entries.
     key_of: Option<&'a Option<Code>>,
@@ -56,7 +56,7 @@ pub(super) struct Codes<'a> {
     pub lists: Vec<&'a str>,
     /// Members of a record of answers by code, and the fixed codes of a derived fact.
     pub names: Vec<&'a str>,
-    /// Whether it has a place for codes that names no list.
+    /// Whether it also accepts codes that are in no list.
     pub is_open: bool,
 }
 
@@ -124,7 +124,7 @@ impl<'a> Typed<'a> {
         Self { name, forms: forms(kind), key_of: None }
     }
 
-    /// It with the forms of another definition of the same member.
+    /// Adds the types from another definition of the same member.
     pub fn or(mut self, other: Self) -> Self {
         self.forms.extend(other.forms);
         self.key_of = self.key_of.or(other.key_of);
@@ -153,7 +153,7 @@ impl<'a> Typed<'a> {
         members
     }
 
-    /// An entry that is not a record, if `name` is `entry` or that of its type.
+    /// The type of a plain entry (not a record), if `name` is `entry` or the name of that type.
     fn plain_entry(&self, name: &'a str) -> Option<Self> {
         let need = match name {
             "entry" => None,
@@ -192,7 +192,7 @@ impl<'a> Typed<'a> {
         }
     }
 
-    /// How a condition tests it.
+    /// Advice on how a condition can test a fact of this type.
     pub fn advice(&self) -> &'static str {
         match self.noun() {
             "a date" | "a month" => {
@@ -213,7 +213,7 @@ impl<'a> Typed<'a> {
 }
 
 impl<'a> Checker<'a> {
-    /// A fact with its forms, or a member of the entry at hand; `None` if it is neither, which is a fatal mistake.
+    /// A fact, or a member of the current list entry, with its types; `None` if it is neither, which is a fatal mistake.
     pub(super) fn typed(&self, name: &'a str) -> Option<Typed<'a>> {
         self.of_lists(self.each, name).into_iter().chain(self.defined(name)).reduce(Typed::or)
     }
@@ -232,7 +232,7 @@ impl<'a> Checker<'a> {
         }
         let mut typed = Typed::new(name, &self.dictionary.get(name)?.kind);
         let older = self.dictionary.older_forms(name).into_iter().flat_map(|it| &it.types);
-        // Other older forms are translated.
+        // Only a yes or no reaches the rules in its older form. Other older forms are translated first.
         typed.forms.extend(older.flat_map(forms).filter(|kind| **kind == FactType::Boolean));
         Some(typed)
     }
@@ -251,7 +251,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// Returns whether it can give what `key` needs.
+    /// Checks that the fact has the type that `key` needs, and returns whether it has.
     pub(super) fn must_be(&mut self, key: &str, need: Need, fact: &Typed<'a>) -> bool {
         if fact.can_be(need) {
             return true;
@@ -310,7 +310,7 @@ impl<'a> Checker<'a> {
         let has_key = !codes.lists.is_empty();
         for member in fact.members().iter().filter(|it| !is_free && it.can_be(Need::Code)) {
             let of_member = self.codes_of(member);
-            // Without a key, a member that takes any code could have this one.
+            // If the entries have no key, a member that accepts any code could hold this code.
             let is_any = |kind: &&FactType| matches!(kind, FactType::Code(None) | FactType::Answer);
             if !has_key && of_member.lists.is_empty() && member.forms.iter().any(is_any) {
                 return Codes { lists: Vec::new(), is_open: true, ..codes };
@@ -320,7 +320,7 @@ impl<'a> Checker<'a> {
         codes
     }
 
-    /// The fixed codes of a derived fact. It is open if it can also take a code from another fact.
+    /// The fixed codes that a derived fact can have. The set is open if the fact can also take a code from another fact.
     fn chosen(&self, name: &str) -> Codes<'a> {
         let choices = self.rulebook.derived.get(name).and_then(|it| it.first_of.as_ref());
         let mut codes = Codes { is_open: choices.is_none(), ..Codes::default() };
@@ -352,7 +352,7 @@ impl<'a> Checker<'a> {
     pub(super) fn code(&mut self, word: &str, name: &str, codes: &Codes<'a>) {
         let lists = self.dictionary.vocabulary().lists();
         if codes.lists.iter().any(|list| !lists.contains_key(*list)) {
-            // The name of the list is the mistake.
+            // The list does not exist, and that mistake is reported elsewhere.
         } else if !codes.lists.is_empty() {
             self.in_lists(word, &codes.lists, &codes.names);
         } else if codes.is_open {

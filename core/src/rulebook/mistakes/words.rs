@@ -36,7 +36,7 @@ const ALSO: [(&str, &str); 2] =
     [("options", "option_groups"), ("request_types", "gateway_matters")];
 
 impl<'a> Checker<'a> {
-    /// Reports a word that is not `what`, such as "a role". `hint` says what to do if it is not a slip of the pen.
+    /// Reports a word that is not `what`, such as "a role". `hint` says what to do if the word is not a typing mistake.
     pub fn unknown(
         &mut self,
         word: impl AsRef<str>,
@@ -121,7 +121,8 @@ impl<'a> Checker<'a> {
         self.among(id, "a clause of this edition", ids, "Add it under clauses");
     }
 
-    /// Records outlast a panel, so one that the council lists among its own codes may be of another edition.
+    /// Checks a panel's code. Records outlast a panel, so a panel in the council's code lists is accepted too: it may belong to
+    /// another edition.
     pub fn panel(&mut self, code: impl AsRef<str>) {
         let own = self.rulebook.codes.get("panels_and_meetings");
         if own.is_some_and(|list| list.codes.contains_key(code.as_ref())) {
@@ -158,9 +159,9 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// The code must be that of a follow-up.
+    /// Checks that the code is that of a task.
     pub fn follow_up(&mut self, code: impl AsRef<str>) {
-        // A panel can set any listed action, and coded rules do not declare theirs.
+        // A panel can set any listed action, and coded rules do not declare the tasks that they create.
         let listed = self.dictionary.vocabulary().lists().get("actions");
         let mut codes: Vec<&Code> = listed.iter().flat_map(|list| list.codes.keys()).collect();
         codes.extend(self.rulebook.duties.iter().map(|duty| &duty.code));
@@ -206,7 +207,8 @@ impl<'a> Checker<'a> {
         self.among(word, &what, codes, &hint);
     }
 
-    /// The codes of a list. Apart from the fatal checks, those count too whose only fault is reported where they are defined.
+    /// The codes of a list. Except in the fatal checks, this includes codes whose definition has a mistake, so that the mistake
+    /// is reported only once.
     pub(super) fn codes(&self, list: &str) -> Vec<&'a str> {
         let lists = self.dictionary.vocabulary().lists();
         let mut codes: Vec<&Code> = lists.get(list).iter().flat_map(|it| it.codes.keys()).collect();
@@ -221,7 +223,7 @@ impl<'a> Checker<'a> {
         codes.into_iter().map(Code::as_str).collect()
     }
 
-    /// Where any code is possible, one that is in no list must not be a slip of the pen for one that is.
+    /// Where any code is allowed, reports a code that is in no list but looks like a misspelling of a listed one.
     pub(super) fn not_misspelt(&mut self, word: &str, others: &[&str]) {
         let lists = self.dictionary.vocabulary().lists().values();
         let listed = lists.flat_map(|list| list.codes.keys()).map(Code::as_str);

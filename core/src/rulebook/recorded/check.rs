@@ -1,4 +1,4 @@
-//! Finds mistakes in the entries of `recorded`, which would otherwise select no record and say nothing.
+//! Finds mistakes in the entries under `recorded`. Without this check, such an entry would silently select no record.
 
 use serde_json::{Map, Value, json};
 
@@ -103,7 +103,7 @@ fn has_member(kind: RecordKind, name: &FactName, found: &Checker<'_>) -> bool {
     *name == DATE || of_content || kind.members().contains(&name.as_str())
 }
 
-/// All names for which [`has_member`] holds.
+/// All member names that a record of this kind can have; see [`has_member`].
 fn members(kind: RecordKind, rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<String> {
     let field = |(name, _): (&str, &Value)| snake(name);
     let of_content: Vec<String> = match kind {

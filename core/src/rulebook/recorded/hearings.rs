@@ -1,4 +1,5 @@
-//! The hearings that count for a deadline of the short format, and the decisions that a later refusal has taken back.
+//! Works out which of a child's panel hearings count for a deadline in the short rulebook format. A hearing stops counting when
+//! its plan ends, the child leaves its carers, or a later refusal takes its decision back.
 
 use chrono::NaiveDate;
 use serde_json::{Value, json};
@@ -26,14 +27,14 @@ struct Heard<'a> {
     record: &'a Record,
     /// The day that decides to which span it belongs.
     day: NaiveDate,
-    /// That of its request if the entry names the request, and else the time in care.
+    /// The scope of the hearing's request if the entry names the request, and else the time in care.
     scope: Scope,
-    /// The day on which its carers ended, or the panel took it back.
+    /// The day on which the child left the hearing's carers, or the panel took its decision back.
     lost_on: Option<NaiveDate>,
 }
 
 impl<'a> Hearings<'a> {
-    /// Records of other kinds are ignored.
+    /// Reads the hearings among a child's records. Records of other kinds are ignored.
     pub fn new(
         records: &'a [&'a Record],
         dictionary: &'a Dictionary,
@@ -43,7 +44,8 @@ impl<'a> Hearings<'a> {
         Self { records, dictionary, timeline, as_of }
     }
 
-    /// The day of the last decision that agreed a match of this type, unless its carers have ended or it was taken back.
+    /// The day of the last decision that agreed a match of this type, unless the child has left those carers or the decision was
+    /// taken back.
     pub fn matched_on(&self, request: &str) -> Option<NaiveDate> {
         let all = self.agreements().filter(|it| it.record.text("requestType") == Some(request));
         all.filter(|it| it.lost_on.is_none()).map(|it| it.record.date).max()
@@ -82,7 +84,8 @@ impl<'a> Hearings<'a> {
         self.records.iter().filter(is_later_refusal).map(|it| it.date).min()
     }
 
-    /// The value of one of the facts that the short format declares for a deadline. `start` is the first day of its span.
+    /// The value of one of the facts that the short format generates for a deadline. `start` is the first day of the deadline's
+    /// span.
     pub(super) fn value<'e>(
         &self,
         part: Part,
@@ -142,7 +145,7 @@ impl<'a> Hearings<'a> {
         Heard { record, day, scope, lost_on: ended_on.into_iter().chain(refused_on).min() }
     }
 
-    /// Whether a record is a panel's decision with such an outcome, or a recommendation that is not decided yet.
+    /// Whether a record is a panel's decision, or a recommendation that is not decided yet, whose outcome passes `is_it`.
     fn is_last_word(&self, record: &Record, is_it: fn(&Dictionary, &Code) -> bool) -> bool {
         let is_decided = || record.get("decision_on", self.dictionary, self.as_of).is_some();
         let outcome = || record.effective_outcome(self.dictionary, self.as_of);
@@ -153,7 +156,8 @@ impl<'a> Hearings<'a> {
             && outcome().is_some_and(|it| is_it(self.dictionary, &it))
     }
 
-    /// Whether a refusal says that it is about another plan or other carers than an agreement. In doubt it is about the same.
+    /// Whether a refusal says that it is about another plan or other carers than an agreement. If in doubt, both are about the
+    /// same.
     fn is_about_other(&self, refusal: &Record, agreed: &Record) -> bool {
         let in_force = |it: &Record| self.timeline.plan_on(it.date).and_then(|plan| plan.option());
         let has_moved =
@@ -183,7 +187,8 @@ impl<'a> Hearings<'a> {
         options.codes.keys().map(Code::as_str).find(begins)
     }
 
-    /// `is_by_first_day` says that the deadline asks for a hearing before the span.
+    /// Whether a hearing was about the plan, placement or legal status that began on `start`. `is_by_first_day` says that the
+    /// deadline falls on or before that day, and `is_agreed` that only favourable outcomes count.
     fn is_of_span(
         &self,
         heard: &Heard<'a>,

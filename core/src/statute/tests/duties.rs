@@ -1,4 +1,4 @@
-//! Which duties a child has, on both sides of each limit.
+//! Tests which statutory duties a child has, on the days just before and after each time limit.
 
 use chrono::NaiveDate;
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ pub(super) fn with(mut facts: Value, more: Value) -> Value {
     facts
 }
 
-/// The same as a list of 1 December 2026 shows it: only the latest review.
+/// The same child as an Annex A list of 1 December 2026 shows them, with only the latest review.
 fn listed(review: &str, more: Value) -> Value {
     let list = json!({ "reviews": [{ "reviewOn": review }], "reviewsKnownFrom": review,
         "reviewsKnownTo": "2026-12-01" });

@@ -1,4 +1,4 @@
-//! The duties that no import shows, on both sides of each limit.
+//! Tests the statutory duties that no import shows, on the days just before and after each time limit.
 
 use serde_json::{Value, json};
 

@@ -64,7 +64,7 @@ fn rules_see_the_documented_form_of_an_older_one() {
             json!({ "papers": [{ "type": "care_plan", "cameAt": "2025-03-04T10:00:00Z" }] }),
             json!({ "papers": [{ "document": "care_plan", "receivedOn": "2025-03-04" }] }),
         ),
-        // Of several names of one member the first that is answered counts, and the documented one before all.
+        // If a member is sent under several names, the documented name counts, and otherwise the first older name with an answer.
         (
             json!({ "papers": [{ "type": "care_plan", "cameOn": null, "cameAt": "2025-03-04T10:00:00Z" }] }),
             json!({ "papers": [{ "document": "care_plan", "receivedOn": "2025-03-04" }] }),

@@ -266,7 +266,7 @@ fn the_slot_of_an_item_is_held_against_those_that_are_taken() {
         let answer = ask(&policy, "2025-01-01", facts);
         assert_eq!(codes(&answer) == ["slot_overlap"], overlaps, "{own}");
     }
-    // An item on the list stands among the slots that are taken, once.
+    // An item that is on the list appears once among the taken slots, which is not an overlap.
     let mut facts = json!({ "slotStartsAt": "13:00", "itemStatus": "listed", "takenSlots": [{ "startsAt": "13:00" }] });
     assert!(codes(&ask(&policy, "2025-01-01", facts.clone())).is_empty());
     facts["takenSlots"] = json!([{ "startsAt": "13:00" }, { "startsAt": "13:00" }]);

@@ -77,7 +77,7 @@ fn a_cut_off_is_exact_to_the_minute() {
         assert_eq!(answer.results["paperworkDueAt"], "2025-06-19T13:00:00+01:00");
         assert_eq!(answer.results["onTime"], on_time);
     }
-    // Nothing has come: on the day itself the hour of the question decides.
+    // No paper has arrived: on the day of the deadline, the time of the question decides.
     for (asked, on_time) in [
         (json!("2025-06-19T13:00:00+01:00"), Value::Null),
         (json!("2025-06-19T13:01:00+01:00"), json!(false)),
@@ -90,7 +90,7 @@ fn a_cut_off_is_exact_to_the_minute() {
     let answer = ask(&policy, "2025-06-19", json!({ "panelDate": null }));
     assert_eq!(answer.results["paperworkDueAt"], Value::Null);
     assert_eq!(answer.results["onTime"], Value::Null);
-    // Where nothing was told of the papers, they may have come.
+    // If the question says nothing about the papers, they may have arrived.
     for (facts, certainty) in [
         (json!({ "panelDate": "2025-06-24" }), Certainty::CannotBeKnown),
         (json!({ "panelDate": "2025-06-24", "submittedAt": null }), Certainty::Certain),

@@ -230,7 +230,7 @@ fn a_count_is_worked_out_again_for_the_last_day_of_the_data() {
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(24), cases: 128, ..ProptestConfig::default() })]
 
-    /// The rules see a true history without its early entries and without some members.
+    /// Gives the rules a history without its early entries and without some members.
     #[test]
     fn the_range_of_a_count_contains_the_true_count(
         history in prop::collection::vec((0i64..900, any::<bool>(), prop::bool::weighted(0.8)), 0..8),

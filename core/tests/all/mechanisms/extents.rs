@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use super::trial::{ask, policy};
 
-/// What two due dates of one name, the second with a status of its own, say to each capability in its extent; both rules belong
-/// to both capabilities.
+/// The answers, for each capability and extent, of two due dates with the same name. The second has its own status, and both
+/// rules belong to both capabilities.
 fn answers<const N: usize>(wanted: [(Capability, Extent); N]) -> [Answer; N] {
     let clause = |id: &str| json!({ "id": id, "at": "1", "topic": "deadline", "kind": "rule", "says": "A rule." });
     let rule = |clause: &str, fact: &str, returns: Value| {

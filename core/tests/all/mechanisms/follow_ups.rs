@@ -1,4 +1,4 @@
-//! Which follow-ups an answer asks for: those that rules state. A rulebook that leaves them unstated is refused.
+//! Tests which tasks an answer requires, and that a rulebook which does not state its tasks is refused.
 
 use permanence_core::evaluation::{Effect, FollowUp, FollowUpKind};
 use permanence_core::evaluator::{Extent, evaluate_several};
@@ -11,7 +11,7 @@ fn compile(topics: &[&str], rules: Value) -> Result<Policy, Vec<Problem>> {
     compile_for("follow_up", topics, rules)
 }
 
-/// The same for questions of another capability.
+/// Like `compile`, for questions of another capability.
 fn compile_for(capability: &str, topics: &[&str], rules: Value) -> Result<Policy, Vec<Problem>> {
     let council = CouncilPolicy::new(document(capability, topics, rules))?;
     Ok(council.editions()[0].clone())
@@ -48,7 +48,7 @@ fn follow_ups(policy: &Policy, facts: Value) -> Vec<FollowUp> {
     ask(policy, Extent::Whole, facts).follow_ups
 }
 
-/// A day so long after panel, under the name `minutes_due_on`.
+/// A rule with a due date after the panel, under the name `minutes_due_on`.
 fn due(clause: &str, creates: Value) -> Value {
     json!({ "clauses": [clause], "responsible": "panel_administrator", "creates": creates, "rule": { "due_date": {
         "from": [{ "fact": "panel_date", "offset": "3 working_days" }], "returns": { "due": "minutes_due_on" } } } })
@@ -270,7 +270,7 @@ fn results_that_were_combined_by_their_name_must_say_so() {
     compile_for("paperwork", &["paperwork"], rules).unwrap();
 }
 
-/// What two rules say together that answer yes and no under one name.
+/// The combined results of two rules that answer yes and no under the same name.
 fn together(rule: impl Fn(&str) -> Value) -> Value {
     let creates = json!({ "kind": "record", "code": "minutes" });
     let mut rules = vec![rule("social_worker"), rule("team_manager")];
@@ -300,7 +300,7 @@ fn a_rule_may_state_which_results_every_rule_must_agree_on() {
         }
     };
     assert_eq!(together(lookup("all_there", json!(["all_there"]))), json!({ "allThere": false }));
-    // Without a word about it both answers stand as they are, and neither is the answer.
+    // If the rulebook does not say how to combine them, the two answers conflict and the result is left out.
     assert_eq!(together(lookup("all_there", json!([]))), json!({}));
     assert_eq!(together(lookup("paperwork_complete", json!([]))), json!({}));
 }

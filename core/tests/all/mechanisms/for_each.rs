@@ -83,7 +83,7 @@ fn the_results_of_all_entries_are_joined() {
         results(json!({ "carers": carers })),
         json!({ "missing": ["view_recorded", "copy_sent"], "complete": false, "names": names })
     );
-    // The question answers for entries that lack the member.
+    // If an entry lacks the member, the question's fact of the same name is used.
     assert_eq!(
         results(json!({ "carers": carers, "viewRecorded": true }))["missing"],
         json!(["copy_sent"])

@@ -186,7 +186,7 @@ fn papers_are_late_only_if_one_required_by_the_request_is_missing_or_late() {
             json!(false),
             true,
         ),
-        // Both are there; nobody says since when.
+        // Both papers are there, but their days of arrival are unknown.
         (
             "permanent_fostering_match",
             json!(["care_plan", "form_f_assessment"]),

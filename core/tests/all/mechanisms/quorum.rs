@@ -53,7 +53,7 @@ fn seats_are_counted_and_reasons_come_in_order() {
         assert_eq!(answer.results["reasons"], reasons);
         assert_eq!(answer.results["chair"], chair);
     }
-    // Who comes to present, to watch or in support fills no seat.
+    // A person who comes to present, to observe or to support the panel fills no seat.
     for capacity in ["presenter", "presenters", "observers", "guest", "panel_support"] {
         let own = json!({ "present": { "type": { "entries": { "key": "role", "members": { "capacity": { "code": null } } } } } });
         let policy = policy_with_facts("quorum", own, seats());

@@ -46,7 +46,7 @@ fn a_step_names_who_takes_it_and_does_not_count_without_the_one_it_needs() {
     assert_eq!(done.results["nextStep"], Value::Null);
     assert_eq!(done.results["by"], json!([]));
     assert!(codes(&done).is_empty());
-    // The recommendation of tomorrow is none yet.
+    // A recommendation that is dated tomorrow does not count yet.
     assert_eq!(ask(&policy, "2025-01-01", facts).results["nextStep"], "match_recommended");
 }
 
@@ -114,11 +114,11 @@ fn one_paper_in_time_may_be_enough() {
     };
     let one = facts("2025-06-19T13:00:00+01:00", "2025-06-20T09:00:00+01:00");
     assert_eq!(ask(&policy, "2025-06-23", one).results["onTime"], true);
-    // Another paper is none of them.
+    // Another paper is not one of the alternatives.
     let other = json!({ "panelDate": "2025-06-24", "documents": [
         { "document": "medicals", "receivedAt": "2025-06-18T09:00:00+01:00" }] });
     assert_eq!(ask(&policy, "2025-06-23", other).results["onTime"], false);
-    // A paper of tomorrow has not come, neither in time nor late.
+    // A paper that is dated tomorrow has not arrived, so it is neither in time nor late.
     let tomorrow = facts("2025-06-19T13:00:00+01:00", "2025-06-20T09:00:00+01:00");
     let answer = ask(&policy, "2025-06-18", tomorrow);
     assert_eq!(answer.results["onTime"], Value::Null);

@@ -18,7 +18,7 @@ pub fn policy(topic: &str, rule: Value) -> Policy {
     policy_with_panel(topic, panel, rule)
 }
 
-/// The same, where the panel's day may be told with its hour.
+/// Like `policy`, but the day of the panel may be given with a time.
 pub fn policy_with_hours(topic: &str, mut rule: Value) -> Policy {
     rule["clauses"] = json!(["ANY-RULE-01"]);
     let panel = json!({
@@ -47,12 +47,12 @@ pub fn policy_with_facts(topic: &str, facts: Value, mut rule: Value) -> Policy {
     policy_of(topic, &json!({ "facts": facts, "rules": [rule] }))
 }
 
-/// The same with a panel on the last Wednesday of the month whose papers are due a week before.
+/// A policy with one rule, and a panel on the last Wednesday of the month whose papers are due a week before.
 pub fn monthly_policy(topic: &str, rule: Value) -> Policy {
     policy_with_panel(topic, monthly_panel(), rule)
 }
 
-/// The same with facts of its own and several rules of the one clause.
+/// Like `monthly_policy`, with facts of its own and several rules of the one clause.
 pub fn monthly_policy_with_rules(topic: &str, facts: Value, mut rules: Vec<Value>) -> Policy {
     for rule in &mut rules {
         rule["clauses"] = json!(["ANY-RULE-01"]);
@@ -69,7 +69,7 @@ fn monthly_panel() -> Value {
     })
 }
 
-/// The same with a panel on every second Thursday from an anchor.
+/// A policy with one rule, and a panel on every second Thursday from an anchor.
 pub fn fortnightly_policy(topic: &str, rule: Value) -> Policy {
     let panel = json!({
         "code": "permanence_panel", "clauses": ["ANY-RULE-01"],

@@ -18,7 +18,7 @@ fn a_decision_is_not_accepted_while_it_is_missing_who_decides() {
     assert_eq!(answer.results["accepted"], false);
     assert_eq!(answer.results["error"], "decision_maker_not_authorised");
     assert_eq!(open(&answer), (Certainty::CannotBeKnown, vec!["decidedBy"]));
-    // Known to be none is an answer.
+    // A fact that is known to be none counts as answered.
     let none = json!({ "requestType": "staying_put", "decidedBy": null });
     let answer = ask(&policy, "2025-01-01", none);
     assert_eq!(answer.results["accepted"], false);
@@ -77,7 +77,7 @@ fn a_clock_whose_first_day_is_missing_is_flagged_and_cannot_be_known() {
             assert_eq!(open(&answer), (Certainty::CannotBeKnown, vec!["orderOn"]));
             assert_eq!(answer.results["dueFrom"], Value::Null);
         }
-        // No clock runs: nothing says so, there is no order, or it is only made tomorrow.
+        // No time limit has started: the facts are missing, there is no order, or the order is dated tomorrow.
         for facts in [
             json!({}),
             json!({ "legalStatus": "section_20" }),

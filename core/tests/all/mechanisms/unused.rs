@@ -34,7 +34,7 @@ fn unused_facts_are_named_as_they_were_sent() {
     assert_eq!(unused(json!({ "answeredOn": null, "requestOn": null })), both(&["answeredOn"]));
     // A record counts as used if one of the facts that it sets is read.
     assert_eq!(unused(json!({ "handover": { "on": "2026-02-02" } })), both(&[]));
-    // Every rule may read on which calendar a question stands.
+    // Every rule may read the facts about the calendar.
     assert_eq!(unused(json!({ "panelDates": [], "lowerBounds": [] })), both(&[]));
     // The law answers questions on due dates too, and reads the reviews.
     let (by_clause, by_capability) = unused(json!({ "reviews": [] }));

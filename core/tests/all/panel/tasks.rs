@@ -29,7 +29,7 @@ fn wanted(returns: ComesBack) -> WantedTask {
     it
 }
 
-/// The same as it is stored, last changed on 2 March.
+/// That task as it is stored, last changed on 2 March.
 fn stored(status: &str, by: Option<&str>, mut details: Value) -> Task {
     details["occasionOn"] = details.get("occasionOn").cloned().unwrap_or(json!("2026-03-01"));
     let completed_on = (status == "completed").then_some("2026-03-02");

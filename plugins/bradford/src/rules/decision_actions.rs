@@ -1,4 +1,4 @@
-//! The follow-up actions of a decision (BRA-ACTION-01): the team manager is responsible for each, even if another person carries it out.
+//! The actions of a decision (BRA-ACTION-01): the team manager is responsible for each, even if another person carries it out.
 //!
 //! An action that names the social worker: the team manager is responsible, and it is assigned to the social worker.
 //! An action that names no one: the team manager is responsible, and it is not assigned.

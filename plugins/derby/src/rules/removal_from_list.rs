@@ -58,7 +58,7 @@ fn is_removed(context: &Context<'_>) -> Option<bool> {
     if papers::has_details(context) {
         return papers::missing_on(context, due).map(|missing| !missing.is_empty());
     }
-    // There is no information on individual papers, but on all of them together.
+    // The question says nothing about single papers, only whether the paperwork as a whole is complete.
     if let Some(complete) = facts.boolean("paperwork_complete") {
         return Some(!complete);
     }

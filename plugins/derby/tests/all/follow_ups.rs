@@ -1,4 +1,4 @@
-//! The follow-ups that decisions create.
+//! Tests the tasks that decisions create under this council's policy.
 
 use std::collections::BTreeSet;
 

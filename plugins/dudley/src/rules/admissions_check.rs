@@ -143,7 +143,7 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     let checks = checks(context);
     let checked: BTreeSet<NaiveDate> = checks.iter().copied().filter_map(monday).collect();
-    // The server asks a report as of the last day of its period, and that day belongs to it.
+    // The server evaluates a report as of the last day of its period, and that day belongs to the period.
     let is_of_report = context.facts().date("to") == Some(context.as_of());
     let over = |week: &NaiveDate| {
         let sunday = week.checked_add_days(Days::new(6));

@@ -68,7 +68,7 @@ fn asked(context: &Context<'_>) -> Option<Review> {
     })
 }
 
-/// The place of a recommendation: the second review, another one, or none.
+/// Where special guardianship was recommended: at the second review, at another one, or not at all.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Made {
     AtSecond,
@@ -210,7 +210,7 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
             finding.ran_out_on = Some(second);
         }
         const SOURCES: [&str; 3] = ["sgo_recommendation", "sgo_recommendations", "actions_done"];
-        // A plan that was recorded before the review had the recommendation as a task, so its absence is known.
+        // A plan that was recorded before the review created a task to recommend, so a missing recommendation is certain.
         let was_a_task =
             day(context, "guardianship_chosen_on").is_some_and(|on| Some(on) <= second);
         if code == MISSING

@@ -49,7 +49,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     if !missing.is_empty()
         && let Some(mut finding) = flag(context, rule, "parent_view_missing")
     {
-        // Only a stored child's entries are sure to be roles, and a message has no names.
+        // Only the entries of a stored child are certain to be roles. Others may be names, which a message must not contain.
         if is_stored(context) {
             let roles = missing.join(", ").replace('_', " ");
             finding.message = format!("{} Missing: {roles}.", finding.message);

@@ -1,4 +1,5 @@
-//! One edition in the long form, while its entries are read.
+//! Collects the entries of one edition of a rulebook while its files are read. It holds them in the long form, and remembers the
+//! line of each, so that a mistake can be reported where it was written.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -78,7 +79,7 @@ impl<'a> Draft<'a> {
         Self { rulebook, report, places: HashMap::new(), older_names: Vec::new() }
     }
 
-    /// Adds what a file has under a key. `also` are further keys that its format knows.
+    /// Adds the entries that a file has under a key. `also` are the further keys that the file's format allows.
     pub fn add(&mut self, key: &Node, content: &Node, also: &[&str]) {
         match key.word().unwrap_or_default() {
             "format" | "council" | "edition" => {}
@@ -188,7 +189,7 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Notes a scope in the code list that carries it, so that the built document needs no further member.
+    /// Records a scope. Scopes are stored as code lists, so that older plugins can still read the built document.
     fn scope(&mut self, what: Scoped, name: Code, scope: Scope, source: &Node) {
         let Ok(list) = Code::new(what.list()) else { return };
         let entry = CodeEntry { label: String::new(), group: Code::new(scope.code()).ok() };
@@ -199,7 +200,7 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Returns whether the name is new.
+    /// Adds an entry that has a name, and returns whether the name is new.
     fn try_define(&mut self, map: &str, name: &Node, entry: &Node) -> Option<bool> {
         let (book, report) = (&mut self.rulebook, &mut *self.report);
         if let "holders" | "codes" = map {
@@ -230,7 +231,7 @@ impl<'a> Draft<'a> {
         Some(is_new)
     }
 
-    /// Checks the edition as a whole. Without `format: 2`, a mistake with which the rulebook can be used is only a warning.
+    /// Checks the edition as a whole. Without `format: 2`, a mistake that leaves the rulebook usable is only a warning.
     pub fn finish(mut self, start: &At, is_short: bool) -> Rulebook {
         for (name, older, at) in self.older_names {
             match self.rulebook.facts.get_mut(&name) {
@@ -275,7 +276,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// An entry of `recorded` with `facts` stands for one entry for each: the fact with its member, or with its own keys.
+/// Expands an entry of `recorded` that has `facts` into one entry for each fact.
 fn one_per_fact(list: &str, entry: &Node) -> Vec<Node> {
     let mut shared = entry.clone();
     let Some(facts) = shared

@@ -1,4 +1,4 @@
-//! The examples of clauses: running them, and turning them into example requests.
+//! Runs the examples that a rulebook gives for its clauses, and turns them into the example requests that the API shows.
 
 use std::path::{Path, PathBuf};
 
@@ -13,11 +13,11 @@ use super::report::Report;
 use super::yaml::At;
 use crate::cases::Case;
 
-/// A worked case, with what only the short format can expect.
+/// A worked case, with the further expectations that only the short format can state.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Example {
     pub case: Case,
-    /// Line 0 for a worked case in the folder `cases/`.
+    /// Where it is written; line 0 for a worked case in the folder `cases/`.
     pub at: At,
     pub flagged: Option<bool>,
     pub missing: Option<Vec<FactName>>,
@@ -59,7 +59,7 @@ pub(super) fn beside(rulebook: &Path, report: &mut Report) -> Vec<Example> {
 /// Answers a question to a clause of an edition.
 pub(super) type Ask<'a> = &'a dyn Fn(&Policy, &Case, &Question) -> Result<Answer, String>;
 
-/// Without `code`, the examples of coded rules are only counted.
+/// Runs the examples. Without `code`, the examples of coded rules are only counted.
 pub(super) fn run(policy: &CouncilPolicy, examples: &[Example], code: Option<Ask<'_>>) -> Outcome {
     let mut outcome = Outcome::default();
     for example in examples {

@@ -1,4 +1,4 @@
-//! The files of a rulebook.
+//! Finds and reads the YAML files of a rulebook, within limits on their number and size.
 
 use std::fs::{self, File};
 use std::io::{self, Read};

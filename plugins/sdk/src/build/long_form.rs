@@ -1,4 +1,4 @@
-//! An edition as YAML in the long form: what the short format was expanded into.
+//! Writes an edition as YAML in the long form, so that an author can see what the short format was expanded into.
 
 use std::path::Path;
 

@@ -53,7 +53,7 @@ pub struct Compiled {
     pub json: String,
     /// Its editions, checked.
     pub policy: CouncilPolicy,
-    /// What is probably not meant.
+    /// Warnings about entries that are valid, but probably not what the author meant.
     pub warnings: Vec<RulebookProblem>,
     examples: Vec<Example>,
     written: BTreeMap<ClauseId, At>,
@@ -66,13 +66,13 @@ impl Compiled {
         self.examples.iter().map(|example| example.case.clone()).collect()
     }
 
-    /// Runs them, except those that need a library's code.
+    /// Runs the examples, except those that need a plugin's code.
     #[must_use]
     pub fn run_examples(&self) -> Outcome {
         examples::run(&self.policy, &self.examples, None)
     }
 
-    /// Runs all of them. `ask` answers those that need a library's code.
+    /// Runs all examples. `ask` answers those that need a plugin's code.
     #[must_use]
     pub fn run_examples_with(
         &self,
@@ -81,7 +81,8 @@ impl Compiled {
         examples::run(&self.policy, &self.examples, Some(&ask))
     }
 
-    /// The file and the line of a clause whose rule the author wrote; `None` for one that a panel's entry became.
+    /// The file and the line of a clause whose rule the author wrote; `None` for a clause that was generated from a panel's
+    /// entry.
     #[must_use]
     pub fn place_of(&self, clause: &ClauseId) -> Option<(&Path, u64)> {
         self.written.get(clause).map(|at| (&*at.file, at.line))

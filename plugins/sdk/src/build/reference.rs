@@ -81,7 +81,7 @@ pub fn long_reference() -> String {
     let mut page =
         Page { text: HEAD.to_owned(), schema: &schema, titles: Vec::new(), place: String::new() };
     page.section("Rulebook", &schema);
-    // A section adds the types that it links.
+    // Writing a section can add further types to `titles`, so the list grows during the loop.
     for next in 0.. {
         let Some((name, title)) = page.titles.get(next).cloned() else { break };
         page.section(&title, page.definition(&name));

@@ -1,4 +1,4 @@
-//! The mistakes of a rulebook, each once.
+//! Collects the errors and warnings while a rulebook is read, so that all are reported together and each only once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use super::problem::RulebookProblem;
 use super::yaml::{At, Content, Node};
 
-/// Further mistakes are not listed.
+/// The most mistakes that are listed.
 const MAX_PROBLEMS: usize = 200;
 
 #[derive(Debug, Default)]
@@ -20,7 +20,7 @@ pub(super) struct Report {
     pub count: usize,
     /// The names of entries that could not be read. A reference to one of them is not another mistake.
     pub excused: BTreeSet<String>,
-    /// The names under `values`, one of which a wrong word may have meant.
+    /// The names under `values`, as suggestions for a misspelt word.
     pub values: Vec<String>,
     /// The line of each clause whose rule its author wrote.
     pub written: BTreeMap<ClauseId, At>,
@@ -49,7 +49,7 @@ impl Report {
                 Err(error) => error,
             };
             if rest.is_some() && error.keys.is_empty() {
-                // The entry lacks a key that was left out.
+                // The entry fails only because a faulty key was left out, and that is already reported.
                 return None;
             }
             let values: Vec<&str> = self.values.iter().map(String::as_str).collect();

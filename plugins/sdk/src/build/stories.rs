@@ -1,4 +1,5 @@
-//! The stories of a rulebook, which its document contains so that `permanence coverage` can run them anywhere.
+//! Reads the stories of a rulebook (scripted API requests that prove its clauses) into the built document, so that
+//! `permanence coverage` can run them anywhere.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -50,8 +51,8 @@ pub(super) fn read(
     Ok(Stories { files, findings })
 }
 
-/// Whether a worked case has a flag or a block. A build cannot run coded rules, so each of their findings counts that
-/// is not an action.
+/// Whether a worked case has a flag or a block. A build cannot run coded rules, so for those every finding counts that is not an
+/// action.
 fn raises(policy: &CouncilPolicy, case: &Case) -> bool {
     let Some(edition) = policy.on(case.as_of).filter(|_| case.has_finding()) else { return false };
     match answer(edition, case) {

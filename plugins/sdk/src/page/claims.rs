@@ -1,4 +1,5 @@
-//! What the stories of a plugin claim. `permanence coverage` runs them, and fails if a claim does not hold.
+//! Reads which clauses a plugin's stories claim to prove, for the officers' page. `permanence coverage` runs the stories, and
+//! fails if a claim does not hold.
 
 use std::collections::{BTreeMap, BTreeSet};
 

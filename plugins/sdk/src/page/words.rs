@@ -1,4 +1,4 @@
-//! Codes, dates and values as text for people.
+//! Formats codes, dates and values as text for the officers' page, `POLICY.md`.
 
 use chrono::NaiveDate;
 use permanence_core::code::snake;
@@ -78,7 +78,7 @@ pub(super) fn effect(effect: Effect) -> &'static str {
     }
 }
 
-/// The name of a kind of follow-up, with its article.
+/// The name of a kind of task, with its article.
 pub(super) fn follow_up(kind: FollowUpKind) -> &'static str {
     match kind {
         FollowUpKind::Action => "an action",

@@ -1,4 +1,4 @@
-//! Questions about a child: when they join the weekly list.
+//! The typed question about a child, and its answer: the day on which the child joins the weekly list.
 
 use chrono::NaiveDate;
 use permanence_core::FactName;
@@ -18,9 +18,9 @@ pub struct Child<'a>(Context<'a>);
 /// When a child joins the weekly list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Threshold {
-    /// Not with these records.
+    /// The rule does not apply to this child.
     DoesNotApply,
-    /// Once this period from this day has passed.
+    /// The child joins once this period from this day has passed.
     After(NaiveDate, Offset),
 }
 
@@ -65,7 +65,7 @@ impl Child<'_> {
         self.day(fact::OPTION_CHOSEN_ON)
     }
 
-    /// The last hearing on record in this time in care, at any panel. A deferral is none.
+    /// The last hearing on record in this time in care, at any panel. A deferral does not count as a hearing.
     #[must_use]
     pub fn last_heard_on(&self) -> Option<NaiveDate> {
         self.0.date(fact::PRESENTED_AT_PANEL_ON)

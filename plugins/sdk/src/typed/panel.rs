@@ -1,4 +1,4 @@
-//! Questions about a panel: who is appointed, who is present, and when it sits.
+//! The typed questions about a panel, and their answers: who is appointed, who is present, and when it sits.
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_core::contract::{Output, fact};
@@ -17,9 +17,9 @@ pub struct Attendance<'a>(Context<'a>);
 /// Whether the panel may decide.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Quorum {
-    /// It may, if it meets its other quorum rules too.
+    /// The panel may decide, if it meets its other quorum rules too.
     Met,
-    /// Its decisions are refused with this sentence.
+    /// The panel's decisions are refused with this sentence.
     NotMet(String),
 }
 
@@ -43,7 +43,7 @@ pub struct Sitting {
 /// Whether an appointment or a sitting fits the policy.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Fit {
-    /// It does.
+    /// It fits the policy.
     Fits,
     /// It is stored with a finding that has this sentence.
     Flagged(String),
@@ -61,7 +61,7 @@ impl Attendance<'_> {
         known(fact::PRESENT, QuorumRule::members_present(&self.0, &[]))
     }
 
-    /// The same in one role. The rule fails if the rulebook has no such role.
+    /// The number of members who are present in one role. The rule fails if the rulebook has no such role.
     pub fn present_as(&self, role: &str) -> Outcome<usize> {
         known(fact::PRESENT, QuorumRule::members_present(&self.0, &[listed(&self.0, role)?]))
     }
@@ -74,7 +74,7 @@ impl Appointment<'_> {
         self.context.as_of()
     }
 
-    /// Whether it is to this role. The rule fails if the rulebook has no such role.
+    /// Whether the appointment is to this role. The rule fails if the rulebook has no such role.
     pub fn is_as(&self, role: &str) -> Outcome<bool> {
         Ok(role_of(self.entry) == Some(&listed(&self.context, role)?))
     }
@@ -92,7 +92,7 @@ impl Appointment<'_> {
         Ok(self.in_office()?.len())
     }
 
-    /// The same in one role.
+    /// The number of members in office in one role, with this one.
     pub fn members_as(&self, role: &str) -> Outcome<usize> {
         let role = listed(&self.context, role)?;
         Ok(self.in_office()?.iter().filter(|it| role_of(it) == Some(&role)).count())
@@ -181,7 +181,7 @@ fn role_of(entry: &FactValue) -> Option<&Code> {
     entry.member(fact::ROLE).unwrap_or(entry).as_code()
 }
 
-/// A council adds its own roles, so only the rulebook can tell a misspelt one.
+/// Checks that the rulebook has a role. A council adds its own roles, so only the rulebook can show that one is misspelt.
 fn listed(context: &Context<'_>, role: &str) -> Result<Code, CodedError> {
     let vocabulary = context.policy().dictionary().vocabulary();
     let code = Code::new(role).ok().filter(|code| {

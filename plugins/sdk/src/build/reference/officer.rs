@@ -1,4 +1,5 @@
-//! The officer's reference. It has the keys that the example rulebook uses, each with the value that it has there.
+//! Generates the reference of rulebook keys for council officers (`docs/rulebook-reference.md`). It has only the keys that the
+//! example rulebook uses, each with its value there as an example.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -24,7 +25,7 @@ type Keys<'a> = BTreeMap<&'a str, (&'a Node, Vec<&'a str>)>;
 #[must_use]
 pub fn reference() -> String {
     let parse = |text: &str| Node::parse(Path::new(""), text).ok();
-    // A test of this crate compares the page.
+    // A test of this crate compares the generated page, so a mistake in the example cannot go unnoticed.
     let example = parse(include_str!("../../../example/anytown.yaml"));
     let Some((example, page)) = example.zip(parse(include_str!("officer.yaml"))) else {
         return String::new();

@@ -1,4 +1,5 @@
-//! A clause with its text, its rule and its examples.
+//! Expands a clause in the short rulebook format, with its text, its rule and its examples, into entries of the long form. The
+//! files in `clause/` handle the individual keys.
 
 mod carer;
 mod coded;
@@ -156,7 +157,7 @@ enum Earlier {
     Counted,
 }
 
-/// The keys that say something only about `due`, `requires` or `task`.
+/// The keys that are only valid together with `due`, `requires` or `task`.
 const OF_A_RULE: [&str; 14] = [
     "per",
     "after_care",
@@ -197,7 +198,7 @@ impl Expansion<'_> {
         if is_carer {
             self.define_carer(node);
         }
-        // The rule of a carer's deadline creates its task.
+        // For a carer, the rule of the deadline creates the task, so no separate rule is needed.
         let task = clause.task.as_ref().filter(|_| !is_carer || clause.due.is_none());
         let rules = [
             clause.due.as_ref().and_then(|due| self.due_rule(&clause, due, node)),
@@ -206,7 +207,7 @@ impl Expansion<'_> {
             self.long_term_home(&clause, node),
             clause.coded.as_ref().and_then(|coded| self.coded(&clause, coded, node)),
         ];
-        // Also if its rule has a mistake, so that this is reported only once.
+        // The clause counts as a rule even if its rule has a mistake, so that the mistake is reported only once.
         let is_rule = RULE_KEYS.iter().any(|key| node.get(key).is_some());
         let (kind, topic) = match (is_rule, clause.about) {
             (false, _) if clause.held_in.is_empty() => (ClauseKind::Text, "guidance"),
@@ -247,7 +248,7 @@ impl Expansion<'_> {
 }
 
 impl ShortClause {
-    /// Starts each clock that names no date on the first day of the span.
+    /// Makes each deadline that names no start count from the first day of the span under `per`.
     fn start_with_span(&mut self) {
         let conditions = read_by(self.when.iter().chain(&self.until));
         self.due.iter_mut().for_each(|due| due.conditions = Vec::from_iter(conditions.clone()));

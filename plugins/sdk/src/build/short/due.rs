@@ -1,4 +1,5 @@
-//! A deadline.
+//! Expands the key `due` of a short-format clause into the parameters of the mechanism `due_date`: when the deadline starts, how
+//! long it runs, and what meets it.
 
 mod hearings;
 mod met;
@@ -22,7 +23,8 @@ pub(super) use hearings::{Hearings, Reach};
 use met::{Hearing, Met};
 pub(super) use window::NUMBERED_REVIEWS;
 
-/// What a fact of the server says about some hearings, with the first day of its span.
+/// What identifies a generated fact about hearings: which hearings, which of their days, and the fact with the first day of the
+/// span.
 pub(super) type Asked = (Hearings, Part, Option<FactName>);
 
 /// A deadline: `within`, `before` or `by`. With none of them it is due on the first day of the span under `per`. It is met by anything on or before its day, and is not moved
@@ -55,7 +57,7 @@ pub(super) struct Due {
     if_not_recorded: NotRecorded,
     /// Shows that the date to count from exists although it is not recorded. The finding is then `cannot_be_known`.
     started_when: Option<Condition>,
-    /// That of its clause.
+    /// The `per` of the deadline's clause.
     #[serde(skip)]
     per: Option<Per>,
     /// The facts that `when` and `until` of its clause read.
@@ -90,7 +92,7 @@ enum NotRecorded {
 
 /// The parts of a rule that follow from a deadline.
 pub(super) struct Deadline {
-    /// Those of the mechanism `due_date`.
+    /// The parameters of the mechanism `due_date`.
     pub parameters: Value,
     pub step: Option<ProcessStep>,
     pub certain_when: Option<Value>,
@@ -103,7 +105,7 @@ pub(super) fn backwards(offset: Offset) -> Offset {
 }
 
 impl Due {
-    /// Makes it a deadline of each such span.
+    /// Makes the deadline apply anew to each plan, placement or other span that `per` names.
     pub fn set_per(&mut self, per: Per) {
         self.per = Some(per);
         match self.within.or(self.before).or(self.after) {
@@ -121,7 +123,7 @@ impl Due {
         self.of.as_ref().or(self.by.as_ref())
     }
 
-    /// The last lawful day for the review that it is due by or before.
+    /// The fact with the last lawful day of the review by or before which the deadline falls.
     pub fn at_the_latest(&self) -> Option<FactName> {
         england::at_the_latest(self.anchor().filter(|_| self.within.or(self.after).is_none())?)
     }
@@ -162,7 +164,8 @@ impl Expansion<'_> {
             from.splice(..0, self.before_moves(due, &met, offset, source));
         }
         if let Some(lawful) = due.at_the_latest() {
-            // `by` the second review counts from the first. Without a first review its child is under missing data.
+            // A deadline `by` the second review counts from the first review. A child without a first review is listed under
+            // missing data.
             from.push(match due.by.as_ref().is_some_and(|it| it == fact::SECOND_STATUTORY_REVIEW_ON) {
                 true => json!({ "fact": fact::FIRST_STATUTORY_REVIEW_ON, "offset": "3 calendar_months" }),
                 false => json!({ "fact": lawful, "offset": offset }),
@@ -175,7 +178,7 @@ impl Expansion<'_> {
         }
         let looks_back =
             due.starts_with_span() || due.per == Some(Per::Child) || due.beforehand.is_some();
-        // What was done beforehand starts the next period too.
+        // A step that was done before the span began also starts the next period.
         if let Some(period) = then_every.filter(|_| looks_back) {
             let days: Vec<String> = met
                 .counting
@@ -212,7 +215,7 @@ impl Expansion<'_> {
         })
     }
 
-    /// The condition under which a date must exist. A derived one must if it lacks a fact that must.
+    /// The condition under which a child must have this date. A derived date is required if one of its inputs is.
     fn started_when(&self, date: &FactName) -> Option<Condition> {
         let is_absent = |name: &FactName| Condition::Fact(name.clone(), Test::Absent(true));
         let lacks = |source: FactName| {
@@ -241,7 +244,7 @@ impl Expansion<'_> {
         NAME
     }
 
-    /// A period whose direction its key gives.
+    /// Checks that a period is not negative, because its key (`within` or `before`) gives the direction.
     pub(super) fn positive(&mut self, offset: Option<Offset>, source: &Node) -> Option<Offset> {
         if let Some(offset) = offset.filter(|offset| offset.amount < 0) {
             let text = format!(

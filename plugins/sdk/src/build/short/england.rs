@@ -1,4 +1,5 @@
-//! The templates of statutory panels, and what a deadline may assume about a child in care.
+//! Reads `england.yaml`, the built-in knowledge of the short format: the templates of statutory panels, and what a deadline may
+//! assume about a child in care.
 
 use std::path::Path;
 use std::sync::LazyLock;
@@ -9,7 +10,7 @@ use permanence_core::condition::Condition;
 use crate::build::yaml::{At, Content, Node};
 
 fn entry(key: &str) -> Option<&'static Node> {
-    // A test of this crate reads every entry.
+    // The parsed `england.yaml`. A test of this crate reads every entry.
     static FILE: LazyLock<Option<Node>> =
         LazyLock::new(|| Node::parse(Path::new("england.yaml"), include_str!("england.yaml")).ok());
     FILE.as_ref()?.get(key)
@@ -57,7 +58,7 @@ pub(super) fn at_the_latest(date: &FactName) -> Option<FactName> {
     entry("at_the_latest")?.get(date.as_str())?.typed().ok()
 }
 
-/// The definitions of those facts.
+/// The definitions of the derived facts with the last lawful days.
 pub(super) fn last_lawful_days() -> &'static [(Node, Node)] {
     entry("last_lawful_days").map(Node::entries).unwrap_or_default()
 }
@@ -73,7 +74,7 @@ pub(super) fn instead_of(fact: &FactName) -> Option<&'static str> {
     entry("instead")?.get(fact.as_str())?.word()
 }
 
-/// How to get from the records what a shared fact seems to give.
+/// Advice on how to get a shared fact from records, if the server does not supply it by itself.
 pub(super) fn supplied_as(fact: &str) -> Option<&'static str> {
     entry("supplied_as")?.get(fact)?.word()
 }

@@ -1,4 +1,4 @@
-//! The examples under a clause.
+//! Reads the examples that a short-format clause or panel has, and turns them into worked cases.
 
 use chrono::NaiveDate;
 use permanence_core::contract::fact;
@@ -77,7 +77,7 @@ impl Expansion<'_> {
                 ..Case::asking(clause.clone(), as_of, facts)
             };
             let example = Example { case, at: node.at.clone(), flagged, missing };
-            // Each edition reads it again.
+            // Each edition reads the same example again, so keep only one copy.
             if !self.examples.contains(&example) {
                 self.examples.push(example);
             }

@@ -1,4 +1,4 @@
-//! Keys that take more than one form.
+//! Types for rulebook keys that can be written in more than one form: a word or a record, and a single item or a list.
 
 use std::fmt;
 use std::marker::PhantomData;

@@ -1,4 +1,5 @@
-//! Words that are valid, but seldom mean what their author expects. Each gets a warning that names the right one.
+//! Warns of entries in a short-format rulebook that are valid, but seldom mean what their author expects. Each warning names what
+//! to write instead.
 
 use chrono::NaiveDate;
 use permanence_core::FactName;
@@ -61,7 +62,7 @@ impl Expansion<'_> {
         }
     }
 
-    /// A child's deadline that only a carer's hearing can meet.
+    /// Warns of a child's deadline that only a hearing about a carer can meet.
     fn warn_of_carer(&mut self, clause: &Node) {
         let known = Vocabulary::shared().with_lists(&self.draft.rulebook.codes);
         let hearings = clause.get("due").map(Node::all).unwrap_or_default();
@@ -126,7 +127,7 @@ impl Expansion<'_> {
         }
     }
 
-    /// A clock that starts with a span, but is not met by that span's records.
+    /// Warns of a deadline that starts with a plan or placement, but can be met by the records of an earlier one.
     fn warn_of_span(&mut self, clause: &Node, clock: &Node) {
         let named = clock.get("of").or(clock.get("by")).and_then(|it| it.typed::<FactName>().ok());
         let Some(start) = named.or(per(clause).and_then(Per::start)) else { return };
@@ -158,7 +159,8 @@ impl Expansion<'_> {
         }
     }
 
-    /// The council's own facts that a clause reads, and that would outlast what they are about.
+    /// Warns of the council's own facts that a clause reads and that have no `per`, so they would outlast the plan or placement
+    /// that they are about.
     fn ask_for_per(&mut self, clause: &Node) {
         let elsewhere =
             self.files.iter().flat_map(|file| ["scopes", "recorded"].map(|key| file.get(key)));
@@ -221,7 +223,7 @@ impl Expansion<'_> {
         })
     }
 
-    /// Shared facts that look built in, although no record of a child gives them.
+    /// Warns of shared facts that look built in, although no record of a child gives them.
     fn warn_of_unsupplied(&mut self, clause: &Node) {
         let parts = ["when", "until", "requires", "due", "task"]
             .into_iter()
@@ -255,7 +257,7 @@ impl Expansion<'_> {
         })
     }
 
-    /// A matter that joins nothing, and is nearly that of the law or of another clause.
+    /// Warns of a `matter` that no other clause has, but that nearly equals one of the law or of another clause.
     fn warn_of_matter(&mut self, clause: &Node) {
         let Some((node, matter)) = clause.get("matter").and_then(|it| Some((it, it.word()?)))
         else {

@@ -1,4 +1,7 @@
-//! The short format (`format: 2`), which is expanded into the long form. There is no second evaluator.
+//! Expands the short rulebook format (`format: 2`), which council officers write, into the long form. The evaluator knows only
+//! the long form.
+//!
+//! This file splits a rulebook into editions and handles its top-level keys. `clause.rs` expands clauses, and `panel.rs` panels.
 
 mod clause;
 mod due;
@@ -33,7 +36,7 @@ use values::Values;
 
 /// The keys that only this format has.
 const KEYS: [&str; 3] = ["values", "stories", "practice"];
-/// Maximum number of editions that dates may make of one rulebook.
+/// Maximum number of editions into which the dates in one rulebook may split it.
 const MAX_EDITIONS: usize = 50;
 /// Maximum number of words in all those editions together.
 const MAX_WORDS: usize = 500_000;
@@ -186,7 +189,7 @@ struct Expansion<'a> {
     new_facts: BTreeMap<String, Node>,
     /// The ids that panels gave to their clauses, each with the entry that it is about.
     of_panels: BTreeSet<(ClauseId, String)>,
-    /// The facts on hearings that clauses share, each after what it is for.
+    /// The generated facts on hearings that clauses share: what identifies each, and its name.
     of_hearings: Vec<(due::Asked, String)>,
 }
 

@@ -1,4 +1,5 @@
-//! Hearings that no panel could give, and other mistakes whose cause a trial of the clause would not show.
+//! Finds clauses in a short-format rulebook that could never be met, such as one that needs a hearing which no panel could give.
+//! Trying such a clause would not show the cause.
 
 use permanence_core::Code;
 use permanence_core::vocabulary::Vocabulary;
@@ -18,7 +19,7 @@ impl Expansion<'_> {
             self.check_heard(panel, request, source);
         }
         let known = Vocabulary::shared().with_lists(&self.draft.rulebook.codes);
-        // A misspelt outcome is another mistake.
+        // A misspelt outcome is reported elsewhere.
         let may_be_yes = |code: &&str| {
             let entry = known.lists().get("outcomes").and_then(|list| list.codes.get(*code));
             entry.is_none_or(|it| it.group.as_ref().is_some_and(|group| group == "favourable"))
@@ -41,7 +42,7 @@ impl Expansion<'_> {
         let closest = |all: &[&str]| {
             permanence_core::facts::closest_word(code.as_str(), all).is_some_and(|it| !is_known(it))
         };
-        // A misspelt code, here or at the panel, is another mistake.
+        // A misspelt code, here or at the panel, is reported elsewhere.
         if is_known(code.as_str())
             && self
                 .listed(panel, "hears")
@@ -61,7 +62,7 @@ impl Expansion<'_> {
         (!words.is_empty()).then_some(words)
     }
 
-    /// A condition under `where` that tests the child's fact, although the entries have a member of that name.
+    /// Reports a condition under `where` that tests the child's fact, although the entries have a member of that name.
     pub(super) fn check_where(&mut self, derived: &Node) {
         let list = ["of", "count", "entries"].into_iter().find_map(|key| derived.get(key)?.word());
         let members =

@@ -1,4 +1,5 @@
-//! A panel in a few lines. Each of its entries becomes a clause with its rules.
+//! Expands a panel in the short rulebook format. Each of its keys, such as `sits` or `quorum`, becomes a clause with its rules.
+//! The files in `panel/` handle the individual keys.
 
 mod decisions;
 mod members;
@@ -155,7 +156,7 @@ struct Writer<'a, 'b> {
     panel: &'a ShortPanel,
     node: &'a Node,
     code: Code,
-    /// "The permanence panel".
+    /// The panel's name at the start of a sentence, such as "The permanence panel".
     the_panel: String,
     vocabulary: Vocabulary,
     /// The panel in the long form.
@@ -182,7 +183,7 @@ impl Expansion<'_> {
         if !is_stated && let Some(panels) = self.own_codes("panels_and_meetings") {
             panels.entry(code.clone()).or_insert(CodeEntry { label: label.clone(), group: None });
         }
-        // A child's hearings outlast the panel.
+        // The facts on hearings are defined even after the panel has ended, because a child's hearings still count.
         self.hearings_of(&code, !is_stated, key);
         if !self.is_in_force(panel.effective_from, panel.effective_to, &node.at) {
             return;
@@ -237,7 +238,7 @@ impl Part {
 }
 
 impl ShortPanel {
-    /// The keys in which it asks less than its template.
+    /// The keys in which the panel requires less than its template.
     fn laxer_than(&self, base: &Self) -> Vec<(&'static str, String)> {
         let name = self.extends.as_deref().unwrap_or_default();
         let mut laxer = Vec::new();

@@ -1,4 +1,5 @@
-//! `per`: the span that a clause or a fact is for, and the records that belong to it.
+//! Expands the key `per` of the short format. It names the *span* that a clause or a fact is for, such as each placement or each
+//! plan, so that only the records of the present span count.
 //!
 //! The records are chosen by derived facts, so an example or a question gives the plain lists and gets the same answer.
 
@@ -37,7 +38,7 @@ pub(in crate::build) enum Per {
     Child,
 }
 
-/// The records that meet one clause.
+/// The period in which a record must lie to meet one clause.
 #[derive(Clone, Copy)]
 pub(super) struct Window {
     pub per: Per,
@@ -45,12 +46,12 @@ pub(super) struct Window {
     pub beforehand: Option<Offset>,
     /// The time from the first day of a span to its deadline.
     pub due_after: Option<Offset>,
-    /// Whether the deadline falls on or before that day.
+    /// Whether the deadline falls on or before the first day of the span.
     pub is_by_first_day: bool,
 }
 
 impl Per {
-    /// The fact with its first day.
+    /// The fact with the first day of the span.
     pub(super) fn start(self) -> Option<FactName> {
         let name = match self {
             Self::TimeInCare => fact::BECAME_LOOKED_AFTER_ON,
@@ -106,7 +107,7 @@ impl Expansion<'_> {
             _ => scope.is_some_and(Scope::follows_carers),
         };
         let Some(day) = self.day_of(name).filter(|_| !is_of_span) else { return name.to_owned() };
-        // A review or an order is not made for a coming span.
+        // A review or a court order from before a span never counts for it.
         let none = is_history.then_some(Offset { amount: 0, unit: Unit::CalendarDays });
         let first =
             self.first_day(Window { beforehand: window.beforehand.or(none), ..window }, source);
@@ -128,7 +129,7 @@ impl Expansion<'_> {
             self.hearings(hearings, Reach::InCare, source),
             self.hearings(hearings, reach, source),
         );
-        // A question need not have the wider list.
+        // A question need not contain the list that goes further back.
         let wider =
             self.step(json!({ "all": "date", "of": wider, "if_unknown": "ignore" }), source);
         let mut days = json!({ "all": "date", "of": [in_care, wider], "distinct": true });
@@ -141,7 +142,8 @@ impl Expansion<'_> {
             extend(&mut days, json!({ "where": by_date }));
             return self.step(days, source);
         }
-        // The server knows what each hearing was about. A question has only days, as had the decisions of earlier versions.
+        // The server knows what each hearing was about. A client's question has only the days, and so have decisions stored by
+        // earlier versions.
         let part = if window.is_by_first_day { Part::AlsoBefore } else { Part::InSpan };
         let own = self.stored_hearings(hearings, part, Some(&start), source);
         let upgraded = self.stored_hearings(hearings, Part::Upgraded, None, source);
@@ -185,7 +187,8 @@ impl Expansion<'_> {
         }
     }
 
-    /// `None` for a fact that is not the day of a step, or that ends with this span anyway.
+    /// The fact with the days of a step that belong to the span; `None` for a fact that is not the day of a step, or that ends
+    /// with this span anyway.
     fn steps_in(&mut self, per: Per, name: &str, source: &Node) -> Option<String> {
         let window = Window { per, beforehand: None, due_after: None, is_by_first_day: false };
         if let Some(hearings) = self.hearings_named(name) {
@@ -241,7 +244,7 @@ impl Expansion<'_> {
         if per != Per::TimeInCare {
             let of_change = |member: &str| json!({ "last": member, "of": fact::SPAN_CHANGES, "where": [{ "member": "span", "is": per }], "if_unknown": "ignore" });
             bounds.push(json!(self.step(of_change("prepared_from"), source)));
-            // What was done in time at the start of a short span was done for that one.
+            // If the previous span was short, a step that met its deadline belongs to it and not to the present span.
             if let Some(within) = due_after.filter(|it| it.amount > 0) {
                 let previous = self.step(of_change("previous_started_on"), source);
                 let limits =
@@ -255,7 +258,7 @@ impl Expansion<'_> {
         self.step(json!({ "earliest": [latest, start] }), source)
     }
 
-    /// Defines a step on the way to the records that count, unless another clause has, and returns its name.
+    /// Defines an intermediate derived fact, unless another clause has defined the same one, and returns its name.
     pub(super) fn step(&mut self, mut derived: Value, source: &Node) -> String {
         const START: &str = "records_that_count_";
         extend(
@@ -273,7 +276,7 @@ impl Expansion<'_> {
     }
 }
 
-/// The condition that an entry is of the span. The server gives no record of an earlier time in care.
+/// The condition that an entry belongs to the span. The server gives no record of an earlier time in care.
 fn belongs(window: Window, day: &str, first: &str) -> Value {
     let is_later = json!({ "member": day, "on_or_after": first });
     match window.per {

@@ -1,4 +1,5 @@
-//! Texts that take their numbers from the rules: `{within}` becomes "10 working days".
+//! Fills the placeholders in a rulebook's texts with the numbers from its rules, so that text and rule cannot differ: `{within}`
+//! becomes "10 working days".
 
 use std::collections::BTreeSet;
 
@@ -22,7 +23,7 @@ pub(super) fn period(offset: Offset) -> String {
     if offset.amount.unsigned_abs() == 1 { text.trim_end_matches('s') } else { text }.to_owned()
 }
 
-/// "a, b and c".
+/// Joins words as in a sentence: "a, b and c".
 pub(super) fn listed(words: impl IntoIterator<Item = String>, last: &str) -> String {
     let mut words: Vec<String> = words.into_iter().collect();
     match words.pop() {
@@ -59,7 +60,7 @@ fn collect(node: &Node, numbers: &mut Vec<(String, Node)>) {
         match (key.word(), value.word()) {
             (Some("examples" | "values" | "id" | "at" | "schema") | None, _) => {}
             (Some(key), Some(word)) if !TEXTS.contains(&key) => {
-                // A misspelt period counts too, so that it is one mistake and not two.
+                // A misspelt period is collected too, so that it is reported as one mistake and not two.
                 if word.trim_start_matches('-').starts_with(|it: char| it.is_ascii_digit()) {
                     numbers.push((key.to_owned(), value.clone()));
                 }

@@ -1,4 +1,5 @@
-//! Named values: each number is written once, and can change on a date.
+//! The key `values` of the short format: named numbers and periods that are written once, used by name in rules and texts, and
+//! can change on a date.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -131,7 +132,7 @@ impl InForce<'_> {
             }
             Content::Map(entries) => {
                 for (key, value) in entries {
-                    // A cut-off is written under `at` too.
+                    // The key `at` is usually literal, but a cut-off under it can name a value.
                     let is_literal = key.word().is_some_and(|key| LITERAL.contains(&key))
                         && (key.word() != Some("at") || value.word().is_some());
                     if is_literal {

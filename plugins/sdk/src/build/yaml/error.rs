@@ -1,4 +1,4 @@
-//! Why an entry does not have the expected form, in words for an officer.
+//! The error for a rulebook entry that does not have the expected form, in words for a council officer.
 
 use std::fmt::{self, Display};
 
@@ -37,7 +37,7 @@ impl Error {
         Self { text, is_complete: true, ..Self::default() }
     }
 
-    /// The node is of another kind than this.
+    /// The error for a node that is not of the expected kind.
     pub(super) fn expected(expected: &dyn Expected) -> Self {
         let expected = expected.to_string();
         let expected = match expected.split(' ').next().unwrap_or_default() {
@@ -55,7 +55,7 @@ impl Error {
         de::Error::custom(format!("expected {expected}"))
     }
 
-    /// Notes the node that was being read, unless one below it is noted.
+    /// Attaches the node that was being read, unless the error already has a node below it.
     pub(super) fn of(mut self, node: &Node) -> Self {
         if self.at.is_none() {
             self.at = Some(node.at.clone());

@@ -1,4 +1,5 @@
-//! Slips of layout and punctuation, each with its line and what to change.
+//! Turns YAML syntax errors, such as a wrong indentation or an unclosed bracket, into messages that give the line and say what to
+//! change.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! Reads a tree as one of the rulebook's types. An error has the line of the word at fault.
+//! Deserialises a YAML tree into one of the rulebook's types. An error has the line of the word at fault.
 
 use std::slice;
 

@@ -1,4 +1,4 @@
-//! `long_term_home_needs`.
+//! Tests the key `long_term_home_needs`: a long-term foster home needs a panel's agreement.
 
 use crate::short::{THREE_LINES, compiled, edited};
 

@@ -1,6 +1,6 @@
 use crate::short::{ANYTOWN, compiled, edited};
 
-/// A passage, what is written in its place, and words of the report.
+/// A planted mistake: a passage of the rulebook, its replacement, and words that the error must contain.
 type Planted = (&'static str, &'static str, &'static str);
 
 const MISSPELT: &[Planted] = &[

@@ -1,4 +1,4 @@
-//! A rulebook needs `creates` only where it has tasks, and is told where it lacks them.
+//! Tests that a rulebook needs `creates` only for rules with tasks, and that the error says where it is missing.
 
 use permanence_core::rulebook::{CouncilPolicy, PolicyDocument};
 

@@ -1,6 +1,6 @@
 use crate::short::{ANYTOWN, THREE_LINES, compiled, edited};
 
-/// A passage, what is written in its place, and words of the warning.
+/// Each entry has a passage of the rulebook, its replacement, and words that the warning must contain.
 const MISLEADING: &[(&str, &str, &str)] = &[
     ("is: permanent_fostering }", "is_not: return_home }", "Write not:"),
     ("fact: age, at_most: 15", "fact: placement_order_on, known: true", "recorded: true"),
@@ -112,7 +112,7 @@ const ANSWERS: &[(&str, &str, &str)] = &[
         "became_looked_after_on: 2026-02-02",
         "missing: [second_statutory_review_on]",
     ),
-    // What starts a clock does not meet it, and nor does an earlier round.
+    // The event that starts a deadline does not meet it, and nor does an earlier event.
     (
         BACK,
         "agreed_at_board: [2026-03-10], heard_at_board: [2026-03-10]",

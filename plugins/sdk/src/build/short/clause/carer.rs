@@ -1,4 +1,4 @@
-//! A clause about a carer. A carer is on no weekly list, so a deadline reaches staff as a task.
+//! Expands a short-format clause about a carer. Carers are not on the weekly list, so a deadline reaches staff as a task.
 
 use permanence_core::contract::fact;
 use serde_json::{Value, json};

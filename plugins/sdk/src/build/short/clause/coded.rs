@@ -1,4 +1,5 @@
-//! A clause whose rule is a typed function of a plugin. Its subject decides what the rule reads and returns.
+//! Expands a short-format clause whose rule is a typed function of a plugin. The clause's subject decides what the rule reads and
+//! returns.
 
 use permanence_core::Code;
 use permanence_core::contract::{Output, fact};

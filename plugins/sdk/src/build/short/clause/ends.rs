@@ -1,4 +1,5 @@
-//! When a clause no longer applies: `until`, the end of care, and clocks that began before its first day.
+//! Expands the keys of a short-format clause that say when it stops applying: `until`, the end of care, and time limits that
+//! began before the clause came into force.
 
 use permanence_core::FactName;
 use permanence_core::condition::{Condition, Test, When};
@@ -20,12 +21,12 @@ pub(super) enum Clocks {
 }
 
 impl ShortClause {
-    /// The date that it counts from.
+    /// The fact from which the clause's time limit counts.
     pub(super) fn clock(&self) -> Option<&FactName> {
         self.due.as_ref().and_then(Due::anchor).or_else(|| self.task.as_ref()?.of.as_ref())
     }
 
-    /// The condition that its clock began before its first day.
+    /// The condition that the clause's time limit began before the clause came into force.
     fn began_earlier(&self) -> Option<Condition> {
         let first = self.effective_from.filter(|_| self.clocks == Some(Clocks::New))?;
         let before = |fact: FactName| Condition::Fact(fact, Test::Before(When::Day(first)));
@@ -38,14 +39,14 @@ impl ShortClause {
 }
 
 impl Expansion<'_> {
-    /// `when`, and that the clause has not ended.
+    /// The conditions of the clause's rules: its `when`, and that the clause has not ended.
     pub(super) fn conditions(&self, clause: &ShortClause) -> Vec<Value> {
         let ends =
             self.ends(clause).into_iter().map(|ended| json!({ "not": known_to_hold(&ended) }));
         clause.when.iter().map(|when| json!(when)).chain(ends).collect()
     }
 
-    /// Each of these ends the clause.
+    /// The conditions of which any one ends the clause.
     pub(super) fn ends(&self, clause: &ShortClause) -> Vec<Condition> {
         let mut reads = read_by(clause.when.iter().chain(&clause.until).chain(&clause.requires));
         reads.extend(clause.due.as_ref().and_then(Due::anchor).cloned());
@@ -70,7 +71,7 @@ impl Expansion<'_> {
     }
 }
 
-/// The same condition, except that `not` does not make it hold because a fact is missing.
+/// Rewrites a condition so that a `not` does not hold merely because a fact is missing.
 fn not_by_absence(condition: &Condition, is_negated: bool) -> Condition {
     let each = |all: &[Condition]| all.iter().map(|it| not_by_absence(it, is_negated)).collect();
     match condition {
@@ -82,7 +83,7 @@ fn not_by_absence(condition: &Condition, is_negated: bool) -> Condition {
     }
 }
 
-/// The same condition, but false where a missing fact would leave it open.
+/// Rewrites a condition so that it is false, and not unknown, if a fact is missing.
 fn known_to_hold(condition: &Condition) -> Condition {
     match condition {
         Condition::All(all) => Condition::All(all.iter().map(known_to_hold).collect()),
@@ -97,7 +98,7 @@ fn asks_for_absence(test: &Condition) -> bool {
     matches!(test, Condition::Fact(_, Test::Absent(_) | Test::Known(false) | Test::Yes(false)))
 }
 
-/// Whether each fact of a test is absent, and the test itself.
+/// The test, and for each of its facts a test of whether that fact is absent.
 fn with_absence(test: &Condition, is_absent: bool) -> Vec<Condition> {
     let facts = read_by([test]).into_iter().map(|it| Condition::Fact(it, Test::Absent(is_absent)));
     facts.chain([test.clone()]).collect()

@@ -1,4 +1,4 @@
-//! The rules of a clause that lead to a finding: a deadline, or something that must be recorded.
+//! Expands the keys `due` and `requires` of a short-format clause into the rules that raise its findings.
 
 use permanence_core::condition::Condition;
 use permanence_core::contract::fact;
@@ -59,7 +59,7 @@ impl Expansion<'_> {
         let mut rule = self.finding_rule(clause, flag, self.conditions(clause));
         let step = (clause.earlier == Some(Earlier::Counted)).then_some(ProcessStep::Once);
         extend(&mut rule, json!({ "rule": mechanism, "step": step }));
-        // No import shows the council's own steps, so an empty list or a missing record proves nothing there.
+        // No import shows the council's own steps, so for them an empty list or a missing record proves nothing.
         let tests = node.get("requires").map(Node::all).unwrap_or_default();
         let needs_record = tests.iter().any(|test| test.get("recorded").is_some());
         let mut steps = read_by([requires]);
@@ -76,11 +76,11 @@ impl Expansion<'_> {
         rule
     }
 
-    /// Warns of a requirement that would list every child for work that was done before the council came here.
+    /// Warns of a requirement that would list every child for work that was done before the council began to use this service.
     pub(super) fn ask_for_earlier(&mut self, clause: &ShortClause, node: &Node) {
         let is_own =
             |name: &FactName| self.is_own_step(name.as_str()) && !OF_PLANS.contains(&name.as_str());
-        // A day that staff enter here shows that they follow the matter here.
+        // If staff enter the day in this service, they also track the matter here, so no warning is needed.
         if clause.about == Subject::Child
             && clause.earlier.is_none()
             && read_by(&clause.requires).iter().any(is_own)

@@ -1,4 +1,5 @@
-//! The rule that a long-term foster home needs a panel's agreement. Many policies have it, and it is easy to get wrong.
+//! Expands the key `long_term_home_needs`: the rule that a long-term foster home needs a panel's agreement. Many policies have
+//! this rule, and it is easy to get wrong by hand.
 
 use permanence_core::Code;
 use permanence_core::contract::fact;
@@ -9,7 +10,7 @@ use serde_json::{Value, json};
 use super::{Expansion, ShortClause, extend};
 use crate::build::yaml::Node;
 
-/// The server gives the agreement to this type of request as [`APPROVED_ON`].
+/// The type of request whose agreement the server supplies as [`APPROVED_ON`].
 const MATCH: &str = "permanent_fostering_match";
 const APPROVED_ON: &str = "match_approved_on";
 
@@ -19,7 +20,7 @@ const MESSAGE: &str =
 const NEXT_STEP: &str = "Book the match onto the panel.";
 
 impl Expansion<'_> {
-    /// `None` if the clause does not have `long_term_home_needs`.
+    /// The rule; `None` if the clause does not have `long_term_home_needs`.
     pub(super) fn long_term_home(&mut self, clause: &ShortClause, node: &Node) -> Option<Value> {
         let requests = clause.long_term_home_needs.as_ref()?;
         let source = node.get("long_term_home_needs").unwrap_or(node);
@@ -35,7 +36,7 @@ impl Expansion<'_> {
         let since = match &clause.since {
             Some(fact) => fact.to_string(),
             None => {
-                // A list does not show when the code of a placement changed.
+                // An Annex A list does not show when the code of a placement changed.
                 let days = [fact::LONG_TERM_SINCE, fact::PLACEMENT_STARTED_ON];
                 self.step(json!({ "first_of": days, "if_unknown": "ignore" }), source)
             }
@@ -44,7 +45,7 @@ impl Expansion<'_> {
         when.extend([
             json!({ "fact": fact::MATCHED, "is": true }),
             json!({ "fact": fact::REQUEST_TYPE, "absent": true }),
-            // Files do not show what a panel decided.
+            // Imported files do not show what a panel decided.
             json!({ "any": [
                 { "fact": fact::RECORDS_KNOWN_TO, "absent": true },
                 { "fact": ProcessStep::TRACKED_FROM, "known": true },

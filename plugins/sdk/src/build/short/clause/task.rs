@@ -1,4 +1,4 @@
-//! The task of a clause.
+//! Expands the key `task` of a short-format clause into a rule that creates the task.
 
 use permanence_core::calendar::Offset;
 use permanence_core::{Code, FactName};

@@ -1,4 +1,4 @@
-//! The lists of days on which a panel heard a child.
+//! Defines the facts that list the days on which a panel heard a child, for deadlines in the short format that a hearing meets.
 
 use permanence_core::contract::fact;
 use permanence_core::contract::hearings::Part;
@@ -15,7 +15,7 @@ use crate::build::yaml::Node;
 pub(super) const HEARD: &str = "heard";
 pub(super) const AGREED: &str = "agreed";
 
-/// Some of a panel's hearings.
+/// A selection of one panel's hearings, by outcome and type of request.
 #[derive(Clone, PartialEq)]
 pub(in crate::build::short) struct Hearings {
     /// [`HEARD`] or [`AGREED`].
@@ -38,7 +38,7 @@ impl Hearings {
             if !self.types.is_empty() {
                 extend(&mut only, json!({ "request_type": self.types }));
             }
-            // The decision may go against the recommendation.
+            // A favourable recommendation is not an agreement, because the decision may go against it.
             if from == "recommendation" && self.is_agreement() {
                 extend(&mut only, json!({ "decision_on": null }));
             }
@@ -56,7 +56,8 @@ pub(in crate::build::short) enum Reach {
 }
 
 impl Expansion<'_> {
-    /// Defines the facts on a panel's hearings that the rulebook names. With `always`, those for any request too.
+    /// Defines the facts on a panel's hearings that the rulebook names. With `always`, it also defines the facts for hearings of
+    /// any type of request.
     pub(in crate::build::short) fn hearings_of(
         &mut self,
         panel: &Code,
@@ -163,13 +164,14 @@ impl Expansion<'_> {
         name
     }
 
-    /// Whether each of their types of request is a match, which ends with its carers.
+    /// Whether every type of request of these hearings is a match, which ends when the child leaves its carers.
     pub(in crate::build::short) fn are_matches(&self, hearings: &Hearings) -> bool {
         let is_match = |it: &Code| self.scope_of_request(it).is_some_and(Scope::follows_carers);
         !hearings.types.is_empty() && hearings.types.iter().all(is_match)
     }
 
-    /// Defines a fact that only the server can give, unless another clause has, and returns its name. `start` is that of the span.
+    /// Defines a fact about hearings that only the server can supply, unless another clause already has, and returns its name.
+    /// `start` is the fact with the first day of the span.
     pub(in crate::build::short) fn stored_hearings(
         &mut self,
         hearings: &Hearings,
@@ -186,7 +188,7 @@ impl Expansion<'_> {
         name
     }
 
-    /// The same for one clause alone.
+    /// Like [`Self::stored_hearings`], but the fact is not shared with other clauses.
     pub(super) fn own_hearings(
         &mut self,
         hearings: &Hearings,

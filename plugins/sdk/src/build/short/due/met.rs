@@ -1,4 +1,4 @@
-//! What meets a deadline: dates, lists of dates, and a panel's hearings.
+//! Expands the key `met_by` of a short-format deadline: the dates, lists of dates and panel hearings that meet it.
 
 use std::collections::BTreeSet;
 
@@ -30,14 +30,14 @@ pub(super) struct Hearing {
     r#for: Many<Code>,
 }
 
-/// What follows from `met_by`.
+/// What the facts under `met_by` expand into.
 pub(in crate::build::short) struct Met {
     pub facts: Vec<String>,
-    /// For each of them, the fact with only those days that count.
+    /// For each fact under `met_by`, the name of the fact that has only the days that count.
     pub counting: Vec<String>,
-    /// Those of them that are hearings.
+    /// The hearings among the facts under `met_by`.
     pub hearings: Vec<Hearings>,
-    /// Whether one of them happens again and again, so that an earlier time was about something else.
+    /// Whether one of these facts is a recurring event, so that an earlier occurrence was about something else.
     pub recurs: bool,
     pub flag: Code,
     pub next_step: Option<String>,
@@ -174,7 +174,7 @@ impl Expansion<'_> {
         sources
     }
 
-    /// Whether imports show a fact. A clause that anything else meets is a step of the council's own process.
+    /// Whether imports show a fact. A clause that is met by any other fact is a step of the council's own process.
     pub(in crate::build::short) fn is_imported(&self, name: &str) -> bool {
         self.sources(name).iter().all(|it| {
             let supplier = Vocabulary::shared().supplier(it.as_str());
@@ -220,7 +220,7 @@ impl Expansion<'_> {
             && self.type_of(fact.as_str()) == Some(FactType::Date)
     }
 
-    /// Defines a date as none if it is older than the period of care in which the deadline began, and returns its name.
+    /// Defines a copy of a date that is none if the date is from before the deadline's period of care, and returns its name.
     fn of_this_care(&mut self, fact: &FactName, anchor: &FactName, source: &Node) -> String {
         const BEGAN: &str = "became_looked_after_on";
         let given = [fact.as_str(), anchor.as_str(), BEGAN]

@@ -1,4 +1,7 @@
-//! A clock starts with the need: a move does not forgive a hearing, and what is lost is not dated back.
+//! Adjusts the start of a short-format deadline to the day on which the child first needed the hearing.
+//!
+//! A move does not restart the deadline for a hearing that was already needed. If a child loses a match or a home, the deadline
+//! counts from the loss, not from the original start.
 
 use permanence_core::FactName;
 use permanence_core::calendar::Offset;
@@ -15,7 +18,7 @@ const OF_A_MATCH: [&str; 4] =
     [fact::MATCHED, "match_approved_on", fact::PERMANENCE_ACHIEVED, fact::PLACED_FOR_ADOPTION_ON];
 
 impl Expansion<'_> {
-    /// The anchors of a hearing that the child already needed before the last move.
+    /// The further start days for a hearing that the child already needed before the last move.
     pub(super) fn before_moves(
         &mut self,
         due: &Due,
@@ -35,7 +38,7 @@ impl Expansion<'_> {
             let known = json!({ "first_of": [{ "when": { "fact": last, "known": true }, "fact": last }], "if_unknown": "ignore" });
             anchors.push(json!({ "fact": self.step(known, source), "offset": period }));
         }
-        // A deadline from before the council recorded its steps would not be listed at all.
+        // Without this, a deadline from before the council began to record its steps would not be listed at all.
         let starts = self.own_hearings(first, Part::Unheard, None, source);
         let tracked = json!({ "not": { "member": "date", "before": ProcessStep::TRACKED_FROM } });
         let start =

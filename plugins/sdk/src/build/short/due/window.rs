@@ -1,4 +1,5 @@
-//! Which entries of a list can meet a deadline: not the one that started it, and none from an earlier round.
+//! Decides which entries of a list can meet a short-format deadline: not the entry that started the deadline, and none from
+//! before it started.
 
 use permanence_core::FactName;
 use permanence_core::calendar::{Offset, Unit};
@@ -31,7 +32,7 @@ impl Expansion<'_> {
         source: &Node,
     ) -> String {
         let beforehand = self.positive(due.beforehand.map(|it| it.0), source);
-        // What is due by the admission can only be heard before it.
+        // A hearing that is due by the admission must take place before it.
         let is_before_care = *anchor == fact::BECAME_LOOKED_AFTER_ON
             && hearings.is_some()
             && due.earlier_counts.is_none()

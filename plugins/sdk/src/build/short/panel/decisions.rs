@@ -1,4 +1,5 @@
-//! A panel's decisions, and what follows them.
+//! Expands the keys of a short-format panel about its decisions and what follows them: `outcomes`, `urgent`, `minutes` and
+//! `recommends`.
 
 use permanence_core::Code;
 use permanence_core::calendar::Offset;
@@ -160,7 +161,7 @@ impl Writer<'_, '_> {
             let due = json!({
                 "from": [{ "fact": since, "offset": within }], "flag": "agency_decision_overdue", "returns": { "due": "due_on", "status": "status" },
             });
-            // It is about the child, so it has no condition on the panel.
+            // The rule is about the child, so it has no condition on the panel.
             let rule = json!({
                 "clauses": [id], "also": ["exceptions"], "when": { "fact": since, "known": true }, "responsible": to, "message": says,
                 "next_step": "Decide on the panel's recommendation, and record the decision.", "rule": { "due_date": due },

@@ -1,4 +1,4 @@
-//! The people on a panel.
+//! Expands the keys of a short-format panel about its people: the chair, the members, the quorum and who should attend.
 
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -91,7 +91,7 @@ impl Writer<'_, '_> {
         for (subject, roles, when) in chairs {
             let says = format!("{subject} must be chaired by the {}.", self.words(roles, "or the"));
             let id = self.clause(Part::Chaired, "chair", says.clone());
-            // The general role of a chair does not say which post its holder has.
+            // The general role `chair` does not say which post its holder has.
             let is_unnamed = json!({ "any": [{ "fact": "chair", "recorded": false }, { "fact": "chair", "is": PANEL_CHAIR }] });
             let is_there = json!({ "any": [{ "fact": "present", "has": roles }, { "fact": "present", "has": PANEL_CHAIR }] });
             let requires = json!({ "any": [{ "fact": "chair", "is": roles }, { "all": [is_unnamed, is_there] }] });

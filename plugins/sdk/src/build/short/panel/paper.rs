@@ -1,4 +1,5 @@
-//! One entry of a checklist: a paper or a choice of papers, with its signatures and its age.
+//! Expands one entry of a short-format panel's checklist: a paper or a choice of papers, with the signatures that it needs and
+//! its maximum age.
 
 use std::collections::BTreeSet;
 

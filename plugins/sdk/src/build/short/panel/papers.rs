@@ -1,4 +1,5 @@
-//! What a panel hears, and the papers that it needs.
+//! Expands the keys `hears` and `papers` of a short-format panel: the types of request that it hears, and the papers that they
+//! need.
 
 use std::collections::BTreeMap;
 
@@ -122,7 +123,7 @@ impl Writer<'_, '_> {
         }
     }
 
-    /// Returns the id of the clause, if a request needs a paper.
+    /// Writes the checklist of papers, and returns the id of its clause if any request needs a paper.
     fn checklist(&mut self) -> Option<String> {
         let mut requests = self.requests();
         requests.retain(|(_, papers)| !papers.is_empty());

@@ -1,4 +1,4 @@
-//! The parts of a sitting.
+//! Expands the key `sessions` of a short-format panel: the parts of a sitting, each with its own types of request.
 
 use std::num::NonZeroU16;
 

@@ -1,4 +1,4 @@
-//! When a panel sits.
+//! Expands the key `sits` of a short-format panel: the days and times of its sittings.
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_core::calendar::{MonthDays, Offset, OnBankHoliday, Pattern, Unit, WeekDays};
