@@ -21,7 +21,7 @@ use std::borrow::{Borrow, Cow};
 use compose::compose;
 pub use deadlines::{not_started, too_early_for};
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
-use prepared::{Asked, Prepared};
+use prepared::{AnswerKind, Prepared};
 pub use steps::Evaluation;
 pub use survey::{Applying, Survey, Verdict};
 
@@ -147,11 +147,11 @@ pub fn evaluate_several<const N: usize>(
 
 /// The answer of one rule to one question.
 #[derive(Clone)]
-pub(crate) struct Part<'a> {
+pub(crate) struct RuleAnswer<'a> {
     /// The clauses that it answers for.
     pub(crate) clauses: Cow<'a, [ClauseId]>,
     /// The answer; its own list of clauses is empty.
-    pub(crate) said: ClauseAnswer,
+    pub(crate) answer: ClauseAnswer,
     /// The rule.
     rule: &'a Rule,
     /// Whether its condition holds, or may hold.
@@ -164,11 +164,14 @@ pub(crate) struct Part<'a> {
     drift_has_ended: bool,
 }
 
-impl Part<'_> {
+impl RuleAnswer<'_> {
     fn findings_alone(&self) -> Self {
         Self {
             clauses: self.clauses.clone(),
-            said: ClauseAnswer { findings: self.said.findings.clone(), ..ClauseAnswer::default() },
+            answer: ClauseAnswer {
+                findings: self.answer.findings.clone(),
+                ..ClauseAnswer::default()
+            },
             ..*self
         }
     }
@@ -186,14 +189,14 @@ pub fn evaluate_clause(
         return Err(EvaluationError::NotARule);
     }
     let rules: Vec<&Rule> = policy.rules_of(clause).collect();
-    let mut parts = Prepared::run_one(policy, &rules, question, coded, Asked::Clause)?;
-    for part in &mut parts {
-        part.said.findings.retain(|finding| finding.clauses.contains(clause));
-        for finding in &mut part.said.findings {
+    let mut rule_answers = Prepared::run_one(policy, &rules, question, coded, AnswerKind::Clause)?;
+    for rule_answer in &mut rule_answers {
+        rule_answer.answer.findings.retain(|finding| finding.clauses.contains(clause));
+        for finding in &mut rule_answer.answer.findings {
             finding.clauses = vec![clause.clone()];
         }
-        part.clauses = Cow::Owned(vec![clause.clone()]);
+        rule_answer.clauses = Cow::Owned(vec![clause.clone()]);
     }
     let capability = entry.capability();
-    Ok(compose(policy, capability, question, parts, Extent::Whole))
+    Ok(compose(policy, capability, question, rule_answers, Extent::Whole))
 }

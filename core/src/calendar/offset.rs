@@ -43,7 +43,7 @@ impl Unit {
 
 /// A number of units after a day, or before it when negative. Written as text, such as `14 calendar_days`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(try_from = "Written", into = "String")]
+#[serde(try_from = "OffsetText", into = "String")]
 #[schemars(with = "String")]
 pub struct Offset {
     /// The number of units; negative means before.
@@ -62,11 +62,11 @@ pub struct OffsetError;
 /// The text of an offset in a rulebook before it is parsed, so that an error can suggest what was meant.
 #[derive(Deserialize)]
 #[serde(transparent)]
-struct Written(String);
+struct OffsetText(String);
 
-impl TryFrom<Written> for Offset {
+impl TryFrom<OffsetText> for Offset {
     type Error = String;
-    fn try_from(text: Written) -> Result<Self, String> {
+    fn try_from(text: OffsetText) -> Result<Self, String> {
         Self::read(&text.0)
     }
 }

@@ -14,17 +14,17 @@ mod leaving;
 mod reviews;
 mod short_breaks;
 mod statutory;
-mod told;
+mod values;
 
 use chrono::NaiveDate;
 
 use super::Timeline;
 use crate::scope::Scope;
-pub use told::{CareFact, CareFacts, CareValue, ReviewOn};
+pub use values::{CareFact, CareFacts, CareValue, ReviewOn};
 
 use super::CareHistory;
 use super::codes::{LegalStatus, PlacementGroup, Provider};
-use super::spells::Standing;
+use super::spells::CareOnDay;
 use crate::option::PermanenceOption;
 
 /// The facts of a history as of a day.
@@ -39,7 +39,7 @@ pub fn facts(history: &CareHistory, as_of: NaiveDate) -> CareFacts {
     if let Some(born) = history.date_of_birth.filter(|born| *born <= as_of) {
         facts.set_day("date_of_birth", born, None);
     }
-    let standing = Standing::on(history, as_of);
+    let standing = CareOnDay::on(history, as_of);
     if let Some(current) = standing.current() {
         facts.set("looked_after", CareValue::Answer(true), Some(&current.source));
         in_care(&mut facts, &standing);
@@ -54,7 +54,7 @@ pub fn facts(history: &CareHistory, as_of: NaiveDate) -> CareFacts {
     facts
 }
 
-fn in_care(facts: &mut CareFacts, standing: &Standing<'_>) {
+fn in_care(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     for name in PermanenceOption::order_facts() {
         facts.none(name);
     }
@@ -79,7 +79,7 @@ fn in_care(facts: &mut CareFacts, standing: &Standing<'_>) {
     placement(facts, standing);
 }
 
-fn placement(facts: &mut CareFacts, standing: &Standing<'_>) {
+fn placement(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     let Some((start, latest)) = standing.placement() else {
         return;
     };
@@ -120,7 +120,7 @@ pub fn provider_type(group: PlacementGroup, provider: Option<Provider>) -> Optio
     }
 }
 
-fn out_of_care(facts: &mut CareFacts, standing: &Standing<'_>) {
+fn out_of_care(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     let Some(latest) = standing.latest() else { return };
     let Some((ended_on, end)) = latest.ended_on.zip(latest.end) else { return };
     let source = Some(&latest.source);
@@ -135,8 +135,8 @@ fn out_of_care(facts: &mut CareFacts, standing: &Standing<'_>) {
 }
 
 /// The decision that a child should be placed for adoption. While it is in force, adoption is the plan.
-fn adoption_decision(facts: &mut CareFacts, standing: &Standing<'_>) {
-    let Standing { history, as_of, .. } = *standing;
+fn adoption_decision(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
+    let CareOnDay { history, as_of, .. } = *standing;
     let latest =
         history.adoption_decisions.iter().rev().find(|decision| decision.decided_on <= as_of);
     let latest = latest.filter(|decision| {

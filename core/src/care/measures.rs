@@ -8,7 +8,7 @@ use super::codes::{EndReason, EpisodeStart, LegalStatus, PlacementGroup};
 use super::facts::last_seen;
 use super::homes::group;
 use super::placements::is_with_foster_carer;
-use super::spells::Standing;
+use super::spells::CareOnDay;
 use super::{ADULT_AGE, CareHistory, Episode, Placements};
 use crate::calendar::Period;
 
@@ -79,7 +79,7 @@ impl Timeliness {
     /// records, such as the fact `matched_on`. The first that fits the adoption is preferred to the match in the history.
     #[must_use]
     pub fn of(history: &CareHistory, period: Period, matches: &[NaiveDate]) -> Option<Self> {
-        let standing = Standing::on(history, period.to);
+        let standing = CareOnDay::on(history, period.to);
         let (episodes, adopted_on) = adoption(&standing, period)?;
         if episodes.iter().all(|episode| group(episode) != Some(PlacementGroup::Adoptive)) {
             return Some(Self { to_moving_in: Err(Gap::NotPlaced), to_match: Err(Gap::NotPlaced) });
@@ -99,7 +99,7 @@ impl FromAdmission {
     /// The measures of a child; `None` unless the child was adopted in the period.
     #[must_use]
     pub fn of(history: &CareHistory, period: Period) -> Option<Self> {
-        let (episodes, _) = adoption(&Standing::on(history, period.to), period)?;
+        let (episodes, _) = adoption(&CareOnDay::on(history, period.to), period)?;
         let first = episodes.last().filter(|it| it.starts_care()).ok_or(Gap::StartOfCare);
         let to = |day: Result<NaiveDate, Gap>| Ok(days(first?.started_on, day?));
         Some(Self {
@@ -110,7 +110,7 @@ impl FromAdmission {
 }
 
 /// The episodes of the time in care that ended with an adoption in the period, the latest first, and the day of the order.
-fn adoption<'a>(standing: &Standing<'a>, period: Period) -> Option<(Vec<&'a Episode>, NaiveDate)> {
+fn adoption<'a>(standing: &CareOnDay<'a>, period: Period) -> Option<(Vec<&'a Episode>, NaiveDate)> {
     standing.episodes().iter().rev().find_map(|episode| {
         let on = episode.ended_on.filter(|on| period.contains(*on))?;
         episode.end.is_some_and(EndReason::is_adoption).then(|| (standing.period_to(episode), on))
@@ -166,7 +166,7 @@ impl Stability {
     #[must_use]
     pub fn of(history: &CareHistory, day: NaiveDate, known_to: Option<NaiveDate>) -> Option<Self> {
         let (history, last_seen) = last_seen::known(history, day);
-        let standing = Standing::on(&history, day);
+        let standing = CareOnDay::on(&history, day);
         let (care, episodes) = (standing.care()?, standing.period());
         let age = history.date_of_birth.and_then(|born| day.years_since(born));
         if age >= Some(ADULT_AGE) {
@@ -206,7 +206,7 @@ impl Stability {
 
 /// Counts the placements in which the child lived after a day, also those of earlier periods of care.
 fn has_many_placements<'a>(
-    standing: &Standing<'a>,
+    standing: &CareOnDay<'a>,
     present: &[&'a Episode],
     after: NaiveDate,
 ) -> Result<bool, Gap> {

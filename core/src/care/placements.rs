@@ -9,7 +9,7 @@ use chrono::NaiveDate;
 use super::codes::{EpisodeStart, Placement, PlacementGroup};
 use super::facts::last_seen;
 use super::homes::{GoesOn, goes_on, group};
-use super::spells::Standing;
+use super::spells::CareOnDay;
 use super::{CareHistory, Episode};
 
 /// A child's time with one carer.
@@ -40,7 +40,7 @@ impl Placements {
     #[must_use]
     pub fn on(history: &CareHistory, as_of: NaiveDate, began: Option<NaiveDate>) -> Option<Self> {
         let (history, _) = last_seen::known(history, as_of);
-        let period = Standing::on(&history, as_of).period();
+        let period = CareOnDay::on(&history, as_of).period();
         let mut placements = (!period.is_empty()).then(|| Self::of_period(&period, began))?;
         for stay in &mut placements.stays {
             stay.ended_on = stay.ended_on.filter(|end| *end <= as_of);

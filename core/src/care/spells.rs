@@ -28,14 +28,14 @@ pub(super) struct Start<'a> {
 }
 
 /// The state of a child's care on one day.
-pub(super) struct Standing<'a> {
+pub(super) struct CareOnDay<'a> {
     pub(super) as_of: NaiveDate,
     /// Episodes that began on or before the day, in order, the latest last.
     known: Vec<&'a Episode>,
     pub(super) history: &'a CareHistory,
 }
 
-impl<'a> Standing<'a> {
+impl<'a> CareOnDay<'a> {
     /// The state on a day. Short breaks are left out, because no clock runs during them.
     pub(super) fn on(history: &'a CareHistory, as_of: NaiveDate) -> Self {
         let begun = history.episodes.iter().filter(|episode| episode.started_on <= as_of);

@@ -33,7 +33,7 @@ pub use subjects::About;
 pub use subjects::is_same_plan;
 
 use super::spells::{is_admission, starts_time_in_care};
-use super::state::Reading;
+use super::state::CleanedHistory;
 use super::{ADULT_AGE, CareHistory, Doubt, EndReason, Episode, LegalStatus, Placement};
 use crate::scope::Scope;
 
@@ -112,7 +112,8 @@ impl Timeline {
     pub fn of(history: &CareHistory, others: &[CareHistory], as_of: NaiveDate) -> Self {
         let mut timeline = Self { date_of_birth: history.date_of_birth, as_of, ..Self::default() };
         let all = std::iter::once(history).chain(others);
-        let readings: Vec<Reading<'_>> = all.map(|it| Reading::of(it, as_of)).collect();
+        let readings: Vec<CleanedHistory<'_>> =
+            all.map(|it| CleanedHistory::of(it, as_of)).collect();
         let sources = || readings.iter().map(|it| it.history.as_ref());
         // The other sources only fill gaps, so only the first source's contradictions are reported.
         timeline.doubts.extend(readings.iter().take(1).flat_map(|it| &it.doubts));
@@ -293,8 +294,11 @@ impl Timeline {
 impl TimeInCare {
     /// The first day from which every foster placement is coded as long-term.
     pub fn long_term_since(&self) -> Option<NaiveDate> {
-        let coded = self.episodes.iter().rev().filter_map(|it| {
-            Some((it.started_on, it.placement.and_then(Placement::is_long_term_fostering)?))
+        let coded = self.episodes.iter().rev().filter_map(|episode| {
+            Some((
+                episode.started_on,
+                episode.placement.and_then(Placement::is_long_term_fostering)?,
+            ))
         });
         coded.take_while(|(_, is_long_term)| *is_long_term).last().map(|(day, _)| day)
     }

@@ -29,11 +29,11 @@ pub use test::{Literal, Number, Test};
 #[serde(try_from = "Spec", into = "Spec")]
 #[schemars(with = "Spec")]
 pub enum Condition {
-    /// All of them hold.
+    /// All of these conditions hold.
     All(Vec<Condition>),
-    /// At least one of them holds.
+    /// At least one of these conditions holds.
     Any(Vec<Condition>),
-    /// It does not hold.
+    /// This condition does not hold.
     Not(Box<Condition>),
     /// The fact passes the test.
     Fact(FactName, Test),

@@ -51,7 +51,7 @@ pub struct Moved {
 /// The keys of a [`Moved`] or an [`OfEntry`] as a rulebook has them, before it is known which of the two is meant.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct WhenKeys {
     fact: Option<FactName>,
     offset: Option<Offset>,
     #[serde(default)]
@@ -60,17 +60,17 @@ struct Written {
 
 impl<'de> Deserialize<'de> for When {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let when = match WordOr::<Written>::deserialize(deserializer)? {
+        let when = match WordOr::<WhenKeys>::deserialize(deserializer)? {
             WordOr::Word(word) if word.starts_with(|it: char| it.is_ascii_alphabetic()) => {
                 FactName::new(word).map(Self::Fact).map_err(|error| error.to_string())
             }
             WordOr::Word(word) => word.parse().map(Self::Day).map_err(|_| {
                 format!("{word} is not a day of the calendar. Write it like 2026-02-28.")
             }),
-            WordOr::Record(Written { fact: Some(fact), member: None, offset: Some(offset) }) => {
+            WordOr::Record(WhenKeys { fact: Some(fact), member: None, offset: Some(offset) }) => {
                 Ok(Self::Moved(Moved { fact, offset }))
             }
-            WordOr::Record(Written { fact: None, member: Some(member), offset }) => {
+            WordOr::Record(WhenKeys { fact: None, member: Some(member), offset }) => {
                 Ok(Self::Member(OfEntry { member, offset }))
             }
             WordOr::Record(_) => {

@@ -9,7 +9,7 @@ const FOR_DEADLINE: &str = "that_count_";
 /// Which days of a child's hearings a generated fact has. Its entry under `recorded` selects the hearings, and `since` names the
 /// first day of the span (the plan, placement or legal status) that the deadline is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Part {
+pub enum HearingFact {
     /// The days of the hearings that were about the present span.
     InSpan,
     /// Like `InSpan`, with earlier hearings, for a deadline that falls on or before the first day of the span.
@@ -24,7 +24,7 @@ pub enum Part {
     Unrepeated,
 }
 
-impl Part {
+impl HearingFact {
     const ALL: [Self; 6] = [
         Self::InSpan,
         Self::AlsoBefore,

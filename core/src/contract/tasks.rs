@@ -59,7 +59,7 @@ pub fn has_time_limit(policy: &Policy, clause: &ClauseId) -> bool {
 
 /// The outcome that counts for the request of a decision. A panel can decide a request and also ask to see the case again.
 pub fn effective_outcome<'a>(policy: &Policy, outcome: &'a Code, facts: &'a Facts) -> &'a Code {
-    let listed = facts.list(LINKED_OUTCOME).iter().filter_map(|it| match it {
+    let listed = facts.list(LINKED_OUTCOME).iter().filter_map(|entry| match entry {
         FactValue::Code(code) => Some(code),
         _ => None,
     });

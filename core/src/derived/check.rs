@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Derived, Names, Way, kind};
+use super::{Derived, Names, Operation, kind};
 use crate::code::FactName;
 use crate::condition::{Condition, When};
 use crate::facts::{Dictionary, FactType, closest_word};
@@ -18,12 +18,12 @@ pub(super) fn keys(derived: &Derived) -> Vec<String> {
     let (Some(way), None) = (ways.next(), ways.next()) else {
         return vec![format!("it needs exactly one of {WAYS}")];
     };
-    let takes = matches!(way, Way::First | Way::Last | Way::Nth | Way::All);
-    let selects = takes || matches!(way, Way::Count | Way::Entries);
+    let takes = matches!(way, Operation::First | Operation::Last | Operation::Nth | Operation::All);
+    let selects = takes || matches!(way, Operation::Count | Operation::Entries);
     let is_empty = match way {
-        Way::Earliest(dates) | Way::Latest(dates) => dates.is_empty(),
-        Way::FirstOf(choices) => choices.is_empty(),
-        Way::Count | Way::Entries => derived.lists().is_empty(),
+        Operation::Earliest(dates) | Operation::Latest(dates) => dates.is_empty(),
+        Operation::FirstOf(choices) => choices.is_empty(),
+        Operation::Count | Operation::Entries => derived.lists().is_empty(),
         _ => takes && derived.taken().is_empty(),
     };
     let mistakes = [
@@ -31,7 +31,7 @@ pub(super) fn keys(derived: &Derived) -> Vec<String> {
         (takes && derived.lists().is_empty(), "it needs the list to read, under of"),
         (!takes && derived.of.is_some(), "of belongs to first, last, nth and all"),
         (
-            matches!(way, Way::Nth) != derived.position.is_some(),
+            matches!(way, Operation::Nth) != derived.position.is_some(),
             "nth and position belong together, such as nth: review_on with position: 2",
         ),
         (
@@ -41,8 +41,8 @@ pub(super) fn keys(derived: &Derived) -> Vec<String> {
                     || derived.one_per.is_some()),
             "where, dated_by and one_per belong to count, entries, first, last, nth and all",
         ),
-        (derived.distinct && !matches!(way, Way::All), "distinct belongs to all"),
-        (derived.planned && matches!(way, Way::Holds(_)), "planned does not apply to holds"),
+        (derived.distinct && !matches!(way, Operation::All), "distinct belongs to all"),
+        (derived.planned && matches!(way, Operation::Holds(_)), "planned does not apply to holds"),
         (
             derived.cases().any(|case| case.fact.is_some() && case.value.is_some()),
             "a choice has either fact or value",

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::selection::{Wanted, name_of};
+use super::selection::{EntryFilter, name_of};
 use super::{Names, check};
 use crate::code::FactName;
 use crate::condition::Condition;
@@ -77,17 +77,18 @@ impl ForEach {
 
     /// Whether the list certainly has an entry for which the rule runs.
     pub(crate) fn has_entry(&self, context: &Context<'_>) -> bool {
-        let wanted = Wanted { lists: self.of.as_slice(), only: &self.only, ..Wanted::default() };
+        let wanted =
+            EntryFilter { lists: self.of.as_slice(), only: &self.only, ..EntryFilter::default() };
         let rows = wanted.select(context).rows;
         rows.iter().any(|row| row.is_certain && row.value != Some(&FactValue::Integer(0)))
     }
 
     pub(crate) fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
-        let wanted = Wanted {
+        let wanted = EntryFilter {
             lists: self.of.as_slice(),
             only: &self.only,
             reports_unknown: rule.if_unknown == IfUnknown::Report,
-            ..Wanted::default()
+            ..EntryFilter::default()
         };
         let selection = wanted.select(context);
         // If the list may lack entries, the rule also runs on one blank entry that stands for them.

@@ -1,6 +1,6 @@
 //! Infers the type of a derived fact (one that a rulebook works out from other facts) from the facts that it reads.
 
-use super::{Derived, Way};
+use super::{Derived, Operation};
 use crate::condition::Literal;
 use crate::facts::{Dictionary, FactType};
 
@@ -9,12 +9,14 @@ pub(super) fn of(derived: &Derived, dictionary: &Dictionary) -> FactType {
     let members = dictionary.members(derived.lists());
     let taken = || derived.taken().iter().filter_map(|name| members.get(name));
     let kind = match derived.ways().next() {
-        Some(Way::Count) => FactType::Integer,
-        Some(Way::Holds(_)) | None => FactType::Boolean,
-        Some(Way::Earliest(_) | Way::Latest(_) | Way::Date(_)) => FactType::Date,
-        Some(Way::First | Way::Last | Way::Nth) => FactType::any_of(taken().cloned()),
-        Some(Way::All) => list_of(taken()),
-        Some(Way::Entries) => {
+        Some(Operation::Count) => FactType::Integer,
+        Some(Operation::Holds(_)) | None => FactType::Boolean,
+        Some(Operation::Earliest(_) | Operation::Latest(_) | Operation::Date(_)) => FactType::Date,
+        Some(Operation::First | Operation::Last | Operation::Nth) => {
+            FactType::any_of(taken().cloned())
+        }
+        Some(Operation::All) => list_of(taken()),
+        Some(Operation::Entries) => {
             let lists = derived.lists().iter().filter_map(|name| dictionary.get(name.as_str()));
             let as_list = |kind: &FactType| match kind {
                 FactType::Dated { .. } => kind.clone(),
@@ -22,7 +24,7 @@ pub(super) fn of(derived: &Derived, dictionary: &Dictionary) -> FactType {
             };
             FactType::any_of(lists.map(|fact| as_list(&fact.kind)))
         }
-        Some(Way::FirstOf(_)) => {
+        Some(Operation::FirstOf(_)) => {
             let of_facts = derived.chosen().map(|name| {
                 // The only name that is not in the dictionary is `as_of`, which is a date.
                 dictionary.get(name.as_str()).map_or(FactType::Date, |fact| fact.kind.clone())

@@ -167,7 +167,7 @@ pub struct Case {
 
 /// How a derived fact is worked out.
 #[derive(Clone, Copy)]
-enum Way<'a> {
+enum Operation<'a> {
     Count,
     Entries,
     First,
@@ -190,19 +190,19 @@ impl Derived {
     pub const MAX_LISTS: usize = 16;
 
     /// The operations that the definition states. A valid definition has exactly one.
-    fn ways(&self) -> impl Iterator<Item = Way<'_>> {
+    fn ways(&self) -> impl Iterator<Item = Operation<'_>> {
         [
-            self.count.as_ref().map(|_| Way::Count),
-            self.entries.as_ref().map(|_| Way::Entries),
-            self.first.as_ref().map(|_| Way::First),
-            self.last.as_ref().map(|_| Way::Last),
-            self.nth.as_ref().map(|_| Way::Nth),
-            self.all.as_ref().map(|_| Way::All),
-            self.earliest.as_deref().map(Way::Earliest),
-            self.latest.as_deref().map(Way::Latest),
-            self.date.as_ref().map(Way::Date),
-            self.holds.as_ref().map(Way::Holds),
-            self.first_of.as_deref().map(Way::FirstOf),
+            self.count.as_ref().map(|_| Operation::Count),
+            self.entries.as_ref().map(|_| Operation::Entries),
+            self.first.as_ref().map(|_| Operation::First),
+            self.last.as_ref().map(|_| Operation::Last),
+            self.nth.as_ref().map(|_| Operation::Nth),
+            self.all.as_ref().map(|_| Operation::All),
+            self.earliest.as_deref().map(Operation::Earliest),
+            self.latest.as_deref().map(Operation::Latest),
+            self.date.as_ref().map(Operation::Date),
+            self.holds.as_ref().map(Operation::Holds),
+            self.first_of.as_deref().map(Operation::FirstOf),
         ]
         .into_iter()
         .flatten()

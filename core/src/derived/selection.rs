@@ -18,7 +18,7 @@ pub(crate) fn known_from(list: &FactName) -> String {
 
 /// The lists and conditions by which a derived fact selects entries.
 #[derive(Default)]
-pub(super) struct Wanted<'d> {
+pub(super) struct EntryFilter<'d> {
     pub(super) lists: &'d [FactName],
     pub(super) only: &'d [Condition],
     /// Members that date an entry, as the rulebook states them.
@@ -55,7 +55,7 @@ pub(super) struct Selection<'a> {
     pub(super) missing: BTreeSet<FactName>,
 }
 
-impl<'a> Wanted<'a> {
+impl<'a> EntryFilter<'a> {
     pub(super) fn select(&self, context: &Context<'a>) -> Selection<'a> {
         let mut selection = Selection {
             rows: Vec::new(),
@@ -81,7 +81,7 @@ impl<'a> Wanted<'a> {
                     None => (usual.and_then(day_of), context.exists(entry)),
                 };
                 if exists || planned {
-                    self.add(context, (list, entry), at, &mut selection);
+                    self.add(context, list, entry, at, &mut selection);
                 }
             }
             if self.reports_unknown {
@@ -99,7 +99,8 @@ impl<'a> Wanted<'a> {
     fn add(
         &self,
         context: &Context<'a>,
-        (list, entry): (&'a FactName, &'a FactValue),
+        list: &'a FactName,
+        entry: &'a FactValue,
         at: Option<NaiveDateTime>,
         selection: &mut Selection<'a>,
     ) {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::selection::{Row, Selection, Wanted};
-use super::{Choice, Derived, Names, Way};
+use super::selection::{EntryFilter, Row, Selection};
+use super::{Choice, Derived, Names, Operation};
 use crate::calendar::Offset;
 use crate::code::FactName;
 use crate::condition::{Condition, Literal, When};
@@ -11,49 +11,49 @@ use crate::facts::{Doubt, FactValue};
 use crate::mechanism::Context;
 
 /// The value of a derived fact, or `None` if it is unknown, and what is in doubt about it.
-pub(super) type Worked = (Option<FactValue>, Option<Doubt>);
+pub(super) type DerivedValue = (Option<FactValue>, Option<Doubt>);
 
-fn known(value: FactValue) -> Worked {
+fn known(value: FactValue) -> DerivedValue {
     (Some(value), None)
 }
 
-fn unknown(missing: BTreeSet<FactName>) -> Worked {
+fn unknown(missing: BTreeSet<FactName>) -> DerivedValue {
     (None, Some(Doubt { missing, range: None }))
 }
 
 /// A day whose true date may be earlier.
-fn or_earlier(day: FactValue, missing: BTreeSet<FactName>) -> Worked {
+fn or_earlier(day: FactValue, missing: BTreeSet<FactName>) -> DerivedValue {
     (Some(day), Some(Doubt { missing, range: None }))
 }
 
 impl Derived {
-    pub(super) fn work_out(&self, name: &FactName, context: &Context<'_>) -> Worked {
+    pub(super) fn work_out(&self, name: &FactName, context: &Context<'_>) -> DerivedValue {
         let select = || self.select(name, context);
-        let (value, doubt) = match self.ways().next() {
-            Some(Way::Count) => count(select()),
-            Some(Way::Entries | Way::All) => self.list(select()),
-            Some(Way::First | Way::Nth) => {
+        let derived = match self.ways().next() {
+            Some(Operation::Count) => count(select()),
+            Some(Operation::Entries | Operation::All) => self.list(select()),
+            Some(Operation::First | Operation::Nth) => {
                 let place = self.position.map_or(0, |position| usize::from(position.get() - 1));
                 from_start(select(), place, self.dated_by.is_none())
             }
-            Some(Way::Last) => last(select()),
-            Some(Way::Earliest(dates)) => self.extreme(dates, true, context),
-            Some(Way::Latest(dates)) => self.extreme(dates, false, context),
-            Some(Way::Date(fact)) => moved(self.copy(fact, context), None),
-            Some(Way::Holds(condition)) => match self.decide(condition, context) {
+            Some(Operation::Last) => last(select()),
+            Some(Operation::Earliest(dates)) => self.extreme(dates, true, context),
+            Some(Operation::Latest(dates)) => self.extreme(dates, false, context),
+            Some(Operation::Date(fact)) => moved(self.copy(fact, context), None),
+            Some(Operation::Holds(condition)) => match self.decide(condition, context) {
                 Ok(holds) => known(FactValue::Boolean(holds)),
                 Err(missing) => unknown(missing),
             },
-            Some(Way::FirstOf(choices)) => self.choose(choices, context),
+            Some(Operation::FirstOf(choices)) => self.choose(choices, context),
             None => unknown(BTreeSet::new()),
         };
-        if self.offset.is_some() { moved((value, doubt), self.offset) } else { (value, doubt) }
+        if self.offset.is_some() { moved(derived, self.offset) } else { derived }
     }
 
     fn select<'a>(&'a self, name: &FactName, context: &Context<'a>) -> Selection<'a> {
         let own = context.policy().dictionary().get(name.as_str()).map(|fact| &fact.kind);
         let is_plain_date = |member: &str| member == "entry";
-        let wanted = Wanted {
+        let wanted = EntryFilter {
             lists: self.lists(),
             only: &self.only,
             dated_by: Names::of(&self.dated_by),
@@ -73,7 +73,7 @@ impl Derived {
     }
 
     /// A list of the values that are certain. Its doubt has the range of the true length.
-    fn list(&self, selection: Selection<'_>) -> Worked {
+    fn list(&self, selection: Selection<'_>) -> DerivedValue {
         let is_whole = selection.more == 0 && selection.rows.iter().all(|row| row.is_certain);
         let (least, most) = selection.range();
         let joins = self.all.is_some();
@@ -93,7 +93,7 @@ impl Derived {
         (Some(FactValue::List(values)), doubt)
     }
 
-    fn extreme(&self, dates: &[When], earliest: bool, context: &Context<'_>) -> Worked {
+    fn extreme(&self, dates: &[When], earliest: bool, context: &Context<'_>) -> DerivedValue {
         let (mut days, mut missing) = (Vec::new(), BTreeSet::new());
         let mut is_unknown = false;
         for date in dates {
@@ -115,7 +115,7 @@ impl Derived {
         }
     }
 
-    fn choose(&self, choices: &[Choice], context: &Context<'_>) -> Worked {
+    fn choose(&self, choices: &[Choice], context: &Context<'_>) -> DerivedValue {
         let mut missing = BTreeSet::new();
         let mut is_none = false;
         for choice in choices {
@@ -142,7 +142,7 @@ impl Derived {
     }
 
     /// The value of another fact as of the day in question, with its doubt. An event on a later day counts as none.
-    fn copy(&self, fact: &FactName, context: &Context<'_>) -> Worked {
+    fn copy(&self, fact: &FactName, context: &Context<'_>) -> DerivedValue {
         if *fact == "as_of" {
             return known(FactValue::Date(context.as_of()));
         }
@@ -165,7 +165,8 @@ impl Derived {
 }
 
 /// The day of a value, moved by an offset; none if the value is not a day.
-fn moved((value, doubt): Worked, offset: Option<Offset>) -> Worked {
+fn moved(derived: DerivedValue, offset: Option<Offset>) -> DerivedValue {
+    let (value, doubt) = derived;
     let day = |value: FactValue| {
         let day = value.as_date().and_then(|day| offset.map_or(Some(day), |it| it.from(day)));
         day.map_or(FactValue::None, FactValue::Date)
@@ -173,7 +174,7 @@ fn moved((value, doubt): Worked, offset: Option<Offset>) -> Worked {
     (value.map(day), doubt)
 }
 
-fn count(selection: Selection<'_>) -> Worked {
+fn count(selection: Selection<'_>) -> DerivedValue {
     match selection.range() {
         (least, most) if least == most => known(FactValue::Integer(least)),
         range => (None, Some(Doubt { missing: selection.missing, range: Some(range) })),
@@ -188,7 +189,7 @@ fn in_order<'s, 'a>(selection: &'s Selection<'a>) -> Vec<&'s Row<'a>> {
 }
 
 /// The value at a position, counted from 0. `is_own_date` says that the value itself is the day by which entries are ordered.
-fn from_start(selection: Selection<'_>, place: usize, is_own_date: bool) -> Worked {
+fn from_start(selection: Selection<'_>, place: usize, is_own_date: bool) -> DerivedValue {
     let rows = in_order(&selection);
     let is_settled = selection.more == 0 && rows.iter().take(place + 1).all(|row| row.is_certain);
     let certain = rows.iter().filter(|row| row.is_certain).nth(place).and_then(|row| row.value);
@@ -201,7 +202,7 @@ fn from_start(selection: Selection<'_>, place: usize, is_own_date: bool) -> Work
     }
 }
 
-fn last(selection: Selection<'_>) -> Worked {
+fn last(selection: Selection<'_>) -> DerivedValue {
     let rows = in_order(&selection);
     let Some(last) = rows.last() else {
         return if selection.more == 0 {

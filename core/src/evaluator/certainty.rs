@@ -86,8 +86,9 @@ fn first_day(flag: &Finding) -> Option<NaiveDate> {
 /// for those too.
 fn leave_out_untracked(rule: &Rule, question: &Question, answer: &mut ClauseAnswer) {
     let Some(from) = rule.tracked_from(ProcessStep::Once, &question.facts) else { return };
-    let is_untracked = |it: &Finding| {
-        it.effect == Effect::Flag && it.due_on.or(first_day(it)).is_some_and(|due| due < from)
+    let is_untracked = |finding: &Finding| {
+        finding.effect == Effect::Flag
+            && finding.due_on.or(first_day(finding)).is_some_and(|due| due < from)
     };
     if answer.findings.iter().all(is_untracked) {
         withdraw_status(rule, answer);

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::map::Entry;
 use serde_json::{Map, Value};
 
-use super::follow_ups::Created;
-use super::{Extent, Part};
+use super::follow_ups::RequiredTasks;
+use super::{Extent, RuleAnswer};
 use crate::code::{ClauseId, FactName};
 use crate::contract::Output;
 use crate::evaluation::{Answer, Capability, Question};
@@ -21,26 +21,32 @@ pub(super) fn compose(
     policy: &Policy,
     capability: Option<Capability>,
     question: &Question,
-    mut parts: Vec<Part<'_>>,
+    mut rule_answers: Vec<RuleAnswer<'_>>,
     extent: Extent,
 ) -> Answer {
     let whole = extent == Extent::Whole;
     if extent != Extent::Findings {
-        parts.iter_mut().for_each(|part| add_due_on(&mut part.said.results));
+        rule_answers.iter_mut().for_each(|rule_answer| add_due_on(&mut rule_answer.answer.results));
     }
-    let created = whole.then(|| Created::by(&parts));
-    let doubts =
-        |part: &Part<'_>| part.applies && part.said.results.get(QUORATE) == Some(&Value::Null);
-    let is_quorum_in_doubt = parts.iter().any(doubts);
-    let findings = parts.iter_mut().flat_map(|part| part.said.findings.drain(..)).collect();
+    let created = whole.then(|| RequiredTasks::by(&rule_answers));
+    let doubts = |rule_answer: &RuleAnswer<'_>| {
+        rule_answer.applies && rule_answer.answer.results.get(QUORATE) == Some(&Value::Null)
+    };
+    let is_quorum_in_doubt = rule_answers.iter().any(doubts);
+    let findings = rule_answers
+        .iter_mut()
+        .flat_map(|rule_answer| rule_answer.answer.findings.drain(..))
+        .collect();
     if extent == Extent::Findings {
-        parts.clear();
+        rule_answers.clear();
     }
-    let mut results = Map::with_capacity(parts.iter().map(|part| part.said.results.len()).sum());
+    let mut results = Map::with_capacity(
+        rule_answers.iter().map(|rule_answer| rule_answer.answer.results.len()).sum(),
+    );
     let mut because: BTreeMap<String, Vec<ClauseId>> = BTreeMap::new();
     let mut conflicts: BTreeSet<String> = BTreeSet::new();
-    for Part { clauses, said, .. } in &parts {
-        for (name, value) in &said.results {
+    for RuleAnswer { clauses, answer: own, .. } in &rule_answers {
+        for (name, value) in &own.results {
             if whole {
                 add_new(because.entry(name.clone()).or_default(), clauses.iter().cloned());
             }
@@ -66,7 +72,7 @@ pub(super) fn compose(
         *quorate = Value::Null;
     }
     if (whole || !conflicts.is_empty())
-        && let Some(by_clause) = by_clause(&parts, |name| whole || conflicts.contains(name))
+        && let Some(by_clause) = by_clause(&rule_answers, |name| whole || conflicts.contains(name))
     {
         results.insert("byClause".into(), Value::Object(by_clause));
     }
@@ -102,17 +108,21 @@ fn add_due_on(results: &mut Map<String, Value>) {
 }
 
 /// The results with the wanted names by clause; `None` if no more than one clause has results.
-fn by_clause(parts: &[Part<'_>], wanted: impl Fn(&str) -> bool) -> Option<Map<String, Value>> {
-    let giving = || parts.iter().filter(|part| !part.said.results.is_empty());
+fn by_clause(
+    rule_answers: &[RuleAnswer<'_>],
+    wanted: impl Fn(&str) -> bool,
+) -> Option<Map<String, Value>> {
+    let giving =
+        || rule_answers.iter().filter(|rule_answer| !rule_answer.answer.results.is_empty());
     let first = giving().next()?.clauses.first()?;
-    if giving().all(|part| part.clauses.iter().all(|clause| clause == first)) {
+    if giving().all(|rule_answer| rule_answer.clauses.iter().all(|clause| clause == first)) {
         return None;
     }
     let mut by_clause: Map<String, Value> = Map::new();
-    for part in giving() {
-        let results = || part.said.results.iter().filter(|(name, _)| wanted(name));
-        for clause in part.clauses.iter().filter(|_| results().next().is_some()) {
-            let new = || Value::Object(Map::with_capacity(part.said.results.len()));
+    for rule_answer in giving() {
+        let results = || rule_answer.answer.results.iter().filter(|(name, _)| wanted(name));
+        for clause in rule_answer.clauses.iter().filter(|_| results().next().is_some()) {
+            let new = || Value::Object(Map::with_capacity(rule_answer.answer.results.len()));
             let Value::Object(own) = by_clause.entry(clause.as_str()).or_insert_with(new) else {
                 continue;
             };

@@ -20,8 +20,9 @@ pub fn not_started(policy: &Policy, question: &Question) -> Vec<Finding> {
     let of_rule = |(rule, due): (&Rule, &DueDate)| {
         let question = policy.with_derived([rule], question);
         let context = Context::new(policy, question.as_of, &question.facts);
-        let is_met = due.met_facts().any(|it| {
-            !context.days(it).is_empty() || context.facts().boolean(it.as_str()) == Some(true)
+        let is_met = due.met_facts().any(|met_by| {
+            !context.days(met_by).is_empty()
+                || context.facts().boolean(met_by.as_str()) == Some(true)
         });
         let is_for_anyone = || {
             let other = policy.with_derived([rule], &elsewhere);

@@ -3,27 +3,28 @@
 
 use serde_json::Value;
 
-use super::Part;
+use super::RuleAnswer;
 use crate::code::{Code, FactName};
 use crate::evaluation::{Answer, Effect, FollowUp, FollowUpKind, add};
 use crate::rulebook::Creates;
 
 /// The tasks that rules create, before the results of their clauses are added as details.
 #[derive(Default)]
-pub(super) struct Created {
+pub(super) struct RequiredTasks {
     /// The tasks from findings, which already have their details.
     from_findings: Vec<FollowUp>,
     /// The tasks that rules state under `creates`, still without details.
     from_rules: Vec<FollowUp>,
 }
 
-impl Created {
+impl RequiredTasks {
     /// Collects the tasks of the rules that apply.
-    pub(super) fn by(parts: &[Part<'_>]) -> Self {
+    pub(super) fn by(rule_answers: &[RuleAnswer<'_>]) -> Self {
         let mut created = Self::default();
-        for part in parts {
-            created.from_findings.extend(named_by_findings(part));
-            if let Some(one) = part.creates.and_then(|creates| stated(part, creates)) {
+        for rule_answer in rule_answers {
+            created.from_findings.extend(named_by_findings(rule_answer));
+            if let Some(one) = rule_answer.creates.and_then(|creates| stated(rule_answer, creates))
+            {
                 add(&mut created.from_rules, one);
             }
         }
@@ -49,28 +50,31 @@ impl Created {
     }
 }
 
-fn named_by_findings(part: &Part<'_>) -> impl Iterator<Item = FollowUp> {
-    let stated = part.creates.filter(|creates| creates.code.is_none());
+fn named_by_findings(rule_answer: &RuleAnswer<'_>) -> impl Iterator<Item = FollowUp> {
+    let stated = rule_answer.creates.filter(|creates| creates.code.is_none());
     let kind = stated.map_or(FollowUpKind::Action, |creates| creates.kind);
-    let findings = part.said.findings.iter();
+    let findings = rule_answer.answer.findings.iter();
     let creating = findings.filter(|finding| finding.effect == Effect::CreateAction);
     creating.map(move |finding| FollowUp::of_finding(kind, finding))
 }
 
 /// The task that a rule states, unless the result that it depends on is missing.
-fn stated(part: &Part<'_>, creates: &Creates) -> Option<FollowUp> {
+fn stated(rule_answer: &RuleAnswer<'_>, creates: &Creates) -> Option<FollowUp> {
     let code = creates.code.clone()?;
-    let result = |name: &FactName| part.said.results.get(&name.camel());
+    let result = |name: &FactName| rule_answer.answer.results.get(&name.camel());
     if creates.if_given.as_ref().is_some_and(|name| !result(name).is_some_and(is_given)) {
         return None;
     }
     let due = creates.due.as_ref().and_then(result).and_then(Value::as_str);
     Some(FollowUp {
-        responsible_role: creates.responsible.clone().or_else(|| part.rule.responsible.clone()),
+        responsible_role: creates
+            .responsible
+            .clone()
+            .or_else(|| rule_answer.rule.responsible.clone()),
         due_on: due.and_then(|day| day.parse().ok()),
         to: creates.to.as_ref().and_then(result).map(roles).unwrap_or_default(),
         removes_from_list: creates.removes_from_list,
-        ..FollowUp::new(creates.kind, code, part.clauses.to_vec())
+        ..FollowUp::new(creates.kind, code, rule_answer.clauses.to_vec())
     })
 }
 

@@ -3,8 +3,8 @@
 
 use std::borrow::Cow;
 
-use super::one_rule::{answer, not_applicable};
-use super::{CodedRules, EvaluationError, Part, certainty, first_day, unknown};
+use super::one_rule;
+use super::{CodedRules, EvaluationError, RuleAnswer, certainty, first_day, unknown};
 use crate::derived::Deriving;
 use crate::evaluation::{ClauseAnswer, Question};
 use crate::mechanism::Coded;
@@ -12,7 +12,7 @@ use crate::rulebook::{Policy, Rule, RuleId};
 
 /// What is asked of a rule.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Asked {
+pub(super) enum AnswerKind {
     /// Its findings for a capability; it has none if it does not apply.
     Findings,
     /// Its answer for a capability; it may concern only some of the questions.
@@ -88,18 +88,18 @@ impl<'q> Prepared<'q> {
         rules: &[&'a Rule],
         question: &'q Question,
         code: &dyn CodedRules,
-        asked: Asked,
-    ) -> Result<Vec<Part<'a>>, EvaluationError> {
-        let mut parts = Vec::new();
+        answer_kind: AnswerKind,
+    ) -> Result<Vec<RuleAnswer<'a>>, EvaluationError> {
+        let mut rule_answers = Vec::new();
         let (mut all, coded) = Self::all(policy, rules.iter().copied(), &[question]);
         let answers = Self::ask(&all, &coded, code)?;
         Self::note(&mut all, &coded, answers)?;
         for mut question in all {
             for rule in rules {
-                parts.extend(question.run(policy, rule, asked)?);
+                rule_answers.extend(question.run(policy, rule, answer_kind)?);
             }
         }
-        Ok(parts)
+        Ok(rule_answers)
     }
 
     /// The answer of the next rule; `None` if it has nothing to say.
@@ -107,39 +107,41 @@ impl<'q> Prepared<'q> {
         &mut self,
         policy: &'a Policy,
         rule: &'a Rule,
-        asked: Asked,
-    ) -> Result<Option<Part<'a>>, EvaluationError> {
+        answer_kind: AnswerKind,
+    ) -> Result<Option<RuleAnswer<'a>>, EvaluationError> {
         if let Some((question, day)) = first_day::with_start(policy, rule, &self.facts.question) {
             let mut own =
                 Prepared { facts: Deriving::new(Cow::Owned(question)), by_code: Vec::new() };
-            let mut part = own.run(policy, rule, asked)?;
-            part.iter_mut().for_each(|it| first_day::hide_start(&mut it.said, day));
-            return Ok(part);
+            let mut rule_answer = own.run(policy, rule, answer_kind)?;
+            rule_answer.iter_mut().for_each(|it| first_day::hide_start(&mut it.answer, day));
+            return Ok(rule_answer);
         }
         let given = rule.rule.coded().and_then(|_| self.by_code.pop());
         let facts = &mut self.facts;
         facts.add(policy, &rule.plan.to_run);
         let context = facts.context(policy);
-        if asked != Asked::Clause && rule.concerns.as_ref().is_some_and(|it| !it.holds(&context)) {
+        if answer_kind != AnswerKind::Clause
+            && rule.concerns.as_ref().is_some_and(|it| !it.holds(&context))
+        {
             return Ok(None);
         }
         let applies = rule.applies(&context);
         if applies != Some(false) {
             facts.add(policy, &rule.plan.all);
-        } else if asked == Asked::Findings {
+        } else if answer_kind == AnswerKind::Findings {
             return Ok(None);
         }
         let context = facts.context(policy);
-        let mut said = match applies {
-            Some(false) => not_applicable(&context, rule),
-            _ => answer(&context, rule, given)?,
+        let mut answer = match applies {
+            Some(false) => one_rule::not_applicable(&context, rule),
+            _ => one_rule::answer(&context, rule, given)?,
         };
         if applies.is_none() {
-            unknown::may_not_apply(&context, rule, &mut said);
+            unknown::may_not_apply(&context, rule, &mut answer);
         }
-        let limit = if said.findings.is_empty() { None } else { policy.limit(rule) };
-        certainty::settle(policy, rule, limit, &facts.question, &mut said);
-        for finding in &mut said.findings {
+        let limit = if answer.findings.is_empty() { None } else { policy.limit(rule) };
+        certainty::settle(policy, rule, limit, &facts.question, &mut answer);
+        for finding in &mut answer.findings {
             finding.rule = RuleId::of(rule, policy, facts.question.as_of);
         }
         let drift_has_ended = limit.is_some_and(|it| it.drift_has_ended(rule, &context));
@@ -148,6 +150,6 @@ impl<'q> Prepared<'q> {
             applies == Some(true) && creates.when.as_ref().is_none_or(|when| when.holds(&context))
         });
         let (applies, is_sure) = (applies != Some(false), applies == Some(true));
-        Ok(Some(Part { clauses, said, rule, applies, is_sure, creates, drift_has_ended }))
+        Ok(Some(RuleAnswer { clauses, answer, rule, applies, is_sure, creates, drift_has_ended }))
     }
 }

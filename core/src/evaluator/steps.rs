@@ -2,8 +2,8 @@
 //! not block while they run.
 
 use super::compose::compose;
-use super::prepared::{Asked, Prepared};
-use super::{EvaluationError, Extent, Part};
+use super::prepared::{AnswerKind, Prepared};
+use super::{EvaluationError, Extent, RuleAnswer};
 use crate::evaluation::{Answer, Capability, ClauseAnswer, Question};
 use crate::mechanism::Coded;
 use crate::rulebook::{Policy, Rule};
@@ -47,52 +47,52 @@ impl<'a, const N: usize> Evaluation<'a, N> {
     ) -> Result<Vec<[Answer; N]>, EvaluationError> {
         let (policy, wanted) = (self.policy, self.wanted);
         let mut answers = Vec::with_capacity(self.prepared.len());
-        self.with_parts(by_code, |question, parts| {
+        self.with_rule_answers(by_code, |question, rule_answers| {
             let mut wanted = wanted.into_iter();
-            answers.push(parts.map(|parts| {
+            answers.push(rule_answers.map(|rule_answers| {
                 let (capability, extent) = wanted.next().unzip();
-                compose(policy, capability, question, parts, extent.unwrap_or(Extent::Whole))
+                compose(policy, capability, question, rule_answers, extent.unwrap_or(Extent::Whole))
             }));
         })?;
         Ok(answers)
     }
 
     /// Passes on each question with the answers of the rules of each capability, before they are combined.
-    pub(crate) fn with_parts(
+    pub(crate) fn with_rule_answers(
         self,
         by_code: Vec<Vec<ClauseAnswer>>,
-        mut take: impl FnMut(&Question, [Vec<Part<'a>>; N]),
+        mut take: impl FnMut(&Question, [Vec<RuleAnswer<'a>>; N]),
     ) -> Result<(), EvaluationError> {
         let Self { policy, wanted, rules, coded, mut prepared } = self;
         Prepared::note(&mut prepared, &coded, by_code)?;
         for mut question in prepared {
-            let mut parts: [Vec<Part<'a>>; N] =
+            let mut rule_answers: [Vec<RuleAnswer<'a>>; N] =
                 std::array::from_fn(|_| Vec::with_capacity(rules.len()));
             for (rule, belongs) in &rules {
                 let asking = || wanted.iter().zip(belongs).filter(|(_, belongs)| **belongs);
                 let asked = match asking().all(|((_, extent), _)| *extent == Extent::Findings) {
-                    true => Asked::Findings,
-                    false => Asked::Capability,
+                    true => AnswerKind::Findings,
+                    false => AnswerKind::Capability,
                 };
-                let Some(part) = question.run(policy, rule, asked)? else { continue };
-                let has_ended = part.drift_has_ended;
-                let mut own = (parts.iter_mut().zip(wanted).zip(belongs))
+                let Some(rule_answer) = question.run(policy, rule, asked)? else { continue };
+                let has_ended = rule_answer.drift_has_ended;
+                let mut own = (rule_answers.iter_mut().zip(wanted).zip(belongs))
                     .filter(|((_, (it, _)), belongs)| {
                         **belongs && !(has_ended && *it == Capability::Exceptions)
                     })
-                    .map(|((parts, (_, extent)), _)| (parts, extent));
+                    .map(|((rule_answers, (_, extent)), _)| (rule_answers, extent));
                 // The last capability gets the rule's answer itself, which saves a copy.
                 let Some((last, _)) = own.next_back() else { continue };
-                for (parts, extent) in own {
-                    parts.push(if extent == Extent::Findings {
-                        part.findings_alone()
+                for (rule_answers, extent) in own {
+                    rule_answers.push(if extent == Extent::Findings {
+                        rule_answer.findings_alone()
                     } else {
-                        part.clone()
+                        rule_answer.clone()
                     });
                 }
-                last.push(part);
+                last.push(rule_answer);
             }
-            take(&question.facts.question, parts);
+            take(&question.facts.question, rule_answers);
         }
         Ok(())
     }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::NaiveDate;
 use serde_json::Value;
 
-use super::{Asked, CodedRules, EvaluationError, Part, Prepared};
+use super::{AnswerKind, CodedRules, EvaluationError, Prepared, RuleAnswer};
 use crate::code::{ClauseId, FactName};
 use crate::contract::Output;
 use crate::evaluation::{Capability, Certainty, ClauseAnswer, Effect, Finding, Question};
@@ -78,11 +78,14 @@ impl Survey {
     /// `for_each` if there is an entry. A coded rule applies if its conditions hold; its code is not called.
     pub fn of(&self, question: &Question) -> Result<Applying, EvaluationError> {
         let rules = self.0.rules_about_children();
-        let parts = Prepared::run_one(&self.0, &rules, question, &WithoutCode, Asked::Capability)?;
+        let rule_answers =
+            Prepared::run_one(&self.0, &rules, question, &WithoutCode, AnswerKind::Capability)?;
         let mut applying = Applying::new();
-        for part in parts {
-            if let Some(days) = days_to_meet(&part, self.has_entry(part.rule, question)) {
-                for clause in part.clauses.iter() {
+        for rule_answer in rule_answers {
+            if let Some(days) =
+                days_to_meet(&rule_answer, self.has_entry(rule_answer.rule, question))
+            {
+                for clause in rule_answer.clauses.iter() {
                     applying.entry(clause.clone()).or_default().extend(&days);
                 }
             }
@@ -97,18 +100,21 @@ impl Survey {
         question: &Question,
     ) -> Result<Verdict, EvaluationError> {
         let rules: Vec<&Rule> = self.0.rules_of(clause).collect();
-        let parts = Prepared::run_one(&self.0, &rules, question, &WithoutCode, Asked::Capability)?;
+        let rule_answers =
+            Prepared::run_one(&self.0, &rules, question, &WithoutCode, AnswerKind::Capability)?;
         let mut verdict = Verdict::default();
-        for part in parts.iter().filter(|part| part.applies) {
-            let findings = part.said.findings.iter().filter(|it| it.effect != Effect::CreateAction);
+        for rule_answer in rule_answers.iter().filter(|rule_answer| rule_answer.applies) {
+            let findings =
+                rule_answer.answer.findings.iter().filter(|it| it.effect != Effect::CreateAction);
             let (unknown, known): (Vec<&Finding>, Vec<&Finding>) =
                 findings.partition(|it| it.certainty == Certainty::CannotBeKnown);
             verdict.missing.extend(unknown.iter().flat_map(|it| it.missing.clone()));
-            let Some(open) = days_to_meet(part, self.has_entry(part.rule, question)) else {
+            let Some(open) = days_to_meet(rule_answer, self.has_entry(rule_answer.rule, question))
+            else {
                 continue;
             };
-            let result = |name: &str| part.said.results.get(name);
-            let (lacks, is_done) = match &part.rule.rule {
+            let result = |name: &str| rule_answer.answer.results.get(name);
+            let (lacks, is_done) = match &rule_answer.rule.rule {
                 Mechanism::DueDate(it) => {
                     (false, it.flag.is_some() && (open.is_empty() || it.then_every.is_some()))
                 }
@@ -129,7 +135,7 @@ impl Survey {
             verdict.applies = true;
             verdict.fires |= fires;
             verdict.is_met |= is_done && !fires && unknown.is_empty();
-            verdict.has_task |= part.creates.is_some_and(|it| it.if_given.is_none());
+            verdict.has_task |= rule_answer.creates.is_some_and(|it| it.if_given.is_none());
             verdict.due_on = verdict.due_on.or(known.iter().find_map(|it| it.due_on));
         }
         verdict.is_met &= !verdict.fires;
@@ -145,10 +151,10 @@ impl Survey {
 }
 
 /// The due dates of a rule that are not met yet; `None` if the rule does not apply, or a missing fact leaves that open.
-fn days_to_meet(part: &Part<'_>, has_entry: Option<bool>) -> Option<Vec<NaiveDate>> {
-    let result = |name: &Option<FactName>| part.said.results.get(&name.as_ref()?.camel());
+fn days_to_meet(rule_answer: &RuleAnswer<'_>, has_entry: Option<bool>) -> Option<Vec<NaiveDate>> {
+    let result = |name: &Option<FactName>| rule_answer.answer.results.get(&name.as_ref()?.camel());
     let day = |name: &Option<FactName>| result(name)?.as_str()?.parse::<NaiveDate>().ok();
-    let (has_started, open) = match &part.rule.rule {
+    let (has_started, open) = match &rule_answer.rule.rule {
         Mechanism::DueDate(it) => {
             let (due, status) = (day(&it.returns.due), result(&it.returns.status));
             let is_open = matches!(status.and_then(Value::as_str), Some("open" | "overdue"));
@@ -160,11 +166,11 @@ fn days_to_meet(part: &Part<'_>, has_entry: Option<bool>) -> Option<Vec<NaiveDat
         }
         _ => (true, None),
     };
-    let findings = &part.said.findings;
+    let findings = &rule_answer.answer.findings;
     let is_raised = findings.iter().any(|it| it.certainty != Certainty::CannotBeKnown);
     let raised = findings.iter().filter_map(|it| it.due_on.or_else(|| it.ran_out_on?.pred_opt()));
-    let days = raised.chain(open).filter(|_| !part.drift_has_ended);
-    (part.is_sure && (has_entry.unwrap_or(has_started) || is_raised)).then(|| days.collect())
+    let days = raised.chain(open).filter(|_| !rule_answer.drift_has_ended);
+    (rule_answer.is_sure && (has_entry.unwrap_or(has_started) || is_raised)).then(|| days.collect())
 }
 
 struct WithoutCode;

@@ -132,7 +132,7 @@ pub struct FactDefinition {
 /// All facts that a question to one council may contain.
 #[derive(Debug, Clone, Default)]
 pub struct Dictionary {
-    facts: HashMap<FactName, Known>,
+    facts: HashMap<FactName, DictionaryEntry>,
     by_wire_name: HashMap<String, FactName>,
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
@@ -149,7 +149,7 @@ pub struct Dictionary {
 
 /// A fact with the older forms in which it is also accepted.
 #[derive(Debug, Clone)]
-struct Known {
+struct DictionaryEntry {
     fact: FactDefinition,
     older: Option<Box<OlderForms>>,
 }
@@ -158,7 +158,7 @@ impl Dictionary {
     /// The shared facts with a council's own; a council's definition replaces a shared one of the same name.
     pub fn new(vocabulary: Vocabulary, own: &BTreeMap<FactName, FactDefinition>) -> Self {
         let known = |(name, fact): (&FactName, &FactDefinition)| {
-            (name.clone(), Known { fact: fact.clone(), older: None })
+            (name.clone(), DictionaryEntry { fact: fact.clone(), older: None })
         };
         let facts = vocabulary.facts().iter().map(known).collect();
         let shared = Self { facts, vocabulary: vocabulary.clone(), ..Self::default() };
@@ -239,7 +239,7 @@ impl Dictionary {
                 aliases: Vec::new(),
             };
             self.by_wire_name.insert(name.camel(), name.clone());
-            self.facts.insert(name, Known { fact, older: None });
+            self.facts.insert(name, DictionaryEntry { fact, older: None });
         }
     }
 
@@ -251,7 +251,7 @@ impl Dictionary {
     ) {
         self.by_wire_name.insert(name.camel(), name.clone());
         self.derived.insert(name.clone(), from);
-        self.facts.insert(name, Known { fact, older: None });
+        self.facts.insert(name, DictionaryEntry { fact, older: None });
     }
 
     /// For a derived fact, the facts that it is worked out from, none of which is derived; `None` for other facts.

@@ -4,7 +4,7 @@ mod day;
 mod older;
 pub(super) mod period;
 mod place;
-mod told;
+mod shorthand;
 mod typed;
 
 use std::cell::Cell;
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value};
 
 use self::day::{date, day_of_moment, month, month_end, time};
-use self::place::{At, Members};
+use self::place::{JsonPosition, Members};
 use super::closest::closest;
 use super::older::translate;
 use super::{Dictionary, FactError, FactType, FactValue, Facts, OlderForms};
@@ -58,11 +58,11 @@ fn read(
 ) -> Result<Facts, Vec<FactError>> {
     let suggestions = Cell::new(suggestions);
     let mut reader =
-        Reader { dictionary, forms: None, suggestions: &suggestions, errors: Vec::new() };
+        FactReader { dictionary, forms: None, suggestions: &suggestions, errors: Vec::new() };
     let mut facts = Facts::with_capacity(members.len());
-    let mut told = Vec::new();
+    let mut set_by_records = Vec::new();
     for (wire, value) in members {
-        let at = At::Fact(wire);
+        let at = JsonPosition::Fact(wire);
         match dictionary.with_forms(wire) {
             None => reader.unknown(&at, "this fact is not in the council's dictionary", || {
                 dictionary.closest(wire)
@@ -74,7 +74,7 @@ fn read(
                 reader.refuse(&at, "derived_fact", message);
             }
             Some((_, fact, _)) if value.is_object() && fact.kind.tells().is_some() => {
-                told.extend(reader.told_facts(&at, value, &fact.kind));
+                set_by_records.extend(reader.facts_set_by(&at, value, &fact.kind));
             }
             Some((name, fact, forms)) => {
                 let before = reader.errors.len();
@@ -93,7 +93,7 @@ fn read(
             }
         }
     }
-    for (name, value) in told {
+    for (name, value) in set_by_records {
         if facts.is_absent(name.as_str()) {
             facts.insert(name, value);
         }
@@ -101,7 +101,7 @@ fn read(
     if reader.errors.is_empty() { Ok(facts) } else { Err(reader.errors) }
 }
 
-struct Reader<'a> {
+struct FactReader<'a> {
     dictionary: &'a Dictionary,
     /// The older forms of the fact that is being read.
     forms: Option<&'a OlderForms>,
@@ -110,7 +110,7 @@ struct Reader<'a> {
     errors: Vec<FactError>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> FactReader<'a> {
     /// A reader for trying another form of a value. It shares the question, but collects its own errors.
     fn attempt(&self) -> Self {
         Self { errors: Vec::new(), ..*self }
@@ -119,7 +119,7 @@ impl<'a> Reader<'a> {
     /// Reports an unknown name, with the closest known one.
     fn unknown<'b>(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         message: &str,
         closest: impl FnOnce() -> Option<&'b FactName>,
     ) {
@@ -135,16 +135,21 @@ impl<'a> Reader<'a> {
         self.refuse(at, UNKNOWN, message);
     }
 
-    fn refuse(&mut self, at: &At<'_>, code: &'static str, message: impl Into<String>) {
+    fn refuse(&mut self, at: &JsonPosition<'_>, code: &'static str, message: impl Into<String>) {
         self.errors.push(FactError { pointer: at.pointer(), code, message: message.into() });
     }
 
-    fn wrong(&mut self, at: &At<'_>, expected: &str) -> Option<FactValue> {
+    fn wrong(&mut self, at: &JsonPosition<'_>, expected: &str) -> Option<FactValue> {
         self.refuse(at, "wrong_type", format!("expected {expected}"));
         None
     }
 
-    fn value(&mut self, at: &At<'_>, value: &Value, kind: &FactType) -> Option<FactValue> {
+    fn value(
+        &mut self,
+        at: &JsonPosition<'_>,
+        value: &Value,
+        kind: &FactType,
+    ) -> Option<FactValue> {
         if value.is_null() {
             return Some(FactValue::None);
         }
@@ -179,9 +184,9 @@ impl<'a> Reader<'a> {
             FactType::Tells(_) => self.wrong(at, "an object"),
             FactType::OneOf(kinds) => self.one_of(at, value, kinds),
             FactType::Dated { key, members } => {
-                self.keyed(at, value, (key, &FactType::Date), members)
+                self.keyed(at, value, key, &FactType::Date, members)
             }
-            FactType::Keyed { key, kind, members } => self.keyed(at, value, (key, kind), members),
+            FactType::Keyed { key, kind, members } => self.keyed(at, value, key, kind, members),
             FactType::Entries { key, list, members } if value.is_object() => {
                 self.entries_by_code(at, value, key, list.as_ref(), members)
             }
@@ -193,7 +198,12 @@ impl<'a> Reader<'a> {
 
     /// The value in the first form that fits. If none fits, the errors of the form with the deepest error are reported,
     /// so that a wrong member of a record is named and not the whole record.
-    fn one_of(&mut self, at: &At<'_>, value: &Value, kinds: &[FactType]) -> Option<FactValue> {
+    fn one_of(
+        &mut self,
+        at: &JsonPosition<'_>,
+        value: &Value,
+        kinds: &[FactType],
+    ) -> Option<FactValue> {
         let mut closest: Option<Vec<FactError>> = None;
         // An object is first tried as a record, and only then as entries given by their codes.
         let by_code =
@@ -220,7 +230,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn text(&mut self, at: &At<'_>, text: &str) -> Option<FactValue> {
+    fn text(&mut self, at: &JsonPosition<'_>, text: &str) -> Option<FactValue> {
         if text.chars().count() > MAX_TEXT_CHARACTERS {
             self.refuse(at, "too_long", format!("at most {MAX_TEXT_CHARACTERS} characters"));
             return None;
@@ -228,7 +238,7 @@ impl<'a> Reader<'a> {
         Some(FactValue::Text(text.to_owned()))
     }
 
-    fn answer(&mut self, at: &At<'_>, value: &Value) -> Option<FactValue> {
+    fn answer(&mut self, at: &JsonPosition<'_>, value: &Value) -> Option<FactValue> {
         if let Some(day) = date(value) {
             return Some(FactValue::Date(day));
         }
@@ -247,7 +257,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn code(&mut self, at: &At<'_>, value: &Value, list: Option<&Code>) -> Option<Code> {
+    fn code(&mut self, at: &JsonPosition<'_>, value: &Value, list: Option<&Code>) -> Option<Code> {
         let Some(code) = value.as_str().and_then(|text| text.parse::<Code>().ok()) else {
             self.wrong(at, "a code in snake case");
             return None;
@@ -261,9 +271,9 @@ impl<'a> Reader<'a> {
 
     fn list(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
-        mut item: impl FnMut(&mut Self, &At<'_>, &Value) -> Option<FactValue>,
+        mut item: impl FnMut(&mut Self, &JsonPosition<'_>, &Value) -> Option<FactValue>,
     ) -> Option<FactValue> {
         let Some(values) = value.as_array() else {
             return self.wrong(at, "a list");
@@ -275,7 +285,7 @@ impl<'a> Reader<'a> {
         let mut items = Vec::with_capacity(values.len());
         // Every entry is checked, so that all errors are reported.
         for (index, value) in values.iter().enumerate() {
-            items.extend(item(self, &At::Entry(at, index), value));
+            items.extend(item(self, &JsonPosition::Entry(at, index), value));
         }
         (items.len() == values.len()).then_some(FactValue::List(items))
     }
@@ -283,25 +293,25 @@ impl<'a> Reader<'a> {
     /// A list of values, each alone or in a record under its key.
     fn keyed(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
-        key: (&FactName, &FactType),
+        key: &FactName,
+        kind: &FactType,
         members: &BTreeMap<FactName, FactType>,
     ) -> Option<FactValue> {
         self.list(at, value, |reader, at, item| {
             if item.is_object() {
-                let members = Members { named: members, key: Some(key) };
+                let members = Members { named: members, key: Some((key, kind)) };
                 return reader.record(at, item, members).map(FactValue::Record);
             }
-            let (name, kind) = key;
             let item = reader.value(at, item, kind)?;
-            Some(FactValue::Record([(name.clone(), item)].into()))
+            Some(FactValue::Record([(key.clone(), item)].into()))
         })
     }
 
     fn entry(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         key: &FactName,
         list: Option<&Code>,
@@ -323,7 +333,7 @@ impl<'a> Reader<'a> {
 
     fn record(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         members: Members<'_>,
     ) -> Option<BTreeMap<FactName, FactValue>> {
@@ -335,7 +345,7 @@ impl<'a> Reader<'a> {
         let mut record = BTreeMap::new();
         let mut by_older_names = Vec::new();
         for (wire, value) in object {
-            let at = At::Member(at, wire);
+            let at = JsonPosition::Member(at, wire);
             if let Some((name, kind)) = members.get(wire) {
                 if let Some(value) = self.member(&at, value, name, kind) {
                     record.insert(name.clone(), value);

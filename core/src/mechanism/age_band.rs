@@ -10,7 +10,7 @@ use chrono::{Datelike, NaiveDate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Works, give, names};
+use super::{Context, MechanismLogic, give, names};
 use crate::code::FactName;
 use crate::evaluation::ClauseAnswer;
 use crate::rulebook::Rule;
@@ -30,13 +30,14 @@ pub struct AgeBand {
     pub to: Option<i64>,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: AgeBandResultNames,
 }
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct AgeBandResultNames {
     /// The age; null if it is unknown.
     pub age: Option<FactName>,
     /// Whether it lies in the band; null if it is unknown.
@@ -51,7 +52,7 @@ pub fn age_on(born: NaiveDate, day: NaiveDate) -> Option<i64> {
     (day >= born).then_some(i64::from(years))
 }
 
-impl Works for AgeBand {
+impl MechanismLogic for AgeBand {
     fn answer(&self, context: &Context<'_>, _: &Rule, answer: &mut ClauseAnswer) {
         let day = self.on.as_ref().and_then(|fact| context.date(fact)).unwrap_or(context.as_of());
         let age = context

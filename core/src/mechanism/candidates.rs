@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works};
+use super::{Context, MechanismLogic};
 use crate::code::FactName;
 use crate::condition::Condition;
 use crate::evaluation::ClauseAnswer;
@@ -33,7 +33,7 @@ pub struct Candidate {
     pub when: Condition,
 }
 
-impl Works for Candidates {
+impl MechanismLogic for Candidates {
     fn answer(&self, context: &Context<'_>, _: &Rule, answer: &mut ClauseAnswer) {
         let fit: Vec<Value> = self
             .of

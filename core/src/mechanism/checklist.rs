@@ -16,7 +16,7 @@ use serde_json::{Map, Value};
 pub use item::{Approval, DetailedItem, Item};
 use item::{by_author, names_of};
 
-use super::{Combined, Context, Mechanism, Works, give, names};
+use super::{Combined, Context, Mechanism, MechanismLogic, give, names};
 use crate::code::{Code, FactName};
 use crate::condition::has_code;
 use crate::evaluation::{ClauseAnswer, Effect};
@@ -56,7 +56,7 @@ pub struct Checklist {
     pub effect: Effect,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: ChecklistResultNames,
 }
 
 /// Lists of entries by the code of a fact.
@@ -96,7 +96,8 @@ impl Waived {
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct ChecklistResultNames {
     /// The missing entries.
     pub missing: Option<FactName>,
     /// The first missing entry; null if there is none.
@@ -197,7 +198,7 @@ impl Rule {
     }
 }
 
-impl Works for Checklist {
+impl MechanismLogic for Checklist {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let wanted = self.wanted(context);
         let lacking = self.missing_items(&wanted, context);

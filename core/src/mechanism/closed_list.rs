@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Works, codes, give, names};
+use super::{Context, MechanismLogic, codes, give, names};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::{ClauseAnswer, Effect};
@@ -38,7 +38,7 @@ pub struct ClosedList {
     pub effect: Effect,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: ClosedListResultNames,
 }
 
 fn block() -> Effect {
@@ -58,7 +58,8 @@ pub struct By {
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct ClosedListResultNames {
     /// Whether the request is accepted.
     pub accepted: Option<FactName>,
     /// The error code if it is rejected.
@@ -77,7 +78,7 @@ impl ClosedList {
     }
 }
 
-impl Works for ClosedList {
+impl MechanismLogic for ClosedList {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let allowed = self.allowed_in(context);
         let given: Vec<&Code> =

@@ -8,7 +8,7 @@ use chrono::NaiveDate;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Works};
+use super::{Context, MechanismLogic};
 use crate::code::FactName;
 use crate::evaluation::ClauseAnswer;
 use crate::facts::FactValue;
@@ -59,7 +59,7 @@ impl Count {
     }
 }
 
-impl Works for Count {
+impl MechanismLogic for Count {
     fn answer(&self, context: &Context<'_>, _: &Rule, answer: &mut ClauseAnswer) {
         let period = context.period();
         let own = self.happened(context, &self.events).into_iter();

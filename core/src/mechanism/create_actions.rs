@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::{Anchor, Context, Works, day, give, names};
+use super::{Anchor, Context, MechanismLogic, day, give, names};
 use crate::calendar::Offset;
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
@@ -93,7 +93,7 @@ impl Due {
     }
 }
 
-impl Works for CreateActions {
+impl MechanismLogic for CreateActions {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let mut list = Vec::new();
         for spec in &self.actions {

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Mechanism, Works, give, names};
+use super::{Context, Mechanism, MechanismLogic, give, names};
 use crate::calendar::{CutOff, london, working_days};
 use crate::code::{Code, FactName};
 use crate::condition::has_code;
@@ -50,13 +50,14 @@ pub struct CutOffRule {
     pub flag_non_working_day: Option<Code>,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: CutOffResultNames,
 }
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct CutOffResultNames {
     /// The deadline.
     pub due_at: Option<FactName>,
     /// The day of the deadline.
@@ -127,7 +128,7 @@ impl CutOffRule {
     }
 }
 
-impl Works for CutOffRule {
+impl MechanismLogic for CutOffRule {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let name = &self.returns;
         let Some(due) = context.date(&self.sitting).and_then(|sitting| self.at.before(sitting))

@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works, day, give, names, started};
+use super::{Context, MechanismLogic, day, give, names, started};
 use crate::calendar::{Offset, working_days};
 use crate::code::{Code, FactName};
 use crate::condition::{Condition, has_code};
@@ -69,7 +69,7 @@ pub struct DueDate {
     pub flag_late: bool,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: DueDateResultNames,
 }
 
 /// A list, and the codes of those of its entries that meet a due date.
@@ -104,7 +104,8 @@ pub struct Anchor {
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct DueDateResultNames {
     /// The last day in time; null if it cannot be computed.
     pub due: Option<FactName>,
     /// open, overdue, completed_on_time, completed_late, not_known or not_applicable.
@@ -248,7 +249,7 @@ impl DueDate {
     }
 }
 
-impl Works for DueDate {
+impl MechanismLogic for DueDate {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let ended = self.ends_when.as_ref().is_some_and(|condition| condition.holds(context));
         let clock = if ended { None } else { self.due(context, rule) };

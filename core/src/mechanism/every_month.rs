@@ -6,7 +6,7 @@ use chrono::{Datelike, NaiveDate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Works, give, names};
+use super::{Context, MechanismLogic, give, names};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
@@ -41,7 +41,7 @@ fn ended(year: i32, month: u32, by: NaiveDate) -> bool {
     (year, month) < (tomorrow.year(), tomorrow.month())
 }
 
-impl Works for EveryMonth {
+impl MechanismLogic for EveryMonth {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let events: Vec<NaiveDate> =
             context.facts().list(self.events.as_str()).iter().filter_map(day).collect();

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::cut_off::ASKED_AT;
-use super::{Context, Works, give, names};
+use super::{Context, MechanismLogic, give, names};
 use crate::calendar::CutOff;
 use crate::code::{ClauseId, Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect, Question};
@@ -150,7 +150,7 @@ fn each(fact: &FactValue) -> &[FactValue] {
     }
 }
 
-impl Works for LatePapers {
+impl MechanismLogic for LatePapers {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let sitting = context.facts().date(self.sitting.as_str());
         let Some((sitting, panel)) = sitting.zip(context.panel()) else { return };

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works};
+use super::{Context, MechanismLogic};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::{ClauseAnswer, Effect};
@@ -63,7 +63,7 @@ pub struct Compare {
     pub flag: Code,
 }
 
-impl Works for Lookup {
+impl MechanismLogic for Lookup {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let row =
             self.rows.iter().find(|row| row.when.as_ref().is_none_or(|when| when.holds(context)));

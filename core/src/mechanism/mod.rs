@@ -56,7 +56,7 @@ pub use seats::{Seat, Seats};
 pub use session_of::SessionOf;
 pub use sitting_calendar::SittingCalendar;
 pub use slots::Slots;
-pub use steps::{Needs, Step, Steps};
+pub use steps::{Needs, OrderedStep, Steps};
 pub use target_sitting::{Earliest, TargetSitting};
 pub use threshold::{Comparison, Threshold};
 
@@ -142,7 +142,7 @@ pub(crate) enum Combined {
 }
 
 /// What the evaluator needs from every mechanism.
-pub(crate) trait Works {
+pub(crate) trait MechanismLogic {
     /// Answers a question that the rule applies to.
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer);
     /// Answers a question if the rule's condition does not hold.
@@ -169,7 +169,7 @@ pub(crate) trait Works {
     }
 }
 
-impl Works for Coded {
+impl MechanismLogic for Coded {
     fn answer(&self, _: &Context<'_>, _: &Rule, _: &mut ClauseAnswer) {}
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
@@ -182,7 +182,7 @@ impl Works for Coded {
 }
 
 impl Mechanism {
-    pub(crate) fn works(&self) -> &dyn Works {
+    pub(crate) fn works(&self) -> &dyn MechanismLogic {
         self.name_and_works().1
     }
 
@@ -191,7 +191,7 @@ impl Mechanism {
         self.name_and_works().0
     }
 
-    fn name_and_works(&self) -> (&'static str, &dyn Works) {
+    fn name_and_works(&self) -> (&'static str, &dyn MechanismLogic) {
         match self {
             Self::DueDate(it) => ("due_date", it),
             Self::CutOff(it) => ("cut_off", it),

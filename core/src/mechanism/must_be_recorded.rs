@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works, give, names};
+use super::{Context, MechanismLogic, give, names};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::{ClauseAnswer, Effect};
@@ -30,13 +30,14 @@ pub struct MustBeRecorded {
     pub since: Option<FactName>,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: MustBeRecordedResultNames,
 }
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct MustBeRecordedResultNames {
     /// Whether it holds.
     pub met: Option<FactName>,
     /// Whether the flag is raised.
@@ -49,7 +50,7 @@ pub struct Returns {
     pub error: Option<FactName>,
 }
 
-impl Works for MustBeRecorded {
+impl MechanismLogic for MustBeRecorded {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let decided = self.requires.decided(context, rule.reports_unknown(context));
         let met = decided == Some(true);

@@ -13,12 +13,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use attendees::{Attendee, Given, is_same_role};
+use attendees::{AttendanceFacts, Attendee, is_same_role};
 use need::Tally;
 pub use need::{QuorumNeed, Substitutes};
 pub use same_grade::SameGrade;
 
-use super::{Context, Works, codes, give};
+use super::{Context, MechanismLogic, codes, give};
 use crate::code::{Code, FactName, camel};
 use crate::contract::code::PANEL_CHAIR;
 use crate::contract::{Output, fact};
@@ -66,7 +66,7 @@ impl QuorumRule {
 
     /// How many members are present in one of these roles, or in any if there are none. `None` without an attendance list.
     pub fn members_present(context: &Context<'_>, roles: &[Code]) -> Option<usize> {
-        let given = Given::new(context, &[]);
+        let given = AttendanceFacts::new(context, &[]);
         let (people, _) = given.people(|role| Self::default().counts(context, role));
         let counted = people.iter().filter(|one| one.has_one_of(roles, Substitutes::Any));
         (!given.is_unknown()).then(|| counted.count())
@@ -155,9 +155,9 @@ fn doubt<'a>(finding: &mut Finding, facts: impl IntoIterator<Item = &'a str>) {
     add_new(&mut finding.missing, facts.into_iter().map(camel));
 }
 
-impl Works for QuorumRule {
+impl MechanismLogic for QuorumRule {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
-        let given = Given::new(context, &self.given);
+        let given = AttendanceFacts::new(context, &self.given);
         let (people, not_counted) = given.people(|role| self.counts(context, role));
         let chairs = self.in_the_chair(context, &people);
         let on = context.date(fact::PANEL_DATE).unwrap_or(context.as_of());
@@ -192,7 +192,7 @@ impl Works for QuorumRule {
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
-        Given::facts(&self.given, into);
+        AttendanceFacts::facts(&self.given, into);
         if self.needs.iter().any(|need| need.in_the_chair.is_some()) {
             into.extend(FactName::new(fact::CHAIR).ok());
         }
@@ -223,7 +223,7 @@ impl Works for QuorumRule {
     }
 
     fn problems(&self, _: &Rulebook) -> Vec<String> {
-        let mut problems = Given::problems(&self.given);
+        let mut problems = AttendanceFacts::problems(&self.given);
         if self.needs.is_empty() {
             problems.push("a quorum has at least one need, such as { at_least: 3 }".into());
         }

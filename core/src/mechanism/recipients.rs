@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Works, codes, give, names};
+use super::{Context, MechanismLogic, codes, give, names};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
@@ -44,13 +44,14 @@ pub struct Recipients {
     pub error: Option<Code>,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: RecipientsResultNames,
 }
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct RecipientsResultNames {
     /// All recipients.
     pub recipients: Option<FactName>,
     /// The recipients to whom it has not been sent.
@@ -115,7 +116,7 @@ impl Recipients {
     }
 }
 
-impl Works for Recipients {
+impl MechanismLogic for Recipients {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let everybody = self.everybody(context);
         let sent = roles(context, self.sent.as_ref());

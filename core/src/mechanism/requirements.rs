@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works, codes, give, names};
+use super::{Context, MechanismLogic, codes, give, names};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::{ClauseAnswer, Effect};
@@ -24,7 +24,7 @@ pub struct Requirements {
     pub effect: Effect,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: RequirementsResultNames,
 }
 
 /// One condition that must hold.
@@ -43,7 +43,8 @@ pub struct Requirement {
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct RequirementsResultNames {
     /// Whether all conditions hold.
     pub met: Option<FactName>,
     /// The reasons; empty if all conditions hold.
@@ -58,7 +59,7 @@ fn reason() -> Effect {
     Effect::Reason
 }
 
-impl Works for Requirements {
+impl MechanismLogic for Requirements {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let reports = rule.reports_unknown(context);
         let is_met = |one: &Requirement| one.requires.decided(context, reports) == Some(true);

@@ -13,7 +13,7 @@ use serde_json::Value;
 use people::People;
 pub(super) use people::person_named;
 
-use super::{Context, Works, codes};
+use super::{Context, MechanismLogic, codes};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
@@ -163,7 +163,7 @@ impl Seats {
     }
 }
 
-impl Works for Seats {
+impl MechanismLogic for Seats {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let mut people = People::default();
         let mut not_counted: Vec<Code> = Vec::new();

@@ -10,7 +10,7 @@ use chrono::NaiveTime;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Works, give, names};
+use super::{Context, MechanismLogic, give, names};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
@@ -63,7 +63,7 @@ impl Panel {
     }
 }
 
-impl Works for SessionOf {
+impl MechanismLogic for SessionOf {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let Some(panel) = context.panel() else { return };
         let facts = context.facts();

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works, codes, days, give, names};
+use super::{Context, MechanismLogic, codes, days, give, names};
 use crate::calendar::{OnBankHoliday, Period, bank_holidays::is_bank_holiday, working_days};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect, Severity};
@@ -33,13 +33,14 @@ pub struct SittingCalendar {
     pub flag_skipped: bool,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: SittingCalendarResultNames,
 }
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct SittingCalendarResultNames {
     /// The sittings of the period in question; null if they depend on an unknown anchor.
     pub dates: Option<FactName>,
     /// Days left out for a bank holiday.
@@ -105,7 +106,7 @@ impl SittingCalendar {
     }
 }
 
-impl Works for SittingCalendar {
+impl MechanismLogic for SittingCalendar {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let Some(panel) = context.panel() else { return };
         let anchor = self.anchor(context, rule, answer, panel);

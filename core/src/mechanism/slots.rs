@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::{Context, Works, give, names};
+use super::{Context, MechanismLogic, give, names};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
@@ -72,7 +72,7 @@ impl Slots {
     }
 }
 
-impl Works for Slots {
+impl MechanismLogic for Slots {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let Some(minutes) = self.minutes(context) else {
             return;

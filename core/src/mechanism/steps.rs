@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Combined, Context, Works, codes, give, names};
+use super::{Combined, Context, MechanismLogic, codes, give, names};
 use crate::code::{Code, FactName};
 use crate::condition::{Condition, is_numbered};
 use crate::evaluation::{ClauseAnswer, Effect};
@@ -17,7 +17,7 @@ use crate::rulebook::Rule;
 #[serde(deny_unknown_fields)]
 pub struct Steps {
     /// The steps in order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<OrderedStep>,
     /// Facts with lists of the steps done.
     #[serde(default)]
     pub done: Vec<FactName>,
@@ -41,7 +41,8 @@ pub struct Steps {
 /// A step.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct Step {
+#[schemars(rename = "Step")]
+pub struct OrderedStep {
     /// Its code; a fact with that name and an answer other than no counts as done.
     pub step: Code,
     /// The responsible role.
@@ -76,19 +77,19 @@ pub struct Needs {
 
 impl Steps {
     /// Whether a step is recorded as done, regardless of the other steps.
-    fn taken(&self, context: &Context<'_>, step: &Step) -> bool {
+    fn taken(&self, context: &Context<'_>, step: &OrderedStep) -> bool {
         match &step.done_when {
             Some(done) => done.holds(context),
             None => {
                 context.has(&self.done, &step.step)
-                    || self.told_by_number(context, step)
+                    || self.is_done_by_number(context, step)
                     || step.or_when.as_ref().is_some_and(|or| or.holds(context))
             }
         }
     }
 
     /// Whether a list of done steps has the step by its number in the clause, counted from 1: `2`, or `{step: 2}`.
-    fn told_by_number(&self, context: &Context<'_>, step: &Step) -> bool {
+    fn is_done_by_number(&self, context: &Context<'_>, step: &OrderedStep) -> bool {
         let Some(place) = self.steps.iter().position(|one| one.step == step.step) else {
             return false;
         };
@@ -100,7 +101,7 @@ impl Steps {
     }
 
     /// The required steps, each with whether it is done.
-    fn state(&self, context: &Context<'_>) -> Vec<(&Step, bool)> {
+    fn state(&self, context: &Context<'_>) -> Vec<(&OrderedStep, bool)> {
         self.steps
             .iter()
             .filter(|step| step.when.as_ref().is_none_or(|when| when.holds(context)))
@@ -110,16 +111,16 @@ impl Steps {
 }
 
 /// The earlier step that a step depends on, if that is not done.
-fn refusal<'a>(state: &[(&Step, bool)], step: &'a Step) -> Option<&'a Needs> {
+fn refusal<'a>(state: &[(&OrderedStep, bool)], step: &'a OrderedStep) -> Option<&'a Needs> {
     step.needs
         .as_ref()
         .filter(|needs| !state.iter().any(|(other, taken)| *taken && other.step == needs.step))
 }
 
-impl Works for Steps {
+impl MechanismLogic for Steps {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let state = self.state(context);
-        let missing: Vec<&Step> = state
+        let missing: Vec<&OrderedStep> = state
             .iter()
             .filter(|(step, taken)| !taken || refusal(&state, step).is_some())
             .map(|(step, _)| *step)

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works, day, give, names, started};
+use super::{Context, MechanismLogic, day, give, names, started};
 use crate::calendar::{CutOff, Offset, london, working_days};
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect, Severity};
@@ -45,7 +45,7 @@ pub struct TargetSitting {
     pub flag_after_target: bool,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: TargetSittingResultNames,
 }
 
 /// Which sitting is the earliest possible one.
@@ -70,7 +70,8 @@ pub enum Earliest {
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct TargetSittingResultNames {
     /// The sitting; null if none fits.
     pub target: Option<FactName>,
     /// When its papers are due.
@@ -169,7 +170,7 @@ impl TargetSitting {
     }
 }
 
-impl Works for TargetSitting {
+impl MechanismLogic for TargetSitting {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let Some(panel) = context.panel() else { return };
         let full: Vec<NaiveDate> =

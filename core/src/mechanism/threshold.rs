@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{Context, Works, day, give, names, started};
+use super::{Context, MechanismLogic, day, give, names, started};
 use crate::calendar::Offset;
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
@@ -38,7 +38,7 @@ pub struct Threshold {
     pub flag: Option<Code>,
     /// Names of the results.
     #[serde(default)]
-    pub returns: Returns,
+    pub returns: ThresholdResultNames,
 }
 
 /// Limits by the code of a fact; the usual limit applies to a code that is not listed.
@@ -64,7 +64,8 @@ pub enum Comparison {
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-pub struct Returns {
+#[schemars(rename = "Returns")]
+pub struct ThresholdResultNames {
     /// Whether the threshold is passed.
     pub due: Option<FactName>,
     /// The first day on which it is.
@@ -86,7 +87,7 @@ impl Threshold {
     }
 }
 
-impl Works for Threshold {
+impl MechanismLogic for Threshold {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let since = context.date(&self.anchor);
         let dates = since.and_then(|since| self.dates(context, since));

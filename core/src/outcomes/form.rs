@@ -44,7 +44,7 @@ pub(super) fn schema(
     needs: &[Need],
 ) -> Value {
     let members = usual_members(context, outcome);
-    with_members(context, (members, &MEMBERS), outcome, deciders, needs)
+    with_members(context, members, &MEMBERS, outcome, deciders, needs)
 }
 
 /// The schema of the body for a decision outside panel.
@@ -66,13 +66,14 @@ pub(super) fn outside_panel(
     let mut setting = MEMBERS.to_vec();
     setting.retain(|(_, member)| !ONLY_AT_PANEL.contains(member));
     setting.push((fact::REASON, "reason"));
-    with_members(context, (members, &setting), outcome, deciders, needs)
+    with_members(context, members, &setting, outcome, deciders, needs)
 }
 
 /// Completes the schema of a body with these members. `setting` pairs each fact with the member that sets it.
 fn with_members(
     context: &Context<'_>,
-    (mut members, setting): (Map<String, Value>, &[(&str, &str)]),
+    mut members: Map<String, Value>,
+    setting: &[(&str, &str)],
     outcome: &Code,
     deciders: &Deciders<'_>,
     needs: &[Need],
@@ -175,8 +176,8 @@ fn of_kind(dictionary: &Dictionary, kind: &FactType, values: &[Value]) -> Value 
     let codes: Option<Vec<Code>> = values.iter().map(|it| Code::new(it.as_str()?).ok()).collect();
     match (kind, values) {
         (FactType::OneOf(kinds), _) => {
-            let text = kinds.iter().find(|it| {
-                **it == FactType::Text
+            let text = kinds.iter().find(|kind| {
+                **kind == FactType::Text
                     && values.is_empty()
                     && kinds.first() == Some(&FactType::Boolean)
             });

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use self::named::named_codes;
-use self::needs::{Asked, Verdict};
+use self::needs::{Capabilities, Verdict};
 use crate::code::{ClauseId, Code, FactName};
 use crate::contract::code::{PANEL, is_favourable, postpones};
 use crate::contract::fact;
@@ -33,7 +33,7 @@ const USUAL: [&str; 3] = ["approved", "rejected", "deferred"];
 const ANY_OTHER_ROLE: &str = "any_other_role";
 
 /// The capabilities whose rules judge a decision of the panel.
-const AT_PANEL: Asked = &[Capability::Decision];
+const AT_PANEL: Capabilities = &[Capability::Decision];
 
 /// An outcome that the council's policy allows, with the form of the decision.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -90,8 +90,8 @@ pub fn allowed(policy: &Policy, question: &Question) -> Vec<AllowedOutcome> {
         set(&mut facts, fact::REQUEST_TYPE, request_type);
         for outcome in candidates(policy, panel) {
             if all.iter().all(|known| known.code != outcome) {
-                let asked = Question { as_of: question.as_of, facts: facts.clone() };
-                all.extend(AllowedOutcome::of(policy, asked, outcome));
+                let of_request = Question { as_of: question.as_of, facts: facts.clone() };
+                all.extend(AllowedOutcome::of(policy, of_request, outcome));
             }
         }
     }
@@ -158,10 +158,15 @@ fn is_usual(policy: &Policy, panel: Option<&Code>, outcome: &Code) -> bool {
 }
 
 /// What the rules need for the outcome and decision maker of the question; `None` if they do not allow that outcome.
-fn verdict(policy: &Policy, asked: Asked, question: &Question, is_usual: bool) -> Option<Verdict> {
-    let mut verdict = Verdict::of(policy, asked, question);
+fn verdict(
+    policy: &Policy,
+    capabilities: Capabilities,
+    question: &Question,
+    is_usual: bool,
+) -> Option<Verdict> {
+    let mut verdict = Verdict::of(policy, capabilities, question);
     (verdict.is_listed.unwrap_or(is_usual) && verdict.may_decide).then(|| {
-        verdict.follow_answers(policy, asked, question);
+        verdict.follow_answers(policy, capabilities, question);
         verdict
     })
 }

@@ -1,6 +1,6 @@
 //! The codes that the rules name for a fact, such as the outcomes and the posts that decide.
 
-use super::needs::{Asked, rules};
+use super::needs::{Capabilities, rules};
 use crate::code::Code;
 use crate::condition::{Condition, Literal, Test};
 use crate::lists::distinct;
@@ -9,14 +9,14 @@ use crate::rulebook::Policy;
 
 /// The codes that the rules on decisions name as values of a fact.
 #[derive(Debug, Default)]
-pub(super) struct Named {
+pub(super) struct NamedCodes {
     /// The codes that closed lists allow.
     listed: Vec<Code>,
     /// The codes that conditions test for.
     pub(super) tested: Vec<Code>,
 }
 
-impl Named {
+impl NamedCodes {
     pub(super) fn all(self) -> Vec<Code> {
         distinct(self.listed.into_iter().chain(self.tested))
     }
@@ -24,13 +24,13 @@ impl Named {
 
 pub(super) fn named_codes(
     policy: &Policy,
-    asked: Asked,
+    capabilities: Capabilities,
     panel: Option<&Code>,
     fact: &str,
-) -> Named {
-    let mut named = Named::default();
-    for rule in
-        rules(policy, asked).filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it)))
+) -> NamedCodes {
+    let mut named = NamedCodes::default();
+    for rule in rules(policy, capabilities)
+        .filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it)))
     {
         let mut conditions: Vec<&Condition> = rule.when.iter().chain(&rule.concerns).collect();
         match &rule.rule {

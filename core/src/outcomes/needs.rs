@@ -16,7 +16,7 @@ use crate::mechanism::{Checklist, ClosedList, Context, Mechanism};
 use crate::rulebook::{Policy, Recorded, Rule};
 
 /// The capabilities whose rules can refuse a request.
-pub(super) type Asked = &'static [Capability];
+pub(super) type Capabilities = &'static [Capability];
 
 /// A fact that a request lacks.
 #[derive(Debug, Clone, PartialEq)]
@@ -42,15 +42,20 @@ pub(super) struct Verdict {
 }
 
 impl Verdict {
-    pub(super) fn of(policy: &Policy, asked: Asked, question: &Question) -> Self {
-        let question = policy.with_derived(rules(policy, asked), question);
-        Self::within(&Context::new(policy, question.as_of, &question.facts), asked)
+    pub(super) fn of(policy: &Policy, capabilities: Capabilities, question: &Question) -> Self {
+        let question = policy.with_derived(rules(policy, capabilities), question);
+        Self::within(&Context::new(policy, question.as_of, &question.facts), capabilities)
     }
 
     /// Adds the facts that a rule requires only after some answer to the form, as optional ones.
-    pub(super) fn follow_answers(&mut self, policy: &Policy, asked: Asked, question: &Question) {
+    pub(super) fn follow_answers(
+        &mut self,
+        policy: &Policy,
+        capabilities: Capabilities,
+        question: &Question,
+    ) {
         let mut triggers: BTreeSet<FactName> = BTreeSet::new();
-        for rule in rules(policy, asked).filter(|_| !self.needs.is_empty()) {
+        for rule in rules(policy, capabilities).filter(|_| !self.needs.is_empty()) {
             let mut read: BTreeSet<FactName> = BTreeSet::new();
             rule.concerns.iter().chain(&rule.when).for_each(|it| it.facts(&mut read));
             if let Mechanism::ClosedList(list) = &rule.rule {
@@ -65,7 +70,7 @@ impl Verdict {
             for answer in
                 answers(policy, &need, &question).filter(|_| triggers.contains(&need.fact))
             {
-                let mut further = Self::of(policy, asked, &answer).needs;
+                let mut further = Self::of(policy, capabilities, &answer).needs;
                 further.retain(|it| it.is_required && !self.asks_for(&it.fact));
                 open.extend(further.iter().map(|it| (it.clone(), answer.clone())));
                 self.offer(further);
@@ -83,18 +88,18 @@ impl Verdict {
         self.needs.iter().any(|it| it.fact == *fact)
     }
 
-    fn within(context: &Context<'_>, asked: Asked) -> Self {
+    fn within(context: &Context<'_>, capabilities: Capabilities) -> Self {
         let mut verdict = Self {
             is_listed: None,
             may_decide: true,
             lacks_recommendation: false,
             needs: Vec::new(),
             clauses: Vec::new(),
-            is_outside_panel: asked.contains(&Capability::UrgentDecision),
+            is_outside_panel: capabilities.contains(&Capability::UrgentDecision),
         };
         let applies =
             |rule: &&Rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(context));
-        for rule in rules(context.policy(), asked).filter(applies) {
+        for rule in rules(context.policy(), capabilities).filter(applies) {
             match &rule.rule {
                 Mechanism::ClosedList(list) => verdict.closed_list(context, rule, list),
                 Mechanism::Checklist(list) => verdict.checklist(context, rule, list),
@@ -181,7 +186,7 @@ impl Verdict {
             for need in wanted(requires, context).unwrap_or_default() {
                 self.add(context, rule, Need { is_required: blocks, ..need });
             }
-            for fact in behind(requires, context).into_iter().filter(|_| blocks) {
+            for fact in indirect_unknowns(requires, context).into_iter().filter(|_| blocks) {
                 self.add(context, rule, Need { fact, values: Vec::new(), is_required: false });
             }
         }
@@ -217,8 +222,8 @@ impl Verdict {
 }
 
 /// The rules of these capabilities.
-pub(super) fn rules(policy: &Policy, asked: Asked) -> impl Iterator<Item = &Rule> {
-    asked.iter().flat_map(|capability| policy.rules(*capability))
+pub(super) fn rules(policy: &Policy, capabilities: Capabilities) -> impl Iterator<Item = &Rule> {
+    capabilities.iter().flat_map(|capability| policy.rules(*capability))
 }
 
 /// The question with each answer that a user might give for a fact.
@@ -240,12 +245,14 @@ fn answers<'a>(
 
 /// The unknown facts on which a failing condition depends without testing them directly: the inputs of a derived fact, and the
 /// facts that it is compared with.
-fn behind(condition: &Condition, context: &Context<'_>) -> Vec<FactName> {
+fn indirect_unknowns(condition: &Condition, context: &Context<'_>) -> Vec<FactName> {
     let policy = context.policy();
     match condition {
         _ if condition.holds(context) => Vec::new(),
-        Condition::All(all) => all.iter().flat_map(|it| behind(it, context)).collect(),
-        Condition::Any(any) => any.iter().take(1).flat_map(|it| behind(it, context)).collect(),
+        Condition::All(all) => all.iter().flat_map(|it| indirect_unknowns(it, context)).collect(),
+        Condition::Any(any) => {
+            any.iter().take(1).flat_map(|it| indirect_unknowns(it, context)).collect()
+        }
         Condition::Member(..) => Vec::new(),
         Condition::Fact(..) | Condition::Not(_) => {
             let Some(tested) = wanted(condition, context) else { return Vec::new() };

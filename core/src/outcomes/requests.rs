@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::named::named_codes;
-use super::needs::{Asked, Need, Verdict};
+use super::needs::{Capabilities, Need, Verdict};
 use super::{ANY_OTHER_ROLE, AllowedOutcome, candidates, form, is_usual, set, together, verdict};
 use crate::code::Code;
 use crate::contract::code::{PANEL, is_favourable, postpones};
@@ -13,9 +13,9 @@ use crate::lists::distinct;
 use crate::mechanism::Context;
 use crate::rulebook::Policy;
 
-const BOOKING: Asked = &[Capability::Booking];
-const ROUTE: Asked = &[Capability::Routing];
-const OUTSIDE_PANEL: Asked = &[Capability::UrgentDecision, Capability::Decision];
+const BOOKING: Capabilities = &[Capability::Booking];
+const ROUTE: Capabilities = &[Capability::Routing];
+const OUTSIDE_PANEL: Capabilities = &[Capability::UrgentDecision, Capability::Decision];
 
 /// The JSON Schema of the member `facts` of a booking; `None` if the rules lack no fact. The rules on routes are about the child's
 /// whole plan, so only their refusals count.

@@ -91,8 +91,8 @@ pub struct Due {
 
 impl Due {
     /// What is due for a booking on the date of its assessment, apart from the tasks that it already has.
-    pub fn of<I: Ids>(booking: &Booking<I>, known: &[Task<I>], said: Assessment<'_>) -> Self {
-        let removal = said.notices.iter().find(|one| one.removes_from_list);
+    pub fn of<I: Ids>(booking: &Booking<I>, known: &[Task<I>], assessment: Assessment<'_>) -> Self {
+        let removal = assessment.notices.iter().find(|one| one.removes_from_list);
         let removal = removal.filter(|_| !booking.maintained_by_chair);
         let list = match (booking.status, removal) {
             (BookingStatus::Listed, Some(_)) => Some(BookingMove::Remove),
@@ -101,14 +101,17 @@ impl Due {
             _ => return Self::default(),
         };
         // A notice that fell due while the booking was on the list is still due after its removal.
-        let last = removal.and(said.papers_due_on).unwrap_or(said.as_of).min(said.as_of);
-        let others = said.notices.iter().filter(|one| !one.removes_from_list);
+        let last =
+            removal.and(assessment.papers_due_on).unwrap_or(assessment.as_of).min(assessment.as_of);
+        let others = assessment.notices.iter().filter(|one| !one.removes_from_list);
         let sent = others.filter(|one| one.due_on.is_some_and(|due_on| due_on <= last));
         let notices = sent.flat_map(|one| Notice::all(one, one.due_on));
         Self {
             notices: notices.filter(|notice| notice.is_new(known, booking)).collect(),
             list,
-            removal: removal.map(|one| removal_notices(booking, said, one)).unwrap_or_default(),
+            removal: removal
+                .map(|one| removal_notices(booking, assessment, one))
+                .unwrap_or_default(),
         }
     }
 
@@ -154,17 +157,17 @@ impl<I: Ids> Task<I> {
 /// The notices about the removal of a booking, due on the first day on which it is off the list.
 fn removal_notices<I: Ids>(
     booking: &Booking<I>,
-    said: Assessment<'_>,
+    assessment: Assessment<'_>,
     asked: &evaluation::FollowUp,
 ) -> Vec<Notice> {
     if asked.to.is_empty() {
         return Vec::new();
     }
     let details = Map::from_iter([
-        (MISSING.to_owned(), json!(said.missing_papers)),
-        ("heldOn".to_owned(), json!(said.held_on)),
+        (MISSING.to_owned(), json!(assessment.missing_papers)),
+        ("heldOn".to_owned(), json!(assessment.held_on)),
     ]);
-    let first = said.papers_due_on.and_then(|day| day.succ_opt());
-    let on = first.map_or(said.as_of, |day| day.max(booking.booked_on));
+    let first = assessment.papers_due_on.and_then(|day| day.succ_opt());
+    let on = first.map_or(assessment.as_of, |day| day.max(booking.booked_on));
     Notice::all(&evaluation::FollowUp { details, ..asked.clone() }, Some(on))
 }

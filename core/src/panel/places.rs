@@ -139,9 +139,10 @@ pub fn free_slots<I: Ids>(
     others: &[Booking<I>],
 ) -> impl Iterator<Item = (NaiveTime, NaiveTime)> {
     let session = session.map(|session| &session.session);
-    hours.slots().filter(move |slot| {
-        let slot = (slot.0, Some(slot.1));
-        !others.iter().any(|other| other.holds_place() && shares_time(session, slot, other))
+    hours.slots().filter(move |(start, end)| {
+        !others
+            .iter()
+            .any(|other| other.holds_place() && shares_time(session, *start, Some(*end), other))
     })
 }
 
@@ -154,7 +155,7 @@ fn next_slot<I: Ids>(
 ) -> Option<(NaiveTime, NaiveTime)> {
     free_slots(hours, session, others).min_by_key(|(start, end)| {
         let mut heard = others.iter().filter(|it| it.holds_place());
-        heard.any(|it| shares_time(it.session.as_ref(), (*start, Some(*end)), it))
+        heard.any(|it| shares_time(it.session.as_ref(), *start, Some(*end), it))
     })
 }
 
@@ -205,17 +206,19 @@ pub fn check_free<I: Ids>(
 
 /// Whether a booking needs the time of another one that holds its place.
 pub fn overlaps<I: Ids>(one: &Booking<I>, other: &Booking<I>) -> bool {
-    let slot = one.slot_starts_at.map(|start| (start, one.slot_ends_at));
     one.id != other.id
         && !one.is_heard_with(other)
         && other.holds_place()
-        && slot.is_some_and(|slot| shares_time(one.session.as_ref(), slot, other))
+        && one
+            .slot_starts_at
+            .is_some_and(|start| shares_time(one.session.as_ref(), start, one.slot_ends_at, other))
 }
 
 /// Whether a slot of a session overlaps that of a booking. Two slots without an end overlap if they start together.
 fn shares_time<I: Ids>(
     session: Option<&Code>,
-    (from, to): (NaiveTime, Option<NaiveTime>),
+    from: NaiveTime,
+    to: Option<NaiveTime>,
     other: &Booking<I>,
 ) -> bool {
     let Some(start) = other.slot_starts_at else { return false };

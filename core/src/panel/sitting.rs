@@ -138,8 +138,9 @@ impl<I: Ids> Sitting<I> {
     /// The sessions that can hear a request: that of the service, or else all that hear its type.
     pub fn sessions_for(&self, kind: &Code, service: Option<&str>) -> Vec<&SittingSession> {
         let first = self.session_for(kind, service);
-        let is_own = |it: &&SittingSession| {
-            it.services.is_empty() || it.services.iter().any(|own| Some(own.as_str()) == service)
+        let is_own = |session: &&SittingSession| {
+            session.services.is_empty()
+                || session.services.iter().any(|own| Some(own.as_str()) == service)
         };
         match first.filter(is_own) {
             Some(own) => vec![own],

@@ -75,10 +75,10 @@ impl<I: Ids> UrgentDecision<I> {
         decision_id: Option<I::Decision>,
         held_on: NaiveDate,
     ) -> Option<&'a Self> {
-        let is_brought = |it: &&Self| match (it.settled_by, booking.status) {
+        let is_brought = |urgent: &&Self| match (urgent.settled_by, booking.status) {
             (Some(settled_by), _) => Some(settled_by) == decision_id,
             (None, BookingStatus::Withdrawn) => false,
-            (None, BookingStatus::Decided) => it.brief.decided_on <= held_on,
+            (None, BookingStatus::Decided) => urgent.brief.decided_on <= held_on,
             (None, _) => true,
         };
         all.filter(|it| it.case_id == booking.case_id && it.request_type == booking.request_type)

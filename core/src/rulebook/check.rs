@@ -72,7 +72,7 @@ pub(super) fn fatal<'a>(rulebook: &'a Rulebook, dictionary: &'a mut Dictionary) 
     let named = recorded.chain(rulebook.letters.iter().flat_map(|it| it.names.values()));
     for name in named.filter(|name| rulebook.derived.contains_key(*name)) {
         found.at(format!("derived {name}"));
-        found.say("only rules can read it, but recorded or a letter names it");
+        found.report("only rules can read it, but recorded or a letter names it");
     }
     others(&mut found);
     found
@@ -87,7 +87,7 @@ fn others(found: &mut Checker<'_>) {
         found.at(format!("panel {}", panel.code));
         panel.check_anchor(found);
         hours(panel.starts_from, panel.ends_by, "sitting", found);
-        panel.recommends.iter().filter_map(|it| it.problem()).for_each(|text| found.say(text));
+        panel.recommends.iter().filter_map(|it| it.problem()).for_each(|text| found.report(text));
     }
     for letter in &rulebook.letters {
         found.at(format!("letter {}", letter.code));
@@ -132,7 +132,7 @@ fn others(found: &mut Checker<'_>) {
         let number = index + 1;
         let Some(first) = rule.clauses.first() else {
             found.at(format!("rule {number}"));
-            found.say("a rule must name the clauses that it implements");
+            found.report("a rule must name the clauses that it implements");
             continue;
         };
         found.at(format!("rule {number} ({first})"));
@@ -154,13 +154,13 @@ fn others(found: &mut Checker<'_>) {
         }
         rule.check_results(found);
         let of_mechanism = rule.rule.works().problems(rulebook).into_iter();
-        of_mechanism.chain(rule.step_problem()).for_each(|text| found.say(text));
+        of_mechanism.chain(rule.step_problem()).for_each(|text| found.report(text));
     }
 }
 
 fn clauses(found: &mut Checker<'_>) {
     let mut seen = BTreeSet::new();
-    let mut named = held::Named::new();
+    let mut named = held::NamesByClause::new();
     for clause in &found.rulebook.clauses {
         found.at(format!("clause {}", clause.id));
         if !seen.insert(&clause.id) {
@@ -171,9 +171,9 @@ fn clauses(found: &mut Checker<'_>) {
             found.among(&clause.topic, "a topic", Capability::topics(), hint);
         }
         if !clause.held_in.is_empty() && clause.kind != ClauseKind::Data {
-            found.say("only a clause of kind data can have held_in");
+            found.report("only a clause of kind data can have held_in");
         }
-        Practice::problem(clause).into_iter().for_each(|text| found.say(text));
+        Practice::problem(clause).into_iter().for_each(|text| found.report(text));
         for held in &clause.held_in {
             held::check(held, clause, &mut named, found);
         }
@@ -278,16 +278,16 @@ fn schemas(found: &mut Checker<'_>) {
     for (what, code, schema) in forms.chain(trackers) {
         found.at(format!("{what} {code}"));
         if !seen.insert((what, code)) {
-            found.say("duplicate code");
+            found.report("duplicate code");
         }
         if schema.get("type").and_then(serde_json::Value::as_str) != Some("object") {
-            found.say("its schema must describe an object");
+            found.report("its schema must describe an object");
         }
         if !schema.get("properties").is_some_and(serde_json::Value::is_object) {
-            found.say("its schema must list its properties");
+            found.report("its schema must list its properties");
         }
         if schema.get("additionalProperties") != Some(&serde_json::Value::Bool(false)) {
-            found.say("its schema must reject unknown fields (additionalProperties: false)");
+            found.report("its schema must reject unknown fields (additionalProperties: false)");
         }
     }
 }

@@ -67,7 +67,7 @@ impl Filing {
 
     pub(super) fn check(&self, found: &mut Checker<'_>) {
         if found.rulebook.filing.iter().filter(|other| other.code() == self.code()).count() > 1 {
-            found.say(format!("two entries have the task {}; give each its own", self.code()));
+            found.report(format!("two entries have the task {}; give each its own", self.code()));
         }
         if self.code() == MINUTES {
             found.about("task", "minutes is the task to write them; filing needs another code");

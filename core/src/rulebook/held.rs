@@ -10,10 +10,15 @@ use crate::facts::{Dictionary, FactType};
 use crate::mechanism::Mechanism;
 
 /// A cache of the names that the rules of each clause use, because many clauses refer to the same clause.
-pub(super) type Named = BTreeMap<ClauseId, BTreeSet<String>>;
+pub(super) type NamesByClause = BTreeMap<ClauseId, BTreeSet<String>>;
 
 /// Finds the mistakes in a reference from a clause to the place that holds its content.
-pub(super) fn check(held: &Held, clause: &Clause, named: &mut Named, found: &mut Checker<'_>) {
+pub(super) fn check(
+    held: &Held,
+    clause: &Clause,
+    named: &mut NamesByClause,
+    found: &mut Checker<'_>,
+) {
     let (rulebook, dictionary) = (found.rulebook, found.dictionary);
     let panel_of = |code: &Code, found: &mut Checker<'_>| {
         found.entry(code, "a panel", &rulebook.panels, |it| &it.code)
@@ -30,7 +35,7 @@ pub(super) fn check(held: &Held, clause: &Clause, named: &mut Named, found: &mut
             let entry = found.entry(tracker, "a tracker", &rulebook.trackers, |it| &it.code);
             let Some(entry) = entry else { return };
             if sections.is_empty() && fields.is_empty() {
-                found.say(format!("it names no section and no field of the tracker {tracker}"));
+                found.report(format!("it names no section and no field of the tracker {tracker}"));
             }
             let known = entry.sections.iter().map(|section| &section.code);
             found.all_among(sections, &format!("a section of the tracker {tracker}"), known);
@@ -74,11 +79,11 @@ pub(super) fn check(held: &Held, clause: &Clause, named: &mut Named, found: &mut
         }
         Held::Operation { operation, member } => {
             if operation.is_empty() || !member.starts_with('/') {
-                found.say("it must name an operation and a JSON pointer into its request");
+                found.report("it must name an operation and a JSON pointer into its request");
             }
         }
         Held::Edition => {}
-        Held::Values { names } if names.is_empty() => found.say("it names no value"),
+        Held::Values { names } if names.is_empty() => found.report("it names no value"),
         Held::Values { names } => {
             found.all_among(names, "a value of the clause", clause.values.keys());
         }

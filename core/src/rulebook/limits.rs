@@ -29,6 +29,7 @@ const PROGRESS: [&str; 8] = [
 /// A step of the council's own process, such as a hearing, a meeting or a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[schemars(rename = "Step")]
 pub enum ProcessStep {
     /// It raises no flag if it was due before `steps_tracked_from`. If its mechanism gives no day, as with a checklist, name the
     /// fact with that day as `repeats: { since: FACT }`.

@@ -139,11 +139,11 @@ impl Panel {
     /// Errors in its anchor.
     pub(super) fn check_anchor(&self, found: &mut Checker<'_>) {
         if self.anchor.is_some() && !self.sits.needs_anchor() {
-            found.say("only a panel that sits every_days has an anchor");
+            found.report("only a panel that sits every_days has an anchor");
         }
         if let Some(anchor) = self.anchor.filter(|anchor| !self.sits.takes_anchor(*anchor)) {
             let (weekday, sits) = (anchor.format("%A"), self.sits);
-            found.say(format!("the anchor {anchor} is a {weekday}, but the panel sits {sits}"));
+            found.report(format!("the anchor {anchor} is a {weekday}, but the panel sits {sits}"));
         }
     }
 }

@@ -20,7 +20,7 @@ use super::Policy;
 use crate::care::{About, Timeline, Told};
 use crate::code::{Code, FactName};
 use crate::contract::fact;
-use crate::contract::hearings::{Part, is_agreement, is_hearing};
+use crate::contract::hearings::{HearingFact, is_agreement, is_hearing};
 use crate::contract::record::{DATE, DROPPED, Record, RecordKind, day};
 use crate::facts::{Dictionary, FactType};
 use crate::scope::{Scope, Scoped};
@@ -210,16 +210,16 @@ pub fn current_facts<'a>(
         else {
             continue;
         };
-        if let Some(part) = Part::of(name.as_str()) {
+        if let Some(hearing_fact) = HearingFact::of(name.as_str()) {
             // A hearing says which plan it was about, so it counts even if that plan has no date.
             let of_plan = || timeline.plan().map(|it| it.started_on);
-            let start = first.since.as_ref().and_then(|it| match known(it) {
-                None if *it == fact::OPTION_CHOSEN_ON => of_plan(),
+            let start = first.since.as_ref().and_then(|since| match known(since) {
+                None if *since == fact::OPTION_CHOSEN_ON => of_plan(),
                 known => day(&known?),
             });
             let told = |value| Told { value, known_on: as_of, may_be_earlier: false };
             facts.extend(
-                hearings.value(part, entries, start).map(|it| (name.to_string(), told(it))),
+                hearings.value(hearing_fact, entries, start).map(|it| (name.to_string(), told(it))),
             );
             continue;
         }

@@ -76,6 +76,7 @@ pub struct Post {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
+#[schemars(rename = "Part")]
 pub enum PostKind {
     /// A member.
     #[default]

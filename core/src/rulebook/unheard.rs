@@ -10,21 +10,21 @@ use serde_json::{Value, json};
 use super::{Policy, Rule};
 use crate::care::Timeline;
 use crate::code::FactName;
-use crate::contract::hearings::Part;
+use crate::contract::hearings::HearingFact;
 use crate::evaluation::Question;
 use crate::facts::{Dictionary, Facts};
 use crate::mechanism::{Context, Mechanism, Waiting};
 
-fn reads(rule: &Rule, part: Part) -> Option<FactName> {
+fn reads(rule: &Rule, hearing_fact: HearingFact) -> Option<FactName> {
     let mut read = BTreeSet::new();
     rule.facts(&mut read);
-    read.into_iter().find(|it| Part::of(it.as_str()) == Some(part))
+    read.into_iter().find(|it| HearingFact::of(it.as_str()) == Some(hearing_fact))
 }
 
 impl Policy {
     pub(super) fn looks_past_moves(&self) -> bool {
         let mut given = self.rulebook.recorded.iter().filter_map(|it| it.fact.as_ref());
-        given.any(|it| Part::of(it.as_str()) == Some(Part::Unheard))
+        given.any(|it| HearingFact::of(it.as_str()) == Some(HearingFact::Unheard))
     }
 
     fn waiting(&self, rule: &Rule, question: &Question) -> Option<Waiting> {
@@ -35,7 +35,7 @@ impl Policy {
 }
 
 impl Dictionary {
-    /// The facts [`Part::Unheard`] and [`Part::Unrepeated`] of a child as of a day. `today` gives the other facts of that day, and
+    /// The facts [`HearingFact::Unheard`] and [`HearingFact::Unrepeated`] of a child as of a day. `today` gives the other facts of that day, and
     /// `earlier` those of another day.
     pub fn needs_before_moves<E>(
         &self,
@@ -54,7 +54,7 @@ impl Dictionary {
         let has_more_anchors =
             |it: &&Rule| matches!(&it.rule, Mechanism::DueDate(it) if it.from.len() > 1);
         for rule in policy.rulebook.rules.iter().filter(has_more_anchors) {
-            let Some(unheard) = reads(rule, Part::Unheard) else { continue };
+            let Some(unheard) = reads(rule, HearingFact::Unheard) else { continue };
             if policy.waiting(rule, &today) != Some(Waiting::First) {
                 continue;
             }
@@ -74,7 +74,9 @@ impl Dictionary {
                 match waiting {
                     Some(Waiting::First) => starts.insert(0, home.started_on),
                     Some(Waiting::Overdue { last }) => {
-                        found.extend(reads(rule, Part::Unrepeated).map(|it| (it, json!(last))));
+                        found.extend(
+                            reads(rule, HearingFact::Unrepeated).map(|it| (it, json!(last))),
+                        );
                         break;
                     }
                     None => break,

@@ -9,18 +9,19 @@ const UNDER_AGE: i64 = 16;
 const UNREGISTERED: [&str; 3] =
     ["supported_accommodation", "supported_lodgings", "independent_living"];
 pub(super) const CONFIRMED: &str = "placement_confirmed_lawful_on";
-pub(super) const OF_CARE: Placed = Placed { kind: "placement_type", since: "placement_started_on" };
+pub(super) const OF_CARE: PlacementFacts =
+    PlacementFacts { kind: "placement_type", since: "placement_started_on" };
 /// Regulation 48(3) does not lift the ban for short breaks.
-pub(super) const OF_BREAK: Placed =
-    Placed { kind: "short_break_placement_type", since: "short_break_placed_on" };
+pub(super) const OF_BREAK: PlacementFacts =
+    PlacementFacts { kind: "short_break_placement_type", since: "short_break_placed_on" };
 
 /// The names of the two facts with the type and the first day of a placement.
-pub(super) struct Placed {
+pub(super) struct PlacementFacts {
     pub(super) kind: &'static str,
     pub(super) since: &'static str,
 }
 
-pub(super) fn add(input: &mut Input<'_>, placed: &Placed) {
+pub(super) fn add(input: &mut Input<'_>, placed: &PlacementFacts) {
     let name = match () {
         () if input.age().is_none_or(|age| age >= UNDER_AGE) => return,
         () if UNREGISTERED.iter().any(|kind| input.is(placed.kind, kind)) => {

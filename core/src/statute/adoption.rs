@@ -3,7 +3,7 @@
 
 use chrono::{Days, Months, NaiveDate};
 
-use super::input::{Input, Known};
+use super::input::{DayState, Input};
 use super::reviews::{LAST, Reviews, SECOND_WITHIN};
 use crate::facts::FactValue;
 
@@ -53,20 +53,22 @@ pub(super) fn add_placed(input: &mut Input<'_>, mut reviews: Reviews) {
     reviews.add_last(input);
     let series = reviews.from(placed, placed.checked_add_days(AFTER_PLACEMENT_WITHIN));
     let last = reviews.last().filter(|last| *last >= placed);
-    if series.first != Known::Unknown || last.is_none() {
+    if series.first != DayState::Unknown || last.is_none() {
         input.set_yes("needs_first_placement_review");
         reviews.add_first(input, "first_placement_review_on", series.first);
     }
     let Some(last) = last else { return };
-    let is_past_first = series.first != Known::Day(last);
-    if series.second != Known::Unknown || !is_past_first {
+    let is_past_first = series.first != DayState::Day(last);
+    if series.second != DayState::Unknown || !is_past_first {
         input.set_yes("needs_second_placement_review");
         input.set_known("second_placement_review_on", series.second);
     }
     if is_past_first {
         input.set_yes("needs_later_placement_review");
         // The last review may be a late first review, after which the next was due sooner.
-        if series.first == Known::Unknown && Some(last) < placed.checked_add_months(SECOND_WITHIN) {
+        if series.first == DayState::Unknown
+            && Some(last) < placed.checked_add_months(SECOND_WITHIN)
+        {
             input.set_bound(LAST, last);
         }
     }
@@ -78,7 +80,7 @@ pub(super) fn add_returned(input: &mut Input<'_>, reviews: &Reviews) -> bool {
     let Some(returned) = input.in_period(RETURNED) else { return false };
     let earliest = returned.checked_add_days(AFTER_RETURN_NOT_BEFORE).unwrap_or(NaiveDate::MAX);
     let review = reviews.from(earliest, returned.checked_add_days(AFTER_RETURN_WITHIN)).first;
-    if review != Known::Unknown || reviews.last() < Some(earliest) {
+    if review != DayState::Unknown || reviews.last() < Some(earliest) {
         input.set_day(RETURNED, returned);
         reviews.add_first(input, "review_after_return_on", review);
     }
@@ -99,7 +101,7 @@ pub(super) fn add_waiting(input: &mut Input<'_>, reviews: &Reviews) {
     };
     let first = reviews.from(authority, authority.checked_add_months(AFTER_AUTHORITY_WITHIN)).first;
     let is_reviewed = reviews.last() >= Some(authority);
-    if first != Known::Unknown || !is_reviewed {
+    if first != DayState::Unknown || !is_reviewed {
         input.set_yes("needs_first_authority_review");
         reviews.add_first(input, "first_authority_review_on", first);
     }

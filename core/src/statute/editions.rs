@@ -31,7 +31,7 @@ pub(super) struct Law {
 /// A file with further provisions, and the facts that only they read.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Part {
+struct ProvisionsFile {
     provisions: Vec<Provision>,
     facts: BTreeMap<FactName, FactDefinition>,
 }
@@ -83,7 +83,7 @@ impl Provision {
 impl Law {
     pub(super) fn embedded() -> serde_json::Result<Self> {
         let mut law: Self = serde_json::from_str(include_str!("england.json"))?;
-        let part: Part = serde_json::from_str(include_str!("recorded.json"))?;
+        let part: ProvisionsFile = serde_json::from_str(include_str!("recorded.json"))?;
         law.provisions.extend(part.provisions);
         law.facts.extend(part.facts);
         Ok(law)

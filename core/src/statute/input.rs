@@ -86,12 +86,12 @@ pub(super) struct Input<'a> {
     pub(super) sent: &'a Facts,
     pub(super) as_of: NaiveDate,
     derived: Facts,
-    quiet: Quiet,
+    quiet: QuietClauses,
 }
 
 /// The clauses that raise no finding about a child.
 #[derive(Default)]
-pub(super) struct Quiet {
+pub(super) struct QuietClauses {
     /// Clauses whose duty no import shows, and about which the council has recorded nothing.
     pub(super) unrecorded: Vec<&'static str>,
     /// Clauses whose step is only proposed. Their findings are given only in a question about a decision.
@@ -100,7 +100,7 @@ pub(super) struct Quiet {
 
 /// A day that may be known, known not to exist, or unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Known {
+pub(super) enum DayState {
     Day(NaiveDate),
     /// There is none.
     None,
@@ -113,9 +113,9 @@ pub(super) fn reads(fact: &str) -> bool {
 }
 
 /// The facts for the statutory rules.
-pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> (Facts, Quiet) {
+pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> (Facts, QuietClauses) {
     let derived = Facts::with_capacity(USUAL_FACTS);
-    let mut input = Input { sent, as_of, derived, quiet: Quiet::default() };
+    let mut input = Input { sent, as_of, derived, quiet: QuietClauses::default() };
     if input.age() >= Some(ADULT_AGE.into()) {
         return (input.derived, input.quiet);
     }
@@ -271,11 +271,11 @@ impl Input<'_> {
         }
     }
 
-    pub(super) fn set_known(&mut self, name: &'static str, known: Known) {
+    pub(super) fn set_known(&mut self, name: &'static str, known: DayState) {
         match known {
-            Known::Day(day) => self.set_day(name, day),
-            Known::None => self.set(name, FactValue::None),
-            Known::Unknown => {}
+            DayState::Day(day) => self.set_day(name, day),
+            DayState::None => self.set(name, FactValue::None),
+            DayState::Unknown => {}
         }
     }
 
@@ -290,7 +290,7 @@ impl Input<'_> {
     }
 }
 
-impl Known {
+impl DayState {
     pub(super) const fn day(self) -> Option<NaiveDate> {
         match self {
             Self::Day(day) => Some(day),

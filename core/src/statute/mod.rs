@@ -108,21 +108,25 @@ pub fn beside<const N: usize>(
     // No rule of the law is coded, so this cannot fail.
     let mut found = None;
     let ran = Evaluation::begin(law, wanted, &[&settled])
-        .with_parts(Vec::new(), |_, parts| found = Some(parts));
-    let (Ok(()), Some(parts)) = (ran, found) else {
+        .with_rule_answers(Vec::new(), |_, rule_answers| found = Some(rule_answers));
+    let (Ok(()), Some(rule_answers)) = (ran, found) else {
         return;
     };
-    for (((capability, extent), answer), parts) in wanted.into_iter().zip(answers).zip(parts) {
+    for (((capability, extent), answer), rule_answers) in
+        wanted.into_iter().zip(answers).zip(rule_answers)
+    {
         let with_dates = capability == Capability::Checkpoints && extent != Extent::Findings;
-        for part in parts {
-            let Some(clause) = part.clauses.first() else { continue };
+        for rule_answer in rule_answers {
+            let Some(clause) = rule_answer.clauses.first() else { continue };
             let is_unrecorded = quiet.unrecorded.contains(&clause.as_str());
             let is_proposed = quiet.proposed.contains(&clause.as_str());
             if !is_unrecorded && (!is_proposed || capability == Capability::Decision) {
-                answer.findings.extend(part.said.findings);
+                answer.findings.extend(rule_answer.answer.findings);
             }
             if with_dates {
-                answer.statute.insert(clause.clone(), shown(part.said.results, is_unrecorded));
+                answer
+                    .statute
+                    .insert(clause.clone(), shown(rule_answer.answer.results, is_unrecorded));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use chrono::{Days, Months, NaiveDate};
 
-use super::input::{Input, Known};
+use super::input::{DayState, Input};
 
 /// The age from which a child can be eligible.
 pub(crate) const ELIGIBLE_AGE: u32 = 16;
@@ -29,7 +29,7 @@ pub(super) fn add(input: &mut Input<'_>) {
     if input.sent.is_absent(ASSESSED) {
         return input.withhold("ENG-PATHWAY-01");
     }
-    input.set_known(ASSESSED, input.done(ASSESSED).map_or(Known::None, Known::Day));
+    input.set_known(ASSESSED, input.done(ASSESSED).map_or(DayState::None, DayState::Day));
 }
 
 /// The day of eligibility without earlier periods of care, and whether it may be earlier.

@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 
 use super::adoption;
-use super::input::{Input, Known};
+use super::input::{DayState, Input};
 use super::reviews::{Reviews, SECOND_WITHIN, Series};
 use crate::facts::FactValue;
 
@@ -38,8 +38,8 @@ pub(super) fn add(input: &mut Input<'_>, reviews: &Reviews, series: Series) {
     let is_past = second_on_record.is_some() || facts.date("reviews_known_from") > Some(limit);
     // A dated plan is not reported as late if the day of the second review is only estimated.
     match series.second {
-        Known::None if may_have_none => input.set_day(LIMIT, limit),
-        Known::Unknown
+        DayState::None if may_have_none => input.set_day(LIMIT, limit),
+        DayState::Unknown
             if (may_have_none || is_past) && input.past("permanence_plan_on").is_none() =>
         {
             input.set_bound(LIMIT, second_on_record.map_or(limit, |day| day.min(limit)));

@@ -6,7 +6,7 @@
 use chrono::{Months, NaiveDate};
 
 use super::editions;
-use super::input::{Input, Known};
+use super::input::{DayState, Input};
 use crate::calendar::working_days;
 use crate::facts::FactValue;
 
@@ -39,7 +39,7 @@ pub(super) struct Reviews {
     /// The day from which reviews are counted.
     began: Option<NaiveDate>,
     /// The reviews on record, in order.
-    held: Vec<Held>,
+    held: Vec<HeldReview>,
     /// The day from which no review can be missing; `None` if any may be.
     complete_from: Option<NaiveDate>,
     as_of: NaiveDate,
@@ -48,13 +48,13 @@ pub(super) struct Reviews {
 /// The reviews since a day.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Series {
-    pub(super) first: Known,
-    pub(super) second: Known,
+    pub(super) first: DayState,
+    pub(super) second: DayState,
 }
 
 /// A review that was held, with its number if it is known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Held {
+struct HeldReview {
     on: NaiveDate,
     number: Option<i64>,
 }
@@ -69,9 +69,9 @@ impl Reviews {
             ("review_on", facts.integer("review_number")),
             ("short_breaks_reviewed_on", None),
         ];
-        let mut held: Vec<Held> = named
+        let mut held: Vec<HeldReview> = named
             .into_iter()
-            .filter_map(|(name, number)| Some(Held { on: facts.date(name)?, number }))
+            .filter_map(|(name, number)| Some(HeldReview { on: facts.date(name)?, number }))
             .chain(facts.list("reviews").iter().filter_map(review))
             .filter(|review| review.on <= as_of && began.is_none_or(|began| review.on >= began))
             .collect();
@@ -104,7 +104,7 @@ impl Reviews {
         }
         // If only one review is on record, it may be the child's first, after which the next is due sooner.
         if let ([only], Some(began)) = (self.held.as_slice(), self.began)
-            && (series.first, series.second) == (Known::Unknown, Known::Unknown)
+            && (series.first, series.second) == (DayState::Unknown, DayState::Unknown)
             && only.number.is_none()
             && self.is_complete_after(began)
             && input.is_of_records()
@@ -142,9 +142,9 @@ impl Reviews {
     }
 
     /// Adds the first review of a series, and `reviews` if the records show that there has been none at all.
-    pub(super) fn add_first(&self, input: &mut Input<'_>, name: &'static str, first: Known) {
+    pub(super) fn add_first(&self, input: &mut Input<'_>, name: &'static str, first: DayState) {
         input.set_known(name, first);
-        if first == Known::None && self.held.is_empty() {
+        if first == DayState::None && self.held.is_empty() {
             input.set("reviews", FactValue::List(Vec::new()));
         }
     }
@@ -152,9 +152,9 @@ impl Reviews {
     /// The first two reviews from a day on. If some may be missing, one that was held by `due` counts as the first.
     pub(super) fn from(&self, start: NaiveDate, due: Option<NaiveDate>) -> Series {
         let first = match self.days().find(|day| *day >= start) {
-            Some(day) if self.is_complete_after(start) || Some(day) <= due => Known::Day(day),
-            None if self.is_complete_after(start) => Known::None,
-            _ => Known::Unknown,
+            Some(day) if self.is_complete_after(start) || Some(day) <= due => DayState::Day(day),
+            None if self.is_complete_after(start) => DayState::None,
+            _ => DayState::Unknown,
         };
         Series { first, second: first.day().map_or(first, |day| self.after(day)) }
     }
@@ -176,15 +176,15 @@ impl Reviews {
 
     fn add_numbered(&self, input: &mut Input<'_>, due: Option<NaiveDate>) -> Series {
         let first = self.numbered(input, FIRST, 1).unwrap_or(match self.held.first() {
-            None if self.complete_from == Some(NaiveDate::MIN) => Known::None,
+            None if self.complete_from == Some(NaiveDate::MIN) => DayState::None,
             // Whatever its number is, this review was held in time for a first review.
-            Some(Held { on, number: None }) if Some(*on) <= due => Known::Day(*on),
-            _ => Known::Unknown,
+            Some(HeldReview { on, number: None }) if Some(*on) <= due => DayState::Day(*on),
+            _ => DayState::Unknown,
         });
         let second = self.numbered(input, SECOND, 2).unwrap_or_else(|| match first {
-            Known::Day(day) if self.after(day) != Known::None => Known::Unknown,
-            Known::Day(_) | Known::None => Known::None,
-            Known::Unknown => Known::Unknown,
+            DayState::Day(day) if self.after(day) != DayState::None => DayState::Unknown,
+            DayState::Day(_) | DayState::None => DayState::None,
+            DayState::Unknown => DayState::Unknown,
         });
         input.set_known(FIRST, first);
         input.set_known(SECOND, second);
@@ -194,23 +194,25 @@ impl Reviews {
     }
 
     /// A review that is given under its own fact name or by its number.
-    fn numbered(&self, input: &Input<'_>, name: &str, number: i64) -> Option<Known> {
+    fn numbered(&self, input: &Input<'_>, name: &str, number: i64) -> Option<DayState> {
         match input.sent.get(name).map(FactValue::as_date) {
-            Some(Some(day)) if day > self.as_of => Some(Known::None),
-            Some(Some(day)) if Some(day) >= self.began => Some(Known::Day(day)),
+            Some(Some(day)) if day > self.as_of => Some(DayState::None),
+            Some(Some(day)) if Some(day) >= self.began => Some(DayState::Day(day)),
             // The reviews of a newer source override the "none" of an older one.
             Some(None) if self.held.iter().all(|it| it.number.is_some_and(|it| it < number)) => {
-                Some(Known::None)
+                Some(DayState::None)
             }
-            _ => self.held.iter().find(|it| it.number == Some(number)).map(|it| Known::Day(it.on)),
+            _ => {
+                self.held.iter().find(|it| it.number == Some(number)).map(|it| DayState::Day(it.on))
+            }
         }
     }
 
     /// The next review after the one on this day.
-    fn after(&self, review: NaiveDate) -> Known {
+    fn after(&self, review: NaiveDate) -> DayState {
         match self.is_complete_after(review) {
-            true => self.days().find(|day| *day > review).map_or(Known::None, Known::Day),
-            false => Known::Unknown,
+            true => self.days().find(|day| *day > review).map_or(DayState::None, DayState::Day),
+            false => DayState::Unknown,
         }
     }
 
@@ -233,12 +235,12 @@ impl Reviews {
     }
 }
 
-fn review(entry: &FactValue) -> Option<Held> {
+fn review(entry: &FactValue) -> Option<HeldReview> {
     let among = |names: [&str; 3]| names.into_iter().find_map(|name| entry.member(name));
     let on = entry.as_date().or_else(|| among(["review_on", "held_on", "on"])?.as_date())?;
     let number = match among(["review_number", "number", "count"]) {
         Some(FactValue::Integer(number)) => Some(*number),
         _ => None,
     };
-    Some(Held { on, number })
+    Some(HeldReview { on, number })
 }

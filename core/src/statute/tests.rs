@@ -1,3 +1,5 @@
+//! Tests the statutory rules, above all the due dates of reviews and of the plan for permanence.
+
 #![allow(clippy::unwrap_used)]
 
 mod duties;

@@ -93,7 +93,7 @@ impl<'a> Records<'a> {
             return Vec::new();
         };
         // An upgrade or a reload can add a duty. No one could record it before, so earlier periods get no action.
-        let begun = actions.iter().filter_map(|it| match it.cause() {
+        let begun = actions.iter().filter_map(|action| match action.cause() {
             Cause::Period(from) => Some(from),
             _ => None,
         });
@@ -151,9 +151,9 @@ impl<'a> Records<'a> {
             clauses: duty.clauses.clone(),
             ..WantedTask::new(FollowUpKind::Action, duty.code.clone())
         };
-        action.with(|it| {
-            it.description = Some(duty.next_step.clone());
-            (it.period_from, it.period_to) = (Some(period.from), Some(period.to));
+        action.with(|details| {
+            details.description = Some(duty.next_step.clone());
+            (details.period_from, details.period_to) = (Some(period.from), Some(period.to));
         })
     }
 }

@@ -167,7 +167,8 @@ impl<I: Ids> WantedTask<I> {
 
     /// Whether a closed task has dealt with the present cause.
     fn counts(&self, task: &Task<I>) -> bool {
-        // The server cancels a task whose cause is gone, and a notice that would come too late.
+        // If the server cancelled a task because its cause was gone, it does not count. A notice that it cancelled because it
+        // would have come too late does.
         let has_lapsed = matches!(task.cause(), Cause::Task(_))
             || task.details.cancelled_because.as_deref() == Some(SITTING_OVER);
         // Work that was done after the event counts, so correcting the event's date does not create the task again.

@@ -62,10 +62,10 @@ impl Course<'_> {
     fn is_loss(&self, left: &Home, next: &Home) -> bool {
         use PlacementGroup::{Adoptive, IndependentLiving, Parents, SupportedAccommodation};
         let on = next.started_on;
-        let was_before_court = |it: &Status| {
-            it.started_on < on
-                && it.ended_on.is_none_or(|end| on <= end)
-                && BEFORE_COURT.contains(&it.status.fact())
+        let was_before_court = |status: &Status| {
+            status.started_on < on
+                && status.ended_on.is_none_or(|end| on <= end)
+                && BEFORE_COURT.contains(&status.status.fact())
         };
         let statuses = self.timeline.in_care().map_or(&[][..], |it| &it.legal_statuses);
         // The present status may come from a list that is newer than the episodes.

@@ -157,8 +157,9 @@ impl Assessment {
         // A delay under the policy does not hide an unknown finding of the law on the same matter.
         let is_asked = |reason: &Reason| {
             let mut late = assessment.overdue.iter().chain(&assessment.accepted);
-            !late.any(|it| {
-                it.matter == reason.matter && (it.basis == Basis::Law || reason.basis != Basis::Law)
+            !late.any(|late_reason| {
+                late_reason.matter == reason.matter
+                    && (late_reason.basis == Basis::Law || reason.basis != Basis::Law)
             })
         };
         let unknown = by_matter(outlook.findings.iter().filter(|it| !is_known(it)));
@@ -190,10 +191,10 @@ impl Assessment {
 
     /// Whether a matter that was late on an earlier day is known to have ended.
     pub fn has_resolved(&self, matter: &Code, day: NaiveDate) -> bool {
-        let is_in_doubt = self.unknown.iter().any(|it| {
-            (it.basis == Basis::Records
-                && situation::DECIDE_DUTIES.iter().any(|name| it.missing == [*name]))
-                || (it.matter == *matter && it.due_on.is_none_or(|due| due < day))
+        let is_in_doubt = self.unknown.iter().any(|unknown| {
+            (unknown.basis == Basis::Records
+                && situation::DECIDE_DUTIES.iter().any(|name| unknown.missing == [*name]))
+                || (unknown.matter == *matter && unknown.due_on.is_none_or(|due| due < day))
         });
         !self.is_late(matter) && !is_in_doubt
     }

@@ -1,3 +1,5 @@
+//! Tests how the findings on a child are grouped, sorted and ranked for the weekly list.
+
 #![allow(clippy::unwrap_used)]
 
 use super::*;

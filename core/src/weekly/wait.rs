@@ -190,8 +190,9 @@ fn lasting(time: &TimeInCare, home: &Home) -> Option<(NaiveDate, NaiveDate)> {
     let has_lasted = home.started_on.checked_add_months(LASTING)? <= end;
     let mut episodes =
         time.episodes.iter().filter(|it| (home.started_on..end).contains(&it.started_on));
-    let coded = episodes.find(|it| {
-        it.placement.map(Placement::group) == home.group && (is_family || it.placement == home.code)
+    let coded = episodes.find(|episode| {
+        episode.placement.map(Placement::group) == home.group
+            && (is_family || episode.placement == home.code)
     });
     ((is_family || home.is_long_term) && has_lasted)
         .then(|| (coded.map_or(home.started_on, |it| it.started_on), end))

@@ -22,20 +22,20 @@ fn day(number: u64) -> NaiveDate {
 
 /// An event in a generated history, some days after the previous event.
 #[derive(Debug, Clone, Copy)]
-enum Turn {
+enum LifeEvent {
     Moves(&'static str),
     NewStatus,
     GoesHomeAndReturns,
     Plans(&'static str),
 }
 
-fn turns() -> impl Strategy<Value = Vec<(u64, Turn)>> {
+fn turns() -> impl Strategy<Value = Vec<(u64, LifeEvent)>> {
     let turn = prop_oneof![
-        prop::sample::select(vec!["U6", "U4", "U5", "A6", "K2", "P1"]).prop_map(Turn::Moves),
-        Just(Turn::NewStatus),
-        Just(Turn::GoesHomeAndReturns),
+        prop::sample::select(vec!["U6", "U4", "U5", "A6", "K2", "P1"]).prop_map(LifeEvent::Moves),
+        Just(LifeEvent::NewStatus),
+        Just(LifeEvent::GoesHomeAndReturns),
         prop::sample::select(vec!["adoption", "return_home", "permanent_fostering"])
-            .prop_map(Turn::Plans),
+            .prop_map(LifeEvent::Plans),
     ];
     prop::collection::vec((2..300_u64, turn), 0..12)
 }
@@ -51,22 +51,22 @@ struct Life {
 }
 
 impl Life {
-    fn of(turns: &[(u64, Turn)]) -> Self {
+    fn of(turns: &[(u64, LifeEvent)]) -> Self {
         let (mut life, mut placement) = (Self::default(), "U6");
         life.begin("S", placement);
         for (wait, turn) in turns {
             life.today += wait;
             match *turn {
-                Turn::Moves(to) => {
+                LifeEvent::Moves(to) => {
                     placement = to;
                     life.end("X1").begin("P", placement);
                 }
-                Turn::NewStatus => life.end("X1").begin("L", placement),
-                Turn::GoesHomeAndReturns => {
+                LifeEvent::NewStatus => life.end("X1").begin("L", placement),
+                LifeEvent::GoesHomeAndReturns => {
                     life.end("E4A").today += wait;
                     life.begin("S", placement);
                 }
-                Turn::Plans(option) => {
+                LifeEvent::Plans(option) => {
                     life.option = Some(option);
                     let source = if wait % 2 == 0 { PlanSource::Event } else { PlanSource::Record };
                     life.plans.push(PlanEntry::new(
@@ -169,7 +169,7 @@ proptest! {
 #[test]
 fn a_match_belongs_to_the_coming_placement_of_its_kind() {
     let counts = |scope, placements: &[&'static str]| {
-        let moves: Vec<_> = placements.iter().map(|to| (30, Turn::Moves(to))).collect();
+        let moves: Vec<_> = placements.iter().map(|to| (30, LifeEvent::Moves(to))).collect();
         Life::of(&moves).timeline().counts(scope, day(10))
     };
     assert!(counts(Scope::AdoptivePlacement, &["U6", "A6"]));

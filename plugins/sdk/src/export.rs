@@ -93,11 +93,11 @@ impl<E: Exported> Guest for Instance<E> {
         match guard(|| configure(config).and_then(Self::start)) {
             Some(Ok(instance)) => Ok(instance),
             Some(Err(message)) => {
-                say(reason, "start_refused", &message);
+                write_error(reason, "start_refused", &message);
                 Err(status::INTERNAL)
             }
             None => {
-                say(reason, "panicked", "see the log for where");
+                write_error(reason, "panicked", "see the log for where");
                 Err(status::PANIC)
             }
         }
@@ -119,7 +119,7 @@ impl<E: Exported> Guest for Instance<E> {
                 Err(_) => status::OUTPUT_LIMIT,
             },
             Some(Err((status, code, message))) => {
-                say(reply, code, &message);
+                write_error(reply, code, &message);
                 status
             }
             None => status::PANIC,
@@ -241,7 +241,7 @@ fn bad_request(message: impl Into<String>) -> Failure {
 }
 
 /// Writes an error body. If it does not fit, the server only gets the status.
-fn say(reply: &mut Reply<'_>, code: &str, message: &str) {
+fn write_error(reply: &mut Reply<'_>, code: &str, message: &str) {
     let body = serde_json::json!({ "code": code, "message": message });
     let _ = reply.write(body.to_string().as_bytes());
 }

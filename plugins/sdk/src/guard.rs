@@ -53,12 +53,12 @@ mod tests {
 
     #[test]
     fn a_payload_that_panics_when_dropped_gives_none() {
-        struct Loud;
-        impl Drop for Loud {
+        struct PanicsOnDrop;
+        impl Drop for PanicsOnDrop {
             fn drop(&mut self) {
                 panic!("planned, in drop");
             }
         }
-        assert_eq!(guard(|| -> i32 { std::panic::panic_any(Loud) }), None);
+        assert_eq!(guard(|| -> i32 { std::panic::panic_any(PanicsOnDrop) }), None);
     }
 }

@@ -79,7 +79,7 @@ pub trait Subject<'a>: Sized {
 /// Answers a coded rule with a typed function. Call it from [`CouncilPlugin::coded`](crate::CouncilPlugin::coded).
 ///
 /// # Errors
-/// Those of the function, and [`CodedError::Failed`] if the clause names another subject.
+/// The errors of the function, and [`CodedError::Failed`] if the clause names another subject.
 pub fn answer<'a, S: Subject<'a>>(
     context: &Context<'a>,
     rule: &'a Rule,

@@ -23,7 +23,7 @@ const SAME_WITHIN_DAYS: i64 = 7;
 
 /// The reviews of one source, and the days for which it lists all of them.
 #[derive(Debug, Clone)]
-struct Known {
+struct SourceReviews {
     by: Teller,
     known_on: NaiveDate,
     held: Vec<Value>,
@@ -33,7 +33,7 @@ struct Known {
 }
 
 pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account]) {
-    let mut known: Vec<Known> =
+    let mut known: Vec<SourceReviews> =
         ranked(accounts, &[LIST, FROM]).into_iter().filter_map(read).collect();
     // If another source has a review in this time in care, an empty cell of a list means "not filled in" and not "no review".
     let began = settled.get("became_looked_after_on").and_then(|it| day(&it.told.value));
@@ -58,11 +58,11 @@ pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account])
     }
 }
 
-fn read(account: &Account) -> Option<Known> {
+fn read(account: &Account) -> Option<SourceReviews> {
     // A return that begins during the time in care and has no review still gives the first day that it covers.
     let list = account.facts.get(LIST).or_else(|| account.facts.get(FROM))?;
     let on = |name: &str| account.facts.get(name).and_then(|told| day(&told.value));
-    Some(Known {
+    Some(SourceReviews {
         by: account.by,
         known_on: list.known_on,
         held: list.value.as_array().cloned().unwrap_or_default(),
@@ -77,7 +77,7 @@ fn held_on(review: &Value) -> Option<NaiveDate> {
 
 /// Merges two lists; the second must not end before the first. For days that both cover, the list that covers more days
 /// is used.
-fn join(first: Known, second: Known) -> Known {
+fn join(first: SourceReviews, second: SourceReviews) -> SourceReviews {
     let (from, is_apart) = match (first.from, second.from) {
         (_, Some(from)) if from > first.to => (Some(from), true),
         (Some(one), Some(other)) => (Some(one.min(other)), false),
@@ -97,10 +97,10 @@ fn join(first: Known, second: Known) -> Known {
     let is_other = |on| !more.covers(on) || is_later(on);
     held.extend(beside.filter(|review| held_on(review).is_some_and(is_other)));
     held.sort_by_key(held_on);
-    Known { by, known_on, held, from, to }
+    SourceReviews { by, known_on, held, from, to }
 }
 
-impl Known {
+impl SourceReviews {
     fn covers(&self, day: NaiveDate) -> bool {
         self.from.is_none_or(|from| from <= day) && day <= self.to
     }

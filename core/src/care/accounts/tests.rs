@@ -1,3 +1,5 @@
+//! Tests which value is chosen when several sources give the same fact about a child.
+
 #![allow(clippy::unwrap_used)]
 use super::*;
 

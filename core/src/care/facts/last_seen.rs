@@ -6,7 +6,7 @@ use std::borrow::Cow;
 
 use chrono::NaiveDate;
 
-use crate::care::state::Reading;
+use crate::care::state::CleanedHistory;
 use crate::care::{CareHistory, Episode};
 
 /// The history as the rules should read it, cut off after the last data that has the child, and the last day of that data. A
@@ -15,7 +15,7 @@ pub(in crate::care) fn known(
     history: &CareHistory,
     as_of: NaiveDate,
 ) -> (Cow<'_, CareHistory>, Option<NaiveDate>) {
-    let mut history = Reading::of(history, as_of).history;
+    let mut history = CleanedHistory::of(history, as_of).history;
     let begun = history.episodes.iter().enumerate().filter(|(_, it)| it.started_on <= as_of);
     let latest = begun.max_by_key(|(_, episode)| episode.started_on);
     let lost = latest.and_then(|(at, episode)| Some((at, lost_after(&history, episode, as_of)?)));

@@ -3,12 +3,12 @@
 use chrono::{Days, NaiveDate};
 
 use super::{CareFacts, CareValue};
-use crate::care::spells::{Standing, Start};
+use crate::care::spells::{CareOnDay, Start};
 use crate::care::{CareHistory, EndReason, Episode, EpisodeStart};
 use crate::statute::pathway::{COUNTED_FROM_AGE, ELIGIBLE_AGE, TIME_IN_CARE, birthday};
 
-pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
-    let Standing { history, as_of, .. } = *standing;
+pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
+    let CareOnDay { history, as_of, .. } = *standing;
     if standing.current().is_none() {
         left(facts, history, standing);
     } else if let Some(start) = eligible(history, as_of) {
@@ -42,7 +42,7 @@ fn eligible(history: &CareHistory, as_of: NaiveDate) -> Option<Start<'_>> {
 }
 
 /// Adds the facts about a period of care that has ended, unless the end was not the council's decision.
-fn left(facts: &mut CareFacts, history: &CareHistory, standing: &Standing<'_>) {
+fn left(facts: &mut CareFacts, history: &CareHistory, standing: &CareOnDay<'_>) {
     let Some(last) = standing.latest().filter(|it| it.end.is_some_and(is_decided)) else { return };
     let Some(ended_on) = last.ended_on else { return };
     facts.set_day("left_care_on", ended_on, Some(&last.source));
@@ -50,7 +50,7 @@ fn left(facts: &mut CareFacts, history: &CareHistory, standing: &Standing<'_>) {
         facts.set("last_legal_status", CareValue::Code(status.fact()), Some(&last.source));
     }
     let day_before = ended_on.pred_opt().unwrap_or(ended_on);
-    if let Some(start) = Standing::on(history, day_before).care() {
+    if let Some(start) = CareOnDay::on(history, day_before).care() {
         facts.start("last_care_started_on", start);
     }
 }

@@ -7,11 +7,11 @@
 use chrono::NaiveDate;
 
 use super::{CareFacts, CareValue, ReviewOn};
-use crate::care::spells::Standing;
+use crate::care::spells::CareOnDay;
 use crate::care::{Review, Run};
 
-pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
-    let Standing { history, as_of, .. } = *standing;
+pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
+    let CareOnDay { history, as_of, .. } = *standing;
     let Some(care) = standing.care() else { return };
     let (coverage, years) = (&history.coverage, &history.coverage.reviews);
     let in_care = |review: &&Review| (care.on..=as_of).contains(&review.held_on);

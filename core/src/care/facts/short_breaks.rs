@@ -8,12 +8,12 @@
 use chrono::NaiveDate;
 
 use super::{CareFacts, CareValue};
-use crate::care::spells::{Standing, Start};
+use crate::care::spells::{CareOnDay, Start};
 use crate::care::state::{SERIES_ENDS_AFTER, is_between_breaks};
 use crate::care::{CareHistory, Episode, LegalStatus};
 
-pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
-    let Standing { history, as_of, .. } = *standing;
+pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
+    let CareOnDay { history, as_of, .. } = *standing;
     let left_care_on = standing.latest().and_then(|latest| latest.ended_on);
     let since_care = left_care_on.unwrap_or(NaiveDate::MIN)..=as_of;
     let counts = |it: &&Episode| it.is_short_break() && since_care.contains(&it.started_on);

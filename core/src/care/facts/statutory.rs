@@ -5,12 +5,12 @@ use chrono::NaiveDate;
 
 use super::{CareFacts, CareValue};
 use crate::care::homes::group;
-use crate::care::spells::Standing;
+use crate::care::spells::CareOnDay;
 use crate::care::{CareHistory, Episode, LegalStatus, PlacementGroup};
 
 /// Adds these facts to the other facts of a child in care.
-pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
-    let Standing { history, as_of, .. } = *standing;
+pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
+    let CareOnDay { history, as_of, .. } = *standing;
     if facts.get("looked_after").is_none_or(|fact| fact.value != CareValue::Answer(true)) {
         return;
     }

@@ -29,7 +29,7 @@ const WRITE_UP_DAYS: i64 = 14;
 const OVERLAP_MATTERS_FOR: Months = Months::new(12);
 
 /// A history as of a day, with its duplicates and overlaps resolved.
-pub(in crate::care) struct Reading<'a> {
+pub(in crate::care) struct CleanedHistory<'a> {
     pub history: Cow<'a, CareHistory>,
     pub state: CareState,
     /// Other contradictions, each with the first day of the record that has it.
@@ -37,7 +37,7 @@ pub(in crate::care) struct Reading<'a> {
     as_of: NaiveDate,
 }
 
-impl<'a> Reading<'a> {
+impl<'a> CleanedHistory<'a> {
     pub fn of(history: &'a CareHistory, as_of: NaiveDate) -> Self {
         let (history, state) = (Cow::Borrowed(history), CareState::NoRecord);
         let mut reading = Self { history, state, doubts: Vec::new(), as_of };
@@ -163,8 +163,8 @@ impl<'a> Reading<'a> {
                     && one.ended_on == Some(next.started_on))
                     || (doubt.is_some() && one.end.is_none()));
             // Going home from such a stay does not end the care order.
-            let end = next.end.filter(|it| {
-                *it == EndReason::NextEpisode || !ends_only_a_break(*it) || self.is_adult()
+            let end = next.end.filter(|reason| {
+                *reason == EndReason::NextEpisode || !ends_only_a_break(*reason) || self.is_adult()
             });
             doubt = continues.then_some(Doubt::BreakUnderOrder);
             at += 1;
@@ -317,9 +317,13 @@ fn order(episode: &Episode) -> (NaiveDate, NaiveDate) {
 /// Whether two episodes come from the same data. Otherwise one is newer, and the older data could not show the end of its
 /// episode.
 fn has_same_origin(one: &Episode, other: &Episode) -> bool {
-    let origin = |it: &Episode| {
-        let source = &it.source;
-        (source.years.last().copied(), source.known_on, it.is_from_file() || source.id.is_some())
+    let origin = |episode: &Episode| {
+        let source = &episode.source;
+        (
+            source.years.last().copied(),
+            source.known_on,
+            episode.is_from_file() || source.id.is_some(),
+        )
     };
     let (one_origin, other_origin) = (origin(one), origin(other));
     // An episode that has ended appears only in the return of its own year.

@@ -94,9 +94,9 @@ impl Evidence {
     pub fn by_sources(&self) -> (CareState, Option<&SourceState>) {
         let sources = || self.sources.iter().filter(|it| it.state != CareState::NoRecord);
         let is_overtaken = |own: &SourceState| sources().any(|it| it.shows_return(own));
-        let rank = |it: &&SourceState| {
-            let is_return = sources().any(|other| it.shows_return(other));
-            (it.is_own && !is_overtaken(it), it.known_on, is_return)
+        let rank = |source: &&SourceState| {
+            let is_return = sources().any(|other| source.shows_return(other));
+            (source.is_own && !is_overtaken(source), source.known_on, is_return)
         };
         let current = sources().filter(|it| !(it.is_own && is_overtaken(it)));
         let Some(first) = current.rev().max_by_key(rank).or_else(|| sources().next()) else {
@@ -109,16 +109,18 @@ impl Evidence {
                 // A user can know that care has ended on the day itself, before any source shows it.
                 let is_after =
                     |it: &SourceState| it.known_on > day || (!first.is_own && it.known_on == day);
-                let contradicts = |it: &&SourceState| {
-                    let has_later_change = !first.is_own && it.changed_on.or(it.since) > Some(day);
-                    it.state == CareState::InCare
-                        && (((is_newer(it) || is_as_new(it)) && is_after(it)) || has_later_change)
+                let contradicts = |other: &&SourceState| {
+                    let has_later_change =
+                        !first.is_own && other.changed_on.or(other.since) > Some(day);
+                    other.state == CareState::InCare
+                        && (((is_newer(other) || is_as_new(other)) && is_after(other))
+                            || has_later_change)
                 };
                 (Doubt::InCareElsewhere, sources().find(contradicts))
             }
             CareState::ShortBreaks => {
-                let contradicts = |it: &&SourceState| {
-                    it.state == CareState::InCare && (is_newer(it) || is_as_new(it))
+                let contradicts = |other: &&SourceState| {
+                    other.state == CareState::InCare && (is_newer(other) || is_as_new(other))
                 };
                 (Doubt::InCareElsewhere, sources().find(contradicts))
             }
@@ -179,9 +181,9 @@ impl Evidence {
         source: Option<&SourceState>,
         now: NaiveDate,
     ) -> CareState {
-        let is_outdated = |it: &SourceState| {
-            let current_to = it.known_on.checked_add_months(OUTDATED_AFTER);
-            it.is_superseded || (it.is_delivered && current_to < self.closed_on)
+        let is_outdated = |source: &SourceState| {
+            let current_to = source.known_on.checked_add_months(OUTDATED_AFTER);
+            source.is_superseded || (source.is_delivered && current_to < self.closed_on)
         };
         let is_adult = self.is_adult(now);
         let starts_later =

@@ -13,7 +13,7 @@ mod source;
 use chrono::NaiveDate;
 
 pub use doubt::Doubt;
-pub(in crate::care) use episodes::{Reading, SERIES_ENDS_AFTER, is_between_breaks};
+pub(in crate::care) use episodes::{CleanedHistory, SERIES_ENDS_AFTER, is_between_breaks};
 pub use evidence::Evidence;
 pub use involvement::Involvement;
 pub use source::SourceState;

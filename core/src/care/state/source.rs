@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 
-use super::{CareState, Doubt, Reading};
+use super::{CareState, CleanedHistory, Doubt};
 use crate::care::{CareHistory, Episode};
 
 /// What one source says about a child on a day.
@@ -49,7 +49,7 @@ impl SourceState {
 
     /// What the episodes and reviews of a file say about the day `as_of`.
     pub fn of_history(history: &CareHistory, as_of: NaiveDate, known_on: NaiveDate) -> Self {
-        let reading = Reading::of(history, as_of);
+        let reading = CleanedHistory::of(history, as_of);
         // Short breaks are often recorded ahead.
         let later =
             history.episodes.iter().filter(|it| it.started_on > as_of && !it.is_short_break());

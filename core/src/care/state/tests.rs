@@ -1,3 +1,5 @@
+//! Tests whether a child counts as in care, and which doubts arise, for records that agree and records that do not.
+
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 use chrono::NaiveDate;

@@ -3,16 +3,16 @@
 
 use serde_json::Value;
 
-use super::{At, Members, Reader};
+use super::{FactReader, JsonPosition, Members};
 use crate::code::FactName;
 use crate::facts::older::translate;
 use crate::facts::{FactType, FactValue, OlderForms};
 
-impl<'a> Reader<'a> {
+impl<'a> FactReader<'a> {
     /// A fact in its documented form, otherwise in the first older one that fits.
     pub(super) fn fact(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         kind: &FactType,
         forms: Option<&'a OlderForms>,
@@ -30,7 +30,7 @@ impl<'a> Reader<'a> {
     fn documented_or(
         &mut self,
         older: &[FactType],
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         kind: &FactType,
     ) -> Option<FactValue> {
@@ -58,7 +58,7 @@ impl<'a> Reader<'a> {
     /// The value of a member in its documented type, otherwise in the first older one that fits.
     pub(super) fn member(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         name: &FactName,
         kind: &FactType,

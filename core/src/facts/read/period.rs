@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use serde_json::{Map, Value};
 
-use super::At;
+use super::JsonPosition;
 use crate::calendar::Period;
 use crate::facts::{Dictionary, FactError, Facts};
 
@@ -16,10 +16,10 @@ pub(in crate::facts) fn fault(
     as_of: NaiveDate,
 ) -> Option<FactError> {
     let (from, to) = (facts.date("from"), facts.date("to"));
-    let told = if to.is_some() { "to" } else { "from" };
+    let fact_name = if to.is_some() { "to" } else { "from" };
     let period = Period { from: from.unwrap_or(as_of), to: to.unwrap_or(as_of) };
     period.is_too_long().then(|| FactError {
-        pointer: place(members, dictionary, told),
+        pointer: place(members, dictionary, fact_name),
         code: "too_long",
         message: format!(
             "the period must end at most {} days after its first day",
@@ -29,14 +29,14 @@ pub(in crate::facts) fn fault(
 }
 
 /// The pointer of a fact: under its own name, or in a record that sets several facts.
-fn place(members: &Map<String, Value>, dictionary: &Dictionary, told: &str) -> String {
+fn place(members: &Map<String, Value>, dictionary: &Dictionary, fact_name: &str) -> String {
     let mut within = None;
     for (wire, value) in members {
-        let at = At::Fact(wire);
+        let at = JsonPosition::Fact(wire);
         let Some((name, fact)) = dictionary.by_wire_name(wire) else {
             continue;
         };
-        if *name == *told {
+        if *name == *fact_name {
             return at.pointer();
         }
         let tells = fact.kind.tells();
@@ -44,8 +44,8 @@ fn place(members: &Map<String, Value>, dictionary: &Dictionary, told: &str) -> S
             let mut named = tells.into_iter().flatten();
             let stands_for =
                 named.find(|(name, _)| *name == member.as_str() || name.is_camel(member));
-            if stands_for.is_some_and(|(_, fact)| *fact == *told) {
-                within = Some(At::Member(&at, member).pointer());
+            if stands_for.is_some_and(|(_, fact)| *fact == *fact_name) {
+                within = Some(JsonPosition::Member(&at, member).pointer());
             }
         }
     }

@@ -8,16 +8,16 @@ use crate::facts::FactType;
 
 /// The position of a value; it is only written as a pointer if there is an error.
 #[derive(Clone, Copy)]
-pub(super) enum At<'a> {
+pub(super) enum JsonPosition<'a> {
     /// A fact, by its name in JSON.
     Fact(&'a str),
     /// A member of a record.
-    Member(&'a At<'a>, &'a str),
+    Member(&'a JsonPosition<'a>, &'a str),
     /// An entry of a list.
-    Entry(&'a At<'a>, usize),
+    Entry(&'a JsonPosition<'a>, usize),
 }
 
-impl At<'_> {
+impl JsonPosition<'_> {
     /// The JSON pointer (RFC 6901).
     pub(super) fn pointer(&self) -> String {
         let escaped = |name: &str| name.replace('~', "~0").replace('/', "~1");

@@ -42,7 +42,7 @@ pub(super) fn is_same_role(one: &Code, other: &Code) -> bool {
 
 /// One entry of the attendance.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Place<'a> {
+pub(super) struct AttendanceEntry<'a> {
     entry: Option<&'a FactValue>,
     /// The person's role, or the one for which they substitute.
     pub(super) role: Option<&'a Code>,
@@ -50,7 +50,7 @@ pub(super) struct Place<'a> {
     pub(super) grades: Option<[Option<String>; 2]>,
 }
 
-impl Place<'_> {
+impl AttendanceEntry<'_> {
     /// Whether it is a substitute whose grade is known to differ from the member's.
     pub(super) fn has_other_grade(&self) -> bool {
         matches!(&self.grades, Some([Some(own), Some(theirs)]) if own != theirs)
@@ -61,7 +61,7 @@ impl Place<'_> {
 #[derive(Debug)]
 pub(super) struct Attendee<'a> {
     name: Option<String>,
-    places: Vec<Place<'a>>,
+    places: Vec<AttendanceEntry<'a>>,
 }
 
 impl Attendee<'_> {
@@ -71,7 +71,7 @@ impl Attendee<'_> {
 
     /// Whether the person attends in one of these roles, or in any if there are none.
     pub(super) fn has_one_of(&self, roles: &[Code], substitutes: Substitutes) -> bool {
-        let counts = |place: &&Place<'_>| match substitutes {
+        let counts = |place: &&AttendanceEntry<'_>| match substitutes {
             Substitutes::Any => true,
             Substitutes::SameGrade => !place.has_other_grade(),
             Substitutes::None => place.grades.is_none(),
@@ -107,12 +107,12 @@ impl Attendee<'_> {
 }
 
 /// The facts on attendance that a rule reads.
-pub(super) struct Given<'a> {
+pub(super) struct AttendanceFacts<'a> {
     context: Context<'a>,
     names: &'a [FactName],
 }
 
-impl<'a> Given<'a> {
+impl<'a> AttendanceFacts<'a> {
     pub(super) fn new(context: &Context<'a>, names: &'a [FactName]) -> Self {
         Self { context: *context, names }
     }
@@ -163,7 +163,7 @@ impl<'a> Given<'a> {
     }
 
     /// Everyone who came, and every substitute who is named outside these lists.
-    pub(super) fn places(&self) -> Vec<Place<'a>> {
+    pub(super) fn places(&self) -> Vec<AttendanceEntry<'a>> {
         let [mut came, mut attended] = LISTS.map(|list| self.entries(list));
         // The server sends the same people under both facts, so do not count them twice.
         attended.retain(|entry| !came.contains(entry));
@@ -172,7 +172,7 @@ impl<'a> Given<'a> {
             let own = entry.role();
             match substitute(entry) {
                 true => self.substituting(entry, entry.member_code(fact::SUBSTITUTE_FOR).or(own)),
-                false => Place { entry: Some(entry), role: own, grades: None },
+                false => AttendanceEntry { entry: Some(entry), role: own, grades: None },
             }
         });
         let listed = self.entries(SUBSTITUTES).into_iter().map(|entry| {
@@ -183,16 +183,16 @@ impl<'a> Given<'a> {
         came.chain(listed).chain(self.single_substitute()).collect()
     }
 
-    fn substituting(&self, entry: &'a FactValue, role: Option<&'a Code>) -> Place<'a> {
+    fn substituting(&self, entry: &'a FactValue, role: Option<&'a Code>) -> AttendanceEntry<'a> {
         let inner = |name: &str| entry.member(name)?.member(fact::GRADE);
         let own = inner(SUBSTITUTE).or(entry.member(fact::GRADE));
         let theirs = entry.member(fact::MEMBER_GRADE).or(inner(MEMBER));
         let grades = [own.and_then(grade), theirs.and_then(grade).or_else(|| self.grade_of(role?))];
-        Place { entry: Some(entry), role, grades: Some(grades) }
+        AttendanceEntry { entry: Some(entry), role, grades: Some(grades) }
     }
 
     /// The substitute whom the facts of a question describe outside any list.
-    fn single_substitute(&self) -> Option<Place<'a>> {
+    fn single_substitute(&self) -> Option<AttendanceEntry<'a>> {
         let (entry, member) = (self.get(SUBSTITUTE), self.get(MEMBER));
         let of_entry = |name: &str| entry?.member(name);
         let own = of_entry(fact::GRADE).or(self.get(SUBSTITUTE_GRADE));
@@ -210,7 +210,7 @@ impl<'a> Given<'a> {
             self.get(fact::MEMBER_GRADE),
         ];
         let theirs = theirs.into_iter().flatten().find_map(grade).or_else(|| self.grade_of(role?));
-        Some(Place { entry, role, grades: Some([own.and_then(grade), theirs]) })
+        Some(AttendanceEntry { entry, role, grades: Some([own.and_then(grade), theirs]) })
     }
 
     /// The grade of the member in a role.

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::attendees::{Given, SUBSTITUTE_GRADE, is_same_role};
+use super::attendees::{AttendanceFacts, SUBSTITUTE_GRADE, is_same_role};
 use super::doubt;
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactType;
-use crate::mechanism::{Context, Works};
+use crate::mechanism::{Context, MechanismLogic};
 use crate::rulebook::{Rule, Rulebook};
 
 const RESULTS: [&str; 2] = ["accepted", "error"];
@@ -37,12 +37,12 @@ pub(super) fn members() -> [(&'static str, FactType); 2] {
         .map(|name| (name, FactType::OneOf(vec![FactType::Text, FactType::Integer])))
 }
 
-impl Works for SameGrade {
+impl MechanismLogic for SameGrade {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let is_checked =
             |role: &Code| self.of.is_empty() || self.of.iter().any(|own| is_same_role(own, role));
         let mut is_refused = false;
-        for place in Given::new(context, &self.given).places() {
+        for place in AttendanceFacts::new(context, &self.given).places() {
             let Some(grades) = place.grades.as_ref().filter(|_| place.role.is_none_or(is_checked))
             else {
                 continue;
@@ -73,7 +73,7 @@ impl Works for SameGrade {
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
-        Given::facts(&self.given, into);
+        AttendanceFacts::facts(&self.given, into);
     }
 
     fn of_attendees(&self) -> Vec<(&'static str, FactType)> {
@@ -85,6 +85,6 @@ impl Works for SameGrade {
     }
 
     fn problems(&self, _: &Rulebook) -> Vec<String> {
-        Given::problems(&self.given)
+        AttendanceFacts::problems(&self.given)
     }
 }

@@ -1,7 +1,7 @@
 //! Finds conditions in a rulebook that can never hold, because the fact cannot have the value that they ask for.
 
 use super::Checker;
-use super::types::{Need, Typed};
+use super::types::{Need, TypedFact};
 use crate::code::FactName;
 use crate::condition::{Condition, Literal, Moved, Number, Test, When};
 
@@ -33,14 +33,14 @@ impl<'a> Checker<'a> {
     }
 
     /// A member of the entries of some lists. Without a list it is the fact of that name.
-    fn of_entry(&self, lists: &'a [FactName], name: &'a FactName) -> Option<Typed<'a>> {
+    fn of_entry(&self, lists: &'a [FactName], name: &'a FactName) -> Option<TypedFact<'a>> {
         if lists.is_empty() {
             return self.typed(name.as_str());
         }
         self.of_lists(lists, name.as_str())
     }
 
-    fn test(&mut self, fact: &Typed<'a>, test: &'a Test, lists: &'a [FactName]) {
+    fn test(&mut self, fact: &TypedFact<'a>, test: &'a Test, lists: &'a [FactName]) {
         match test {
             Test::Known(_) | Test::Absent(_) | Test::Yes(_) => {}
             Test::Is(literal) | Test::IsNot(literal) => self.literal(fact, literal),
@@ -83,7 +83,7 @@ impl<'a> Checker<'a> {
             Test::Among(other) => {
                 let kinds = [Need::Codes, Need::Days, Need::Size, Need::Yes, Need::Time];
                 let is_alike =
-                    |it: &Typed<'_>| kinds.iter().any(|of| it.can_be(*of) && fact.can_be(*of));
+                    |it: &TypedFact<'_>| kinds.iter().any(|of| it.can_be(*of) && fact.can_be(*of));
                 if let Some(other) = self.typed(other.as_str()).filter(|it| !is_alike(it)) {
                     self.fits(fact, Need::Entries, &format!("among: {}", other.name));
                 }
@@ -92,15 +92,15 @@ impl<'a> Checker<'a> {
     }
 
     /// The member of the entries of a list, which must exist.
-    pub(super) fn member(&mut self, list: &Typed<'a>, name: &str) -> Option<Typed<'a>> {
+    pub(super) fn member(&mut self, list: &TypedFact<'a>, name: &str) -> Option<TypedFact<'a>> {
         let members = list.members();
         let names = members.iter().map(|member| member.name);
         self.among(name, &format!("a member of {}", list.name), names, "");
-        members.into_iter().filter(|member| member.name == name).reduce(Typed::or)
+        members.into_iter().filter(|member| member.name == name).reduce(TypedFact::or)
     }
 
     /// Checks that the fact has the type that the test `word` needs, and returns whether it has.
-    fn fits(&mut self, fact: &Typed<'a>, need: Need, word: &str) -> bool {
+    fn fits(&mut self, fact: &TypedFact<'a>, need: Need, word: &str) -> bool {
         let fits = fact.can_be(need);
         if !fits {
             let (described, advice) = (fact.described(), fact.advice());
@@ -110,7 +110,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The fact must be able to equal the value.
-    pub(super) fn literal(&mut self, fact: &Typed<'a>, literal: &Literal) {
+    pub(super) fn literal(&mut self, fact: &TypedFact<'a>, literal: &Literal) {
         match literal {
             Literal::Boolean(yes) => _ = self.fits(fact, Need::Yes, &yes.to_string()),
             Literal::Integer(number) => _ = self.fits(fact, Need::Number, &number.to_string()),
@@ -138,14 +138,14 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn moment(&mut self, fact: &Typed<'a>, key: &str, when: &'a When, lists: &'a [FactName]) {
+    fn moment(&mut self, fact: &TypedFact<'a>, key: &str, when: &'a When, lists: &'a [FactName]) {
         let other = match when {
             When::Day(_) => None,
             When::Fact(name) | When::Moved(Moved { fact: name, .. }) => self.typed(name.as_str()),
             When::Member(it) => self.of_entry(lists, &it.member),
         };
         // A record is compared by its first day.
-        let is_record = |it: &Typed<'_>| it.can_be(Need::Days) && !it.can_be(Need::Size);
+        let is_record = |it: &TypedFact<'_>| it.can_be(Need::Days) && !it.can_be(Need::Size);
         if self.fits(fact, Need::Days, key)
             && let Some(other) = other.filter(|it| !is_record(it))
         {
@@ -153,7 +153,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn number(&mut self, fact: &Typed<'a>, key: &str, number: &'a Number) {
+    fn number(&mut self, fact: &TypedFact<'a>, key: &str, number: &'a Number) {
         if self.fits(fact, Need::Size, key)
             && let Number::Fact(other) = number
         {

@@ -71,7 +71,7 @@ fn scopes(what: Scoped, list: &CodeList, found: &mut Checker<'_>) {
         Scoped::Facts => FactName::all(names.map(Code::as_str)).for_each(|name| found.fact(&name)),
         Scoped::Forms => found.all_among(names, "a form", rulebook.forms.iter().map(|it| &it.code)),
         Scoped::Requests => found.listed("request_types", names),
-        Scoped::Tasks => names.for_each(|code| found.follow_up(code)),
+        Scoped::Tasks => names.for_each(|code| found.task_code(code)),
     }
 }
 

@@ -149,7 +149,7 @@ fn mechanism<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
         Mechanism::AgeBand(it) => {
             found.needs("on", Need::Day, &it.on);
             if let Some((from, to)) = it.from.zip(it.to).filter(|(from, to)| from > to) {
-                found.say(format!("no age is from {from} to {to}. Give the youngest age first"));
+                found.report(format!("no age is from {from} to {to}. Give the youngest age first"));
             }
         }
         Mechanism::LatePapers(it) => {

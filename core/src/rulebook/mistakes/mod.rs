@@ -43,7 +43,7 @@ pub fn mistakes(rulebook: &Rulebook) -> Vec<Mistake> {
     let mut found = check::fatal(rulebook, &mut dictionary);
     for (place, text) in unstated::mistakes(rulebook) {
         found.at(place);
-        found.say(text);
+        found.report(text);
     }
     found.is_fatal = false;
     entries::check(&mut found);
@@ -84,7 +84,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports a mistake in the entry as a whole.
-    pub fn say(&mut self, text: impl Into<String>) {
+    pub fn report(&mut self, text: impl Into<String>) {
         self.add(None, text.into(), None);
     }
 

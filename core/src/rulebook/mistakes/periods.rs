@@ -35,7 +35,7 @@ const TENS: [&str; 8] =
     ["twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety"];
 
 /// A period in a text.
-struct Named<'a> {
+struct PeriodInText<'a> {
     words: &'a str,
     offset: Offset,
     /// Whether it says "days" alone, which can be calendar days or working days.
@@ -49,7 +49,7 @@ pub fn periods_in(text: &str) -> Vec<Offset> {
     named_in(text).into_iter().map(|named| named.offset).collect()
 }
 
-fn named_in(text: &str) -> Vec<Named<'_>> {
+fn named_in(text: &str) -> Vec<PeriodInText<'_>> {
     // Each word in small letters, with its start and end.
     let mut words: Vec<(String, usize, usize)> = Vec::new();
     let mut start = 0;
@@ -91,7 +91,7 @@ fn named_in(text: &str) -> Vec<Named<'_>> {
             span.and_then(|(first, last)| text.get(first.1..last.2)).filter(|_| !is_age)
         {
             let is_vague = unit == Unit::CalendarDays && kind != "calendar";
-            found.push(Named { words, offset: Offset { amount, unit }, is_vague });
+            found.push(PeriodInText { words, offset: Offset { amount, unit }, is_vague });
         }
     }
     found
@@ -113,7 +113,7 @@ fn length(offset: Offset) -> (i64, Unit) {
     }
 }
 
-impl Named<'_> {
+impl PeriodInText<'_> {
     fn is(&self, offset: Offset) -> bool {
         let (amount, unit) = length(offset);
         length(self.offset) == (amount, unit)
@@ -154,7 +154,7 @@ struct Periods {
 
 impl Periods {
     /// A period in the text that no rule applies, and an applied period that the text does not name.
-    fn differing<'a>(&self, text: &'a str) -> Option<(Named<'a>, Offset)> {
+    fn differing<'a>(&self, text: &'a str) -> Option<(PeriodInText<'a>, Offset)> {
         let named = named_in(text);
         // A coded rule takes its periods from the values.
         let applied = if self.applied.is_empty() { &self.values } else { &self.applied };
@@ -246,7 +246,7 @@ fn of_derived(rule: &Rule, rulebook: &Rulebook, into: &mut Vec<Offset>) {
 
 /// Reports a text whose period differs from the rules', and returns whether it does.
 fn report(text: &str, periods: &Periods, found: &mut Checker<'_>) -> bool {
-    let Some((Named { words, .. }, applied)) = periods.differing(text) else { return false };
+    let Some((PeriodInText { words, .. }, applied)) = periods.differing(text) else { return false };
     let applied = Offset { amount: applied.amount.abs(), ..applied }.to_string().replace('_', " ");
     found.about(
         words,

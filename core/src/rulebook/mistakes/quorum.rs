@@ -87,12 +87,12 @@ pub(super) fn seats(rule: &Rule, it: &Seats, found: &mut Checker<'_>) {
         filled.len() >= it.minimum as usize && chairs.any(|(at, _)| second >= least(at) as usize)
     };
     if !reaches(&|_| true) {
-        found.say("these seats can never make a quorum. Name a chair and enough seats of the second grade");
+        found.report("these seats can never make a quorum. Name a chair and enough seats of the second grade");
         return;
     }
     let (rulebook, panels) = (found.rulebook, panels(rule, found));
     if !panels.is_empty() && !panels.iter().any(|panel| reaches(&|role| has(panel, role, rulebook)))
     {
-        found.say("the members of the panel can never make this quorum. Add the missing roles to its members");
+        found.report("the members of the panel can never make this quorum. Add the missing roles to its members");
     }
 }

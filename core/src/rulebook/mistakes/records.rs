@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 use super::Checker;
-use super::types::{Need, Typed};
+use super::types::{Need, TypedFact};
 use crate::care::{CodedValue, EndReason, EpisodeStart, LegalStatus, Placement, Provider};
 use crate::code::{Code, FactName};
 use crate::condition::Literal;
@@ -58,7 +58,7 @@ fn member<'a>(entry: &Recorded, name: &'a FactName, value: &Value, found: &mut C
         _ => &FactType::Text,
     };
     let (FactType::Text, Some(word)) = (form, value.as_str()) else {
-        return of_fact(&Typed::new(name, form), value, found);
+        return of_fact(&TypedFact::new(name, form), value, found);
     };
     match (kind, name) {
         (_, "decided_by" | "approved_by" | "given_by" | "added_by" | "sent_to" | "attended") => {
@@ -90,7 +90,7 @@ fn member<'a>(entry: &Recorded, name: &'a FactName, value: &Value, found: &mut C
             let kinds = ["action", "letter", "record", "distribution", "notice"];
             found.all_among([word], "a kind of follow-up", kinds);
         }
-        (RecordKind::FollowUp, "code") => found.follow_up(word),
+        (RecordKind::FollowUp, "code") => found.task_code(word),
         _ => found.not_misspelt(word, &[]),
     }
 }
@@ -101,7 +101,7 @@ fn of_return<T: CodedValue>(word: &str, found: &mut Checker<'_>) {
     found.among(word, "a code of the statutory return", codes, &hint);
 }
 
-fn of_fact<'a>(fact: &Typed<'a>, value: &Value, found: &mut Checker<'a>) {
+fn of_fact<'a>(fact: &TypedFact<'a>, value: &Value, found: &mut Checker<'a>) {
     match serde_json::from_value(value.clone()) {
         // A member that is not set counts as `false`, so any record can match.
         Ok(Literal::Boolean(false)) | Err(_) => {}
@@ -138,10 +138,10 @@ fn field<'a>(entry: &Recorded, name: &'a str, value: &Value, found: &mut Checker
         let choices = lists.into_iter().flatten().filter_map(Value::as_str);
         found.all_among([word], &format!("a value of the field {name}"), choices);
     } else if all_are("boolean") {
-        of_fact(&Typed::new(name, &FactType::Boolean), value, found);
+        of_fact(&TypedFact::new(name, &FactType::Boolean), value, found);
     } else if all_are("integer") {
-        of_fact(&Typed::new(name, &FactType::Integer), value, found);
+        of_fact(&TypedFact::new(name, &FactType::Integer), value, found);
     } else if all_are("string") && !value.is_string() {
-        of_fact(&Typed::new(name, &FactType::Text), value, found);
+        of_fact(&TypedFact::new(name, &FactType::Text), value, found);
     }
 }

@@ -42,7 +42,7 @@ const IMPLIED: [(&str, &[&str]); 7] = [
 
 /// A fact, or a member of an entry, with the forms that it can have.
 #[derive(Debug, Clone)]
-pub(super) struct Typed<'a> {
+pub(super) struct TypedFact<'a> {
     pub name: &'a str,
     /// The types that it can have, with each `one_of` flattened.
     forms: Vec<&'a FactType>,
@@ -119,7 +119,7 @@ fn forms(kind: &FactType) -> Vec<&FactType> {
     }
 }
 
-impl<'a> Typed<'a> {
+impl<'a> TypedFact<'a> {
     pub fn new(name: &'a str, kind: &'a FactType) -> Self {
         Self { name, forms: forms(kind), key_of: None }
     }
@@ -214,23 +214,23 @@ impl<'a> Typed<'a> {
 
 impl<'a> Checker<'a> {
     /// A fact, or a member of the current list entry, with its types; `None` if it is neither, which is a fatal mistake.
-    pub(super) fn typed(&self, name: &'a str) -> Option<Typed<'a>> {
-        self.of_lists(self.each, name).into_iter().chain(self.defined(name)).reduce(Typed::or)
+    pub(super) fn typed(&self, name: &'a str) -> Option<TypedFact<'a>> {
+        self.of_lists(self.each, name).into_iter().chain(self.defined(name)).reduce(TypedFact::or)
     }
 
     /// A member of the entries of these lists.
-    pub(super) fn of_lists(&self, lists: &'a [FactName], name: &'a str) -> Option<Typed<'a>> {
+    pub(super) fn of_lists(&self, lists: &'a [FactName], name: &'a str) -> Option<TypedFact<'a>> {
         let lists = lists.iter().filter_map(|list| self.defined(list.as_str()));
         let members =
             lists.flat_map(|list| list.members().into_iter().chain(list.plain_entry(name)));
-        members.filter(|member| member.name == name).reduce(Typed::or)
+        members.filter(|member| member.name == name).reduce(TypedFact::or)
     }
 
-    fn defined(&self, name: &'a str) -> Option<Typed<'a>> {
+    fn defined(&self, name: &'a str) -> Option<TypedFact<'a>> {
         if name == "as_of" {
-            return Some(Typed::new(name, &FactType::Date));
+            return Some(TypedFact::new(name, &FactType::Date));
         }
-        let mut typed = Typed::new(name, &self.dictionary.get(name)?.kind);
+        let mut typed = TypedFact::new(name, &self.dictionary.get(name)?.kind);
         let older = self.dictionary.older_forms(name).into_iter().flat_map(|it| &it.types);
         // Only a yes or no reaches the rules in its older form. Other older forms are translated first.
         typed.forms.extend(older.flat_map(forms).filter(|kind| **kind == FactType::Boolean));
@@ -252,7 +252,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks that the fact has the type that `key` needs, and returns whether it has.
-    pub(super) fn must_be(&mut self, key: &str, need: Need, fact: &Typed<'a>) -> bool {
+    pub(super) fn must_be(&mut self, key: &str, need: Need, fact: &TypedFact<'a>) -> bool {
         if fact.can_be(need) {
             return true;
         }
@@ -268,7 +268,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The codes of a fact, or of the entries of a list.
-    pub(super) fn codes_of(&self, fact: &Typed<'a>) -> Codes<'a> {
+    pub(super) fn codes_of(&self, fact: &TypedFact<'a>) -> Codes<'a> {
         let mut codes = Codes::default();
         let list = |list: &'a Option<Code>| list.as_ref().map(Code::as_str);
         codes.lists.extend(fact.key_of.and_then(list));
@@ -289,10 +289,10 @@ impl<'a> Checker<'a> {
                     codes.names.extend(members.keys().map(FactName::as_str));
                 }
                 FactType::List(of) if !matches!(**of, FactType::Record(_)) => {
-                    codes.add(self.codes_of(&Typed::new(fact.name, of)));
+                    codes.add(self.codes_of(&TypedFact::new(fact.name, of)));
                 }
                 FactType::Keyed { key, kind, .. } => {
-                    codes.add(self.codes_of(&Typed::new(key.as_str(), kind)))
+                    codes.add(self.codes_of(&TypedFact::new(key.as_str(), kind)))
                 }
                 FactType::Entries { .. } | FactType::Answer | FactType::Text => {
                     codes.is_open = true;
@@ -304,7 +304,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The codes of a list with those of the members of its entries. Any of them is found by `contains`.
-    pub(super) fn codes_within(&self, fact: &Typed<'a>) -> Codes<'a> {
+    pub(super) fn codes_within(&self, fact: &TypedFact<'a>) -> Codes<'a> {
         let mut codes = self.codes_of(fact);
         let is_free = codes.is_open && codes.lists.is_empty();
         let has_key = !codes.lists.is_empty();
@@ -379,7 +379,7 @@ impl<'a> Checker<'a> {
     /// Reports a code that a fact cannot have.
     pub fn not_of_fact(&mut self, fact: &FactName, code: &Code) {
         let known = self.dictionary.get(fact.as_str());
-        let codes = known.map(|it| self.codes_of(&Typed::new(fact.as_str(), &it.kind)));
+        let codes = known.map(|it| self.codes_of(&TypedFact::new(fact.as_str(), &it.kind)));
         let Codes { lists, mut names, .. } = codes.unwrap_or_default();
         names.extend(lists.iter().flat_map(|list| self.codes(list)));
         self.unknown(code, &format!("a value of {fact}"), &names, "");

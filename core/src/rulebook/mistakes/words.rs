@@ -160,7 +160,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks that the code is that of a task.
-    pub fn follow_up(&mut self, code: impl AsRef<str>) {
+    pub fn task_code(&mut self, code: impl AsRef<str>) {
         // A panel can set any listed action, and coded rules do not declare the tasks that they create.
         let listed = self.dictionary.vocabulary().lists().get("actions");
         let mut codes: Vec<&Code> = listed.iter().flat_map(|list| list.codes.keys()).collect();

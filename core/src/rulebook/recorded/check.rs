@@ -46,13 +46,13 @@ pub(in crate::rulebook) fn check(entry: &Recorded, found: &mut Checker<'_>) {
         }
     }
     found.listed("documents", &entry.paper);
-    entry.completes.iter().for_each(|code| found.follow_up(code));
+    entry.completes.iter().for_each(|code| found.task_code(code));
     if ways(entry) > 1 {
-        found.say("only one of member, members and value can be stated");
+        found.report("only one of member, members and value can be stated");
     }
     match &entry.fact {
         None if entry.completes.is_empty() && entry.paper.is_none() => {
-            found.say("it needs fact or completes, or paper")
+            found.report("it needs fact or completes, or paper")
         }
         None if entry.since.is_some() => found.about("since", "since applies only to a fact"),
         None if entry.dated_by.is_some() && entry.completes.is_empty() => {
@@ -61,7 +61,7 @@ pub(in crate::rulebook) fn check(entry: &Recorded, found: &mut Checker<'_>) {
         None => {}
         Some(name) => {
             if let Some(text) = of_fact(entry, name, found) {
-                found.say(text);
+                found.report(text);
             }
         }
     }

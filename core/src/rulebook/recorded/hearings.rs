@@ -9,7 +9,7 @@ use crate::care::{About, Timeline, is_same_plan};
 use crate::code::Code;
 use crate::contract::code::{is_favourable, is_unfavourable};
 use crate::contract::fact;
-use crate::contract::hearings::{Part, is_agreement};
+use crate::contract::hearings::{HearingFact, is_agreement};
 use crate::contract::record::{Record, RecordKind, UPGRADED, day};
 use crate::facts::Dictionary;
 use crate::scope::{Scope, Scoped};
@@ -23,7 +23,7 @@ pub struct Hearings<'a> {
 }
 
 /// A hearing that an entry of `recorded` selects.
-struct Heard<'a> {
+struct SelectedHearing<'a> {
     record: &'a Record,
     /// The day that decides to which span it belongs.
     day: NaiveDate,
@@ -53,12 +53,12 @@ impl<'a> Hearings<'a> {
 
     /// The day of the last decision on a match of this type with the present carers, if it was a refusal.
     pub fn refused_on(&self, request: &str) -> Option<NaiveDate> {
-        let refusals = self.records.iter().filter(|it| {
-            it.kind == RecordKind::Decision
-                && it.text("requestType") == Some(request)
-                && self.is_last_word(it, is_unfavourable)
-                && About::of(it) != About::NextCarers
-                && self.timeline.counts(Scope::Placement, it.date)
+        let refusals = self.records.iter().filter(|record| {
+            record.kind == RecordKind::Decision
+                && record.text("requestType") == Some(request)
+                && self.is_last_word(record, is_unfavourable)
+                && About::of(record) != About::NextCarers
+                && self.timeline.counts(Scope::Placement, record.date)
         });
         refusals.map(|it| it.date).max().filter(|_| self.matched_on(request).is_none())
     }
@@ -73,13 +73,13 @@ impl<'a> Hearings<'a> {
 
     /// The day on which a panel refused what a record had agreed. A refusal of something else takes nothing back.
     pub(super) fn taken_back_on(&self, agreed: &Record) -> Option<NaiveDate> {
-        let is_later_refusal = |it: &&&Record| {
-            self.is_last_word(it, is_unfavourable)
-                && it.date >= agreed.date
+        let is_later_refusal = |record: &&&Record| {
+            self.is_last_word(record, is_unfavourable)
+                && record.date >= agreed.date
                 && ["requestType", fact::PANEL]
                     .iter()
-                    .all(|name| it.text(name) == agreed.text(name))
-                && !self.is_about_other(it, agreed)
+                    .all(|name| record.text(name) == agreed.text(name))
+                && !self.is_about_other(record, agreed)
         };
         self.records.iter().filter(is_later_refusal).map(|it| it.date).min()
     }
@@ -88,7 +88,7 @@ impl<'a> Hearings<'a> {
     /// span.
     pub(super) fn value<'e>(
         &self,
-        part: Part,
+        hearing_fact: HearingFact,
         entries: impl Iterator<Item = &'e Recorded>,
         start: Option<NaiveDate>,
     ) -> Option<Value> {
@@ -99,12 +99,12 @@ impl<'a> Hearings<'a> {
             let selected =
                 self.records.iter().filter(|it| entry.selects(it, self.dictionary, self.as_of));
             for heard in selected.map(|it| self.heard(it, is_named, is_agreed)) {
-                let counts = match (part, &entry.since) {
-                    (Part::Upgraded, _) => heard.record.members.contains_key(UPGRADED),
+                let counts = match (hearing_fact, &entry.since) {
+                    (HearingFact::Upgraded, _) => heard.record.members.contains_key(UPGRADED),
                     (_, None) => true,
                     (_, Some(span)) => start.is_some_and(|start| {
-                        let early = (part == Part::AlsoBefore, is_agreed);
-                        self.is_of_span(&heard, span.as_str(), start, early)
+                        let is_by_first_day = hearing_fact == HearingFact::AlsoBefore;
+                        self.is_of_span(&heard, span.as_str(), start, is_by_first_day, is_agreed)
                     }),
                 };
                 if counts {
@@ -115,20 +115,22 @@ impl<'a> Hearings<'a> {
             }
         }
         days.sort_unstable();
-        match part {
-            Part::InSpan | Part::AlsoBefore | Part::Upgraded => Some(json!(days)),
-            Part::LostOn => Some(json!(lost_on)),
-            Part::Unheard | Part::Unrepeated => None,
+        match hearing_fact {
+            HearingFact::InSpan | HearingFact::AlsoBefore | HearingFact::Upgraded => {
+                Some(json!(days))
+            }
+            HearingFact::LostOn => Some(json!(lost_on)),
+            HearingFact::Unheard | HearingFact::Unrepeated => None,
         }
     }
 
-    fn agreements(&self) -> impl Iterator<Item = Heard<'a>> {
+    fn agreements(&self) -> impl Iterator<Item = SelectedHearing<'a>> {
         let decisions = self.records.iter().filter(|it| it.kind == RecordKind::Decision);
         let agreed = decisions.filter(|it| self.is_last_word(it, is_favourable));
         agreed.map(|it| self.heard(it, true, true))
     }
 
-    fn heard(&self, record: &'a Record, is_named: bool, is_agreed: bool) -> Heard<'a> {
+    fn heard(&self, record: &'a Record, is_named: bool, is_agreed: bool) -> SelectedHearing<'a> {
         let day = record.day_in_timeline(self.dictionary, self.as_of);
         let scope = if is_named { record.scope(self.dictionary) } else { Scope::TimeInCare };
         let is_for_next = |first: &&Record| {
@@ -142,18 +144,23 @@ impl<'a> Hearings<'a> {
         let ended_on = ended_on
             .filter(|_| about == About::PresentCarers || !self.records.iter().any(is_for_next));
         let refused_on = is_agreed.then(|| self.taken_back_on(record)).flatten();
-        Heard { record, day, scope, lost_on: ended_on.into_iter().chain(refused_on).min() }
+        SelectedHearing {
+            record,
+            day,
+            scope,
+            lost_on: ended_on.into_iter().chain(refused_on).min(),
+        }
     }
 
-    /// Whether a record is a panel's decision, or a recommendation that is not decided yet, whose outcome passes `is_it`.
-    fn is_last_word(&self, record: &Record, is_it: fn(&Dictionary, &Code) -> bool) -> bool {
+    /// Whether a record is a panel's decision, or a recommendation that is not decided yet, whose outcome passes `has_outcome`.
+    fn is_last_word(&self, record: &Record, has_outcome: fn(&Dictionary, &Code) -> bool) -> bool {
         let is_decided = || record.get("decision_on", self.dictionary, self.as_of).is_some();
         let outcome = || record.effective_outcome(self.dictionary, self.as_of);
         (record.kind == RecordKind::Decision
             || (record.kind == RecordKind::Recommendation && !is_decided()))
             && record.date <= self.as_of
             && record.members.get("outsidePanel") != Some(&Value::Bool(true))
-            && outcome().is_some_and(|it| is_it(self.dictionary, &it))
+            && outcome().is_some_and(|it| has_outcome(self.dictionary, &it))
     }
 
     /// Whether a refusal says that it is about another plan or other carers than an agreement. If in doubt, both are about the
@@ -181,8 +188,10 @@ impl<'a> Hearings<'a> {
         }
         let (request, options) =
             (record.text("requestType")?, self.dictionary.vocabulary().lists().get("options")?);
-        let begins = |it: &&str| {
-            request.strip_prefix(*it).is_some_and(|rest| rest.is_empty() || rest.starts_with('_'))
+        let begins = |option: &&str| {
+            request
+                .strip_prefix(*option)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('_'))
         };
         options.codes.keys().map(Code::as_str).find(begins)
     }
@@ -191,10 +200,11 @@ impl<'a> Hearings<'a> {
     /// deadline falls on or before that day, and `is_agreed` that only favourable outcomes count.
     fn is_of_span(
         &self,
-        heard: &Heard<'a>,
+        heard: &SelectedHearing<'a>,
         span: &str,
         start: NaiveDate,
-        (is_by_first_day, is_agreed): (bool, bool),
+        is_by_first_day: bool,
+        is_agreed: bool,
     ) -> bool {
         let (timeline, day, about) = (self.timeline, heard.day, About::of(heard.record));
         let time = timeline.times_in_care().last();

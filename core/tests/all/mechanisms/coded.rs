@@ -11,9 +11,9 @@ use super::trial::policy_with_rules;
 
 /// Answers with the day of the question under the name of the rule, and notes the rules of each call.
 #[derive(Default)]
-struct Noting(RefCell<Vec<Vec<String>>>);
+struct RecordingRules(RefCell<Vec<Vec<String>>>);
 
-impl CodedRules for Noting {
+impl CodedRules for RecordingRules {
     fn answer(
         &self,
         rule: &Coded,
@@ -47,7 +47,7 @@ fn all_coded_rules_are_asked_at_once_and_each_question_gets_its_own_answers() {
     let questions =
         days.map(|day| Question { as_of: day.parse().unwrap(), facts: Facts::default() });
 
-    let code = Noting::default();
+    let code = RecordingRules::default();
     let answers = evaluate_batch(&policy, Capability::Booking, &questions, &code).unwrap();
 
     assert_eq!(code.0.into_inner(), [["first", "second", "third"]]);

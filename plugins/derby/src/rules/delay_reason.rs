@@ -17,7 +17,7 @@ const ASSESSMENT: &str = "DER-DEADLINE-03";
 const PANEL: &str = "DER-DEADLINE-04";
 
 /// A delay: its first day, and the facts that would settle whether there is one.
-struct Slip {
+struct Delay {
     on: Option<NaiveDate>,
     missing: Vec<String>,
 }
@@ -52,16 +52,16 @@ fn is_explained(context: &Context<'_>, requested_on: NaiveDate) -> bool {
 }
 
 /// The delay of the timetable, if any: of the assessment or of the panel.
-fn slip(context: &Context<'_>) -> Result<Option<Slip>, CodedError> {
+fn slip(context: &Context<'_>) -> Result<Option<Delay>, CodedError> {
     let assessment = ask(context, ASSESSMENT)?;
     let result = |name: &str| assessment.results.get(name)?.as_str();
     if result("status") == Some("completed_late") {
         let due: Option<NaiveDate> = result("dueDate").and_then(|due| due.parse().ok());
-        return Ok(Some(Slip { on: due.and_then(|due| due.succ_opt()), missing: Vec::new() }));
+        return Ok(Some(Delay { on: due.and_then(|due| due.succ_opt()), missing: Vec::new() }));
     }
     let panel = ask(context, PANEL)?;
     let mut missed = assessment.findings.into_iter().chain(panel.findings);
-    Ok(missed.next().map(|missed| Slip { on: missed.ran_out_on, missing: missed.missing }))
+    Ok(missed.next().map(|missed| Delay { on: missed.ran_out_on, missing: missed.missing }))
 }
 
 /// The answer of another clause to the same question.

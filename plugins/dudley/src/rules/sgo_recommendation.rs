@@ -70,7 +70,7 @@ fn asked(context: &Context<'_>) -> Option<Review> {
 
 /// Where special guardianship was recommended: at the second review, at another one, or not at all.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Made {
+enum RecommendedAt {
     AtSecond,
     Elsewhere,
     Not,
@@ -118,7 +118,7 @@ fn recommendations(
         .collect()
 }
 
-fn made(context: &Context<'_>, reviews: &[Review], second: Option<NaiveDate>) -> Made {
+fn made(context: &Context<'_>, reviews: &[Review], second: Option<NaiveDate>) -> RecommendedAt {
     let happened = |review: &&Review| review.on.is_none_or(|on| on <= context.as_of());
     let mut at: Vec<bool> = reviews
         .iter()
@@ -149,11 +149,11 @@ fn made(context: &Context<'_>, reviews: &[Review], second: Option<NaiveDate>) ->
         (None, None) => {}
     }
     if at.contains(&true) {
-        Made::AtSecond
+        RecommendedAt::AtSecond
     } else if at.is_empty() {
-        Made::Not
+        RecommendedAt::Not
     } else {
-        Made::Elsewhere
+        RecommendedAt::Elsewhere
     }
 }
 
@@ -184,9 +184,9 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         && reviews.iter().any(|review| review.number.is_none() && happened(review));
     let code = match made(context, &reviews, second) {
         _ if !applies && !plan_unknown => None,
-        Made::Elsewhere => Some(ELSEWHERE),
-        Made::Not if held || unnumbered => Some(MISSING),
-        Made::Not | Made::AtSecond => None,
+        RecommendedAt::Elsewhere => Some(ELSEWHERE),
+        RecommendedAt::Not if held || unnumbered => Some(MISSING),
+        RecommendedAt::Not | RecommendedAt::AtSecond => None,
     };
     give(&mut answer, "flags", Vec::from_iter(code));
     if let Some(code) = code {

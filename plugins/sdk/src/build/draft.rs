@@ -139,9 +139,11 @@ impl<'a> Draft<'a> {
             "trackers" => push(report, entry, &mut book.trackers, |it: &Tracker, _| {
                 format!("tracker {}", it.code)
             }),
-            "reports" => push(report, entry, &mut book.reports, |it: &PolicyReport, _| {
-                format!("report {}", it.code)
-            }),
+            "reports" => {
+                push(report, entry, &mut book.reports, |policy_report: &PolicyReport, _| {
+                    format!("report {}", policy_report.code)
+                })
+            }
             "duties" => {
                 push(report, entry, &mut book.duties, |it: &Duty, _| format!("duty {}", it.code))
             }

@@ -41,7 +41,7 @@ pub(super) fn read(
     if problems.is_empty() { Ok(files) } else { Err(problems) }
 }
 
-/// The text of each file.
+/// The text of each file, without a byte order mark.
 pub(super) fn texts(paths: &[PathBuf]) -> Result<Vec<String>, RulebookProblem> {
     let mut left = MAX_BYTES;
     let read = |path: &PathBuf| {
@@ -49,9 +49,12 @@ pub(super) fn texts(paths: &[PathBuf]) -> Result<Vec<String>, RulebookProblem> {
         left = left.checked_sub(bytes.len() as u64).ok_or_else(|| {
             RulebookProblem::of(path, format!("the files are larger than {} MB", MAX_BYTES >> 20))
         })?;
-        String::from_utf8(bytes).map_err(|_| {
-            RulebookProblem::of(path, "this is not text in UTF-8: save it in that encoding")
-        })
+        let (text, is_invalid) = encoding_rs::UTF_8.decode_with_bom_removal(&bytes);
+        if is_invalid {
+            let message = "this is not text in UTF-8: save it in that encoding";
+            return Err(RulebookProblem::of(path, message));
+        }
+        Ok(text.into_owned())
     };
     paths.iter().map(read).collect()
 }

@@ -55,7 +55,7 @@ impl At {
 impl Node {
     pub fn parse(file: &Path, text: &str) -> Result<Self, RulebookProblem> {
         // Pasted text often has no-break spaces, which an error message could not show, so they are read as spaces.
-        let text = &text.strip_prefix('\u{feff}').unwrap_or(text).replace('\u{a0}', " ");
+        let text = &text.replace('\u{a0}', " ");
         let options = serde_saphyr::options! {
             strict_booleans: true,
             tag_policy: serde_saphyr::TagPolicy::RejectUnsupported,

@@ -32,7 +32,7 @@ pub fn reference() -> String {
     };
     let words = |key: &str| page.get(key).into_iter().flat_map(Node::all).filter_map(Node::word);
     let schema = typed();
-    let mut used = Used { schema: &schema, titles: page.get("titles"), types: Vec::new() };
+    let mut used = UsedTypes { schema: &schema, titles: page.get("titles"), types: Vec::new() };
     used.note("Rulebook", &schema, &example);
     let mut text: String = words("head").collect();
     used.types.iter().for_each(|(name, schema, keys)| used.section(name, schema, keys, &mut text));
@@ -58,13 +58,13 @@ pub fn reference() -> String {
 }
 
 /// The types of the schema that the example uses, in its order.
-struct Used<'a> {
+struct UsedTypes<'a> {
     schema: &'a Value,
     titles: Option<&'a Node>,
     types: Vec<(&'a str, &'a Value, Keys<'a>)>,
 }
 
-impl<'a> Used<'a> {
+impl<'a> UsedTypes<'a> {
     /// The forms that a schema allows, each with the name of its type.
     fn forms(&self, name: &'a str, schema: &'a Value) -> Vec<(&'a str, &'a Value)> {
         if let Some(path) = schema.get("$ref").and_then(Value::as_str) {

@@ -10,7 +10,7 @@ use permanence_core::FactName;
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::{Condition, Test};
 use permanence_core::contract::fact;
-use permanence_core::contract::hearings::Part;
+use permanence_core::contract::hearings::HearingFact;
 use permanence_core::rulebook::ProcessStep;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -25,7 +25,7 @@ pub(super) use window::NUMBERED_REVIEWS;
 
 /// What identifies a generated fact about hearings: which hearings, which of their days, and the fact with the first day of the
 /// span.
-pub(super) type Asked = (Hearings, Part, Option<FactName>);
+pub(super) type HearingFactKey = (Hearings, HearingFact, Option<FactName>);
 
 /// A deadline: `within`, `before` or `by`. With none of them it is due on the first day of the span under `per`. It is met by anything on or before its day, and is not moved
 /// for weekends or bank holidays.
@@ -199,7 +199,7 @@ impl Expansion<'_> {
             "not_before": self.after_loss(due, &met, source),
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
-        let is_step = due.met_by.iter().any(|it| match it {
+        let is_step = due.met_by.iter().any(|met_by| match met_by {
             Either::Word(fact) => self.is_own_step(fact.as_str()),
             Either::Map(_) => true,
         });

@@ -36,15 +36,15 @@ impl<T> std::ops::Deref for Many<T> {
     }
 }
 
-struct Reader<T>(PhantomData<T>);
+struct FormVisitor<T>(PhantomData<T>);
 
 impl<'de, W: Deserialize<'de>, M: Deserialize<'de>> Deserialize<'de> for Either<W, M> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Reader::<Self>(PhantomData))
+        deserializer.deserialize_any(FormVisitor::<Self>(PhantomData))
     }
 }
 
-impl<'de, W: Deserialize<'de>, M: Deserialize<'de>> Visitor<'de> for Reader<Either<W, M>> {
+impl<'de, W: Deserialize<'de>, M: Deserialize<'de>> Visitor<'de> for FormVisitor<Either<W, M>> {
     type Value = Either<W, M>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -62,11 +62,11 @@ impl<'de, W: Deserialize<'de>, M: Deserialize<'de>> Visitor<'de> for Reader<Eith
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Many<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Reader::<Self>(PhantomData)).map(Self)
+        deserializer.deserialize_any(FormVisitor::<Self>(PhantomData)).map(Self)
     }
 }
 
-impl<'de, T: Deserialize<'de>> Visitor<'de> for Reader<Many<T>> {
+impl<'de, T: Deserialize<'de>> Visitor<'de> for FormVisitor<Many<T>> {
     type Value = Vec<T>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

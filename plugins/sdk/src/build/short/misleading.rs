@@ -76,10 +76,10 @@ impl Expansion<'_> {
 
     fn warn_of_clock(&mut self, clause: &Node, clock: &Node) {
         if let Some(met) = clock.get("then_every").and(clock.get("met_by"))
-            && met.word().is_some_and(|it| {
-                self.own_fact(it).is_none()
-                    && (self.is_imported(it) || it == fact::PERMANENCE_PLAN_ON)
-                    && !self.recurs(it)
+            && met.word().is_some_and(|word| {
+                self.own_fact(word).is_none()
+                    && (self.is_imported(word) || word == fact::PERMANENCE_PLAN_ON)
+                    && !self.recurs(word)
             })
         {
             let text = "this happens only once, so the deadline would then stay overdue. With then_every write a list, such as reviews or planning_meetings.";

@@ -190,7 +190,7 @@ struct Expansion<'a> {
     /// The ids that panels gave to their clauses, each with the entry that it is about.
     of_panels: BTreeSet<(ClauseId, String)>,
     /// The generated facts on hearings that clauses share: what identifies each, and its name.
-    of_hearings: Vec<(due::Asked, String)>,
+    of_hearings: Vec<(due::HearingFactKey, String)>,
 }
 
 impl Expansion<'_> {

@@ -82,7 +82,7 @@ pub(super) struct ShortPanel {
     /// Its last day.
     effective_to: Option<NaiveDate>,
     /// The policy's own ids and words for the clauses that these entries become, by the last word of their ids.
-    clauses: BTreeMap<Part, Wording>,
+    clauses: BTreeMap<PanelClause, Wording>,
     /// Long form: your own clauses on when it sits. Your clauses then also state and enforce its chair, its members, its types of
     /// request and its deadline for papers, so these entries become no clause.
     stated_in: Many<ClauseId>,
@@ -93,8 +93,7 @@ pub(super) struct ShortPanel {
 /// A clause of a panel. Its id ends in this word in capitals.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[schemars(rename = "PanelClause")]
-enum Part {
+enum PanelClause {
     /// From `sits`.
     Sits,
     /// From `sessions`.
@@ -161,7 +160,7 @@ struct Writer<'a, 'b> {
     vocabulary: Vocabulary,
     /// The panel in the long form.
     long: Value,
-    written: Vec<Part>,
+    written: Vec<PanelClause>,
 }
 
 impl Expansion<'_> {
@@ -231,7 +230,7 @@ impl Expansion<'_> {
     }
 }
 
-impl Part {
+impl PanelClause {
     fn word(self) -> String {
         json!(self).as_str().unwrap_or_default().to_owned()
     }
@@ -284,11 +283,11 @@ impl<'a> Writer<'a, '_> {
     }
 
     /// Adds a clause of kind `rule`, and returns its id.
-    fn clause(&mut self, part: Part, topic: &str, says: String) -> String {
+    fn clause(&mut self, part: PanelClause, topic: &str, says: String) -> String {
         self.clause_with(part, json!({ "topic": topic, "kind": "rule", "says": says }))
     }
 
-    fn clause_with(&mut self, part: Part, mut long: Value) -> String {
+    fn clause_with(&mut self, part: PanelClause, mut long: Value) -> String {
         let none = Wording::default();
         let own = self.panel.clauses.get(&part).unwrap_or(&none);
         let id = match (&own.id, &self.panel.id) {
@@ -312,7 +311,7 @@ impl<'a> Writer<'a, '_> {
             return stand_in;
         };
         let wording = self.node.get("clauses").and_then(|clauses| clauses.get(&part.word()));
-        let is_shared = (own.id.is_some() || part == Part::Chaired)
+        let is_shared = (own.id.is_some() || part == PanelClause::Chaired)
             && !self.to.of_panels.insert((checked.clone(), part.word()));
         let first = self.to.draft.rulebook.clauses.iter_mut().find(|it| it.id == checked);
         match (first.filter(|_| is_shared), long.get("says").and_then(Value::as_str)) {

@@ -8,7 +8,7 @@ use permanence_core::calendar::{Offset, Unit};
 use permanence_core::care::SpanChange;
 use permanence_core::condition::Condition;
 use permanence_core::contract::fact;
-use permanence_core::contract::hearings::Part;
+use permanence_core::contract::hearings::HearingFact;
 use permanence_core::facts::FactType;
 use permanence_core::rulebook::Derived;
 use permanence_core::scope::{Scope, Scoped};
@@ -144,9 +144,10 @@ impl Expansion<'_> {
         }
         // The server knows what each hearing was about. A client's question has only the days, and so have decisions stored by
         // earlier versions.
-        let part = if window.is_by_first_day { Part::AlsoBefore } else { Part::InSpan };
-        let own = self.stored_hearings(hearings, part, Some(&start), source);
-        let upgraded = self.stored_hearings(hearings, Part::Upgraded, None, source);
+        let hearing_fact =
+            if window.is_by_first_day { HearingFact::AlsoBefore } else { HearingFact::InSpan };
+        let own = self.stored_hearings(hearings, hearing_fact, Some(&start), source);
+        let upgraded = self.stored_hearings(hearings, HearingFact::Upgraded, None, source);
         let mut asked = vec![json!({ "fact": own, "absent": true })];
         if !is_match || window.per == Per::LegalStatus {
             asked.extend(by_date.clone());

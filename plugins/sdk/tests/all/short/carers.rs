@@ -1,3 +1,5 @@
+//! Tests short-format clauses that are about a carer and not a child.
+
 use crate::short::{THREE_LINES, compiled, edited};
 
 const CLAUSES: &str = "

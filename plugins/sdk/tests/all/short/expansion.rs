@@ -1,3 +1,5 @@
+//! Tests the editions, clauses and rules that a rulebook in the short format expands into.
+
 use permanence_core::rulebook::{Clause, ClauseKind, Policy};
 use permanence_plugin::build::{Compiled, long_form};
 use permanence_plugin::{RulebookOnly, page};

@@ -1,3 +1,5 @@
+//! Tests the key `filing`: the documents that must be put on a file in the case system.
+
 use serde_json::{Value, json};
 
 use crate::short::{THREE_LINES, compiled, edited};

@@ -1,3 +1,5 @@
+//! Tests the limits on the size of a rulebook, and that files saved on Windows are read.
+
 use crate::short::{THREE_LINES, compiled};
 
 fn refusal(more: &str) -> String {

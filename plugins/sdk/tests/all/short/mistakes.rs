@@ -1,3 +1,5 @@
+//! Plants mistakes in a short-format rulebook, and checks that each is reported once, at its line.
+
 use crate::short::{ANYTOWN, compiled, edited};
 
 /// A planted mistake: a passage of the rulebook, its replacement, and words that the error must contain.

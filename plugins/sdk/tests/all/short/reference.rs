@@ -1,3 +1,5 @@
+//! Tests the JSON Schema of a rulebook file, and that the generated reference pages are up to date.
+
 use permanence_plugin::build::{long_reference, reference, schema};
 use serde_json::Value;
 

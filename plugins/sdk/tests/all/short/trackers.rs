@@ -1,3 +1,5 @@
+//! Tests the conditions under which a child joins a tracker or one of its sections.
+
 use permanence_core::{Facts, Question};
 use serde_json::json;
 

@@ -1,3 +1,5 @@
+//! Tests the warnings about entries that are valid but misleading, and that the entries they suggest work.
+
 use crate::short::{ANYTOWN, THREE_LINES, compiled, edited};
 
 /// Each entry has a passage of the rulebook, its replacement, and words that the warning must contain.

@@ -63,8 +63,8 @@ impl Expansion<'_> {
         let tests = node.get("requires").map(Node::all).unwrap_or_default();
         let needs_record = tests.iter().any(|test| test.get("recorded").is_some());
         let mut steps = read_by([requires]);
-        steps.retain(|it| {
-            self.is_own_step(it.as_str()) && (needs_record || self.recurs(it.as_str()))
+        steps.retain(|step| {
+            self.is_own_step(step.as_str()) && (needs_record || self.recurs(step.as_str()))
         });
         if clause.about == Subject::Child && clause.long.is_empty() && !steps.is_empty() {
             let shown = json!({ "fact": steps, "recorded": true });

@@ -1,7 +1,7 @@
 //! Defines the facts that list the days on which a panel heard a child, for deadlines in the short format that a hearing meets.
 
 use permanence_core::contract::fact;
-use permanence_core::contract::hearings::Part;
+use permanence_core::contract::hearings::HearingFact;
 use permanence_core::scope::{Scope, Scoped};
 use permanence_core::vocabulary::Vocabulary;
 use permanence_core::{Code, FactName};
@@ -175,15 +175,15 @@ impl Expansion<'_> {
     pub(in crate::build::short) fn stored_hearings(
         &mut self,
         hearings: &Hearings,
-        part: Part,
+        hearing_fact: HearingFact,
         start: Option<&FactName>,
         source: &Node,
     ) -> String {
-        let key = (hearings.clone(), part, start.cloned());
+        let key = (hearings.clone(), hearing_fact, start.cloned());
         if let Some((_, name)) = self.of_hearings.iter().find(|it| it.0 == key) {
             return name.clone();
         }
-        let name = self.own_hearings(hearings, part, start, source);
+        let name = self.own_hearings(hearings, hearing_fact, start, source);
         self.of_hearings.push((key, name.clone()));
         name
     }
@@ -192,12 +192,12 @@ impl Expansion<'_> {
     pub(super) fn own_hearings(
         &mut self,
         hearings: &Hearings,
-        part: Part,
+        hearing_fact: HearingFact,
         start: Option<&FactName>,
         source: &Node,
     ) -> String {
-        let name = part.name(hearings.is_agreement(), self.new_facts.len() + 1);
-        let (kind, take) = if part.is_day() {
+        let name = hearing_fact.name(hearings.is_agreement(), self.new_facts.len() + 1);
+        let (kind, take) = if hearing_fact.is_day() {
             (json!("date"), "last")
         } else {
             (json!({ "list": "date" }), "all")

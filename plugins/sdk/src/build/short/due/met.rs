@@ -176,8 +176,8 @@ impl Expansion<'_> {
 
     /// Whether imports show a fact. A clause that is met by any other fact is a step of the council's own process.
     pub(in crate::build::short) fn is_imported(&self, name: &str) -> bool {
-        self.sources(name).iter().all(|it| {
-            let supplier = Vocabulary::shared().supplier(it.as_str());
+        self.sources(name).iter().all(|source| {
+            let supplier = Vocabulary::shared().supplier(source.as_str());
             matches!(
                 supplier,
                 Some(Supplier::Case | Supplier::CareHistory | Supplier::AdoptionList)
@@ -187,8 +187,8 @@ impl Expansion<'_> {
 
     /// Whether a fact shows the council's own work, and not the child's history or progress.
     pub(in crate::build::short) fn is_own_step(&self, name: &str) -> bool {
-        let is_own = |it: &FactName| {
-            !self.is_imported(it.as_str()) && !ProcessStep::is_progress(it.as_str())
+        let is_own = |source: &FactName| {
+            !self.is_imported(source.as_str()) && !ProcessStep::is_progress(source.as_str())
         };
         self.sources(name).iter().any(is_own)
     }
@@ -211,9 +211,9 @@ impl Expansion<'_> {
 
     /// Whether a date can be left over from an earlier period of care.
     pub(in crate::build::short) fn is_single_date(&self, fact: &FactName) -> bool {
-        let has_scope = self.own_fact(fact.as_str()).is_some_and(|it| {
-            it.get("scope").is_some()
-                || it.get("per").is_some_and(|per| per.word() != Some("time_in_care"))
+        let has_scope = self.own_fact(fact.as_str()).is_some_and(|entry| {
+            entry.get("scope").is_some()
+                || entry.get("per").is_some_and(|per| per.word() != Some("time_in_care"))
         });
         !has_scope
             && !self.is_imported(fact.as_str())

@@ -6,7 +6,7 @@
 use permanence_core::FactName;
 use permanence_core::calendar::Offset;
 use permanence_core::contract::fact;
-use permanence_core::contract::hearings::Part;
+use permanence_core::contract::hearings::HearingFact;
 use permanence_core::rulebook::ProcessStep;
 use serde_json::{Value, json};
 
@@ -34,12 +34,12 @@ impl Expansion<'_> {
         };
         let mut anchors = Vec::new();
         if let Some(period) = due.then_every {
-            let last = self.own_hearings(first, Part::Unrepeated, None, source);
+            let last = self.own_hearings(first, HearingFact::Unrepeated, None, source);
             let known = json!({ "first_of": [{ "when": { "fact": last, "known": true }, "fact": last }], "if_unknown": "ignore" });
             anchors.push(json!({ "fact": self.step(known, source), "offset": period }));
         }
         // Without this, a deadline from before the council began to record its steps would not be listed at all.
-        let starts = self.own_hearings(first, Part::Unheard, None, source);
+        let starts = self.own_hearings(first, HearingFact::Unheard, None, source);
         let tracked = json!({ "not": { "member": "date", "before": ProcessStep::TRACKED_FROM } });
         let start =
             json!({ "first": "date", "of": starts, "where": [tracked], "if_unknown": "ignore" });
@@ -54,7 +54,7 @@ impl Expansion<'_> {
         let start = due.per.and_then(Per::start);
         let mut lost: Vec<String> = all
             .into_iter()
-            .map(|it| self.stored_hearings(it, Part::LostOn, start.as_ref(), source))
+            .map(|it| self.stored_hearings(it, HearingFact::LostOn, start.as_ref(), source))
             .collect();
         let waits_for_match = due.conditions.iter().any(|it| self.is_of_match(it));
         lost.extend(

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Many, Part, Writer, extend, period};
+use super::{Many, PanelClause, Writer, extend, period};
 use crate::build::yaml::Node;
 
 /// Decisions outside panel, in an emergency.
@@ -71,7 +71,7 @@ impl Writer<'_, '_> {
         if !outcomes.is_empty() {
             let says =
                 format!("{} has these outcomes: {}.", self.the_panel, self.words(outcomes, "or"));
-            let id = self.clause(Part::Outcomes, "decision", says);
+            let id = self.clause(PanelClause::Outcomes, "decision", says);
             let list =
                 json!({ "fact": "outcome", "allowed": outcomes, "error": "outcome_not_allowed" });
             self.rule("outcomes", &id, json!({ "rule": { "closed_list": list } }));
@@ -83,7 +83,7 @@ impl Writer<'_, '_> {
         if !decided_by.is_empty() {
             let roles = self.words(decided_by.iter(), "or the");
             let says = format!("In an emergency only the {roles} may decide outside panel.");
-            let id = self.clause(Part::Urgent, "urgent_decision", says);
+            let id = self.clause(PanelClause::Urgent, "urgent_decision", says);
             self.rule("urgent", &id, only_by(decided_by));
         }
         if let Some(Ratified::NextSitting) = ratified {
@@ -91,7 +91,7 @@ impl Writer<'_, '_> {
                 "{} ratifies a decision outside panel at its next sitting.",
                 self.the_panel
             );
-            let id = self.clause(Part::Ratification, "urgent_decision", says);
+            let id = self.clause(PanelClause::Ratification, "urgent_decision", says);
             let target = json!({ "earliest": { "after": "decided_on" }, "returns": { "target": "ratification_due_on" } });
             let rule = json!({
                 "responsible": "panel_administrator",
@@ -112,7 +112,7 @@ impl Writer<'_, '_> {
         };
         let says =
             format!("The minutes are approved{sent} within {} of the sitting.", period(within));
-        let id = self.clause(Part::Minutes, "minutes", says);
+        let id = self.clause(PanelClause::Minutes, "minutes", says);
         let when = json!([{ "not": { "fact": "decided_outside_panel", "is": true } }]);
         let task = |kind: &str, due: &str| {
             json!({
@@ -142,14 +142,14 @@ impl Writer<'_, '_> {
             "{} only recommends. The {role} decides, and is not a member of the panel.",
             self.the_panel
         );
-        let mut clauses = vec![self.clause(Part::Recommendation, "decision", says)];
+        let mut clauses = vec![self.clause(PanelClause::Recommendation, "decision", says)];
         clauses.iter().for_each(|id| self.only_after_recommendation(id, to));
         if let Some(within) = within {
             let says = format!(
                 "The {role} decides within {} of receiving the recommendation with the final minutes.",
                 period(within)
             );
-            let id = self.clause(Part::Decision, "deadline", says.clone());
+            let id = self.clause(PanelClause::Decision, "deadline", says.clone());
             let since = format!("{}_decision_awaited_since", self.code);
             let fact = json!({ "type": "date", "means": "When the decision maker received a recommendation that has no decision yet." });
             self.to.implied_fact(&since, Node::from_json(fact, &source.at));
@@ -206,7 +206,7 @@ impl Writer<'_, '_> {
         let (words, actions): (Vec<String>, Vec<Value>) = notices.unzip();
         if !actions.is_empty() {
             let says = format!("The decision is given {}.", words.join(", and "));
-            let id = self.clause(Part::Notice, "action", says);
+            let id = self.clause(PanelClause::Notice, "action", says);
             let rule = json!({
                 "when": [{ "fact": "decided_by", "is": to }],
                 "creates": { "kind": "action" },

@@ -4,14 +4,14 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use serde_json::{Value, json};
 
-use super::{Either, Part, Writer, extend};
+use super::{Either, PanelClause, Writer, extend};
 use crate::build::yaml::Node;
 use crate::joined;
 
 impl Writer<'_, '_> {
     pub(super) fn members(&mut self) {
         let panel = self.panel;
-        let own = panel.members.iter().map(|it| match it {
+        let own = panel.members.iter().map(|member| match member {
             Either::Word(role) => role,
             Either::Map(post) => &post.role,
         });
@@ -30,7 +30,7 @@ impl Writer<'_, '_> {
         }
         let id = (!self.is_stated()).then(|| self.members_clause(&roles));
         let post = |role: &&Code| {
-            let stated = panel.members.iter().find_map(|it| match it {
+            let stated = panel.members.iter().find_map(|member| match member {
                 Either::Map(post) if post.role == **role => Some(json!(post)),
                 _ => None,
             });
@@ -51,7 +51,7 @@ impl Writer<'_, '_> {
         let held_in = json!([{ "posts": { "panel": self.code, "roles": roles } }]);
         let long =
             json!({ "topic": "membership", "kind": "data", "says": says, "held_in": held_in });
-        self.clause_with(Part::Members, long)
+        self.clause_with(PanelClause::Members, long)
     }
 
     /// The rulebook's clause that lists a post of this panel, or else its first clause that lists any.
@@ -90,7 +90,7 @@ impl Writer<'_, '_> {
         chairs.retain(|_| !self.is_stated());
         for (subject, roles, when) in chairs {
             let says = format!("{subject} must be chaired by the {}.", self.words(roles, "or the"));
-            let id = self.clause(Part::Chaired, "chair", says.clone());
+            let id = self.clause(PanelClause::Chaired, "chair", says.clone());
             // The general role `chair` does not say which post its holder has.
             let is_unnamed = json!({ "any": [{ "fact": "chair", "recorded": false }, { "fact": "chair", "is": PANEL_CHAIR }] });
             let is_there = json!({ "any": [{ "fact": "present", "has": roles }, { "fact": "present", "has": PANEL_CHAIR }] });
@@ -111,7 +111,7 @@ impl Writer<'_, '_> {
             return self.to.draft.report.error(&source.at, "independent_chair needs chair.");
         };
         let says = format!("{} has an independent chair.", self.the_panel);
-        let id = self.clause(Part::Chair, "chair", says);
+        let id = self.clause(PanelClause::Chair, "chair", says);
         let flag = "chair_not_independent";
         self.to.new_codes.extend(Code::new(flag).ok().map(|flag| ("flags", flag)));
         let quorum = json!({ "needs": [{ "of": [chair], "independent": true }], "flag": flag });
@@ -124,7 +124,7 @@ impl Writer<'_, '_> {
         if !needs.is_empty() {
             let words = joined(needs.iter().map(|need| need.words(&self.vocabulary)), "; ");
             let says = format!("{} decides only with {words}.", self.the_panel);
-            let id = self.clause(Part::Quorum, "quorum", says);
+            let id = self.clause(PanelClause::Quorum, "quorum", says);
             self.rule("quorum", &id, json!({ "rule": { "quorum": { "needs": needs } } }));
         }
     }
@@ -135,7 +135,7 @@ impl Writer<'_, '_> {
             let words = joined(needs.iter().map(|need| need.words(&self.vocabulary)), "; ");
             let says = format!("{} needs {words}.", self.the_panel);
             let (id, flag) =
-                (self.clause(Part::Attendance, "quorum", says), "needed_member_missing");
+                (self.clause(PanelClause::Attendance, "quorum", says), "needed_member_missing");
             self.to.new_codes.extend(Code::new(flag).ok().map(|flag| ("flags", flag)));
             let quorum = json!({ "needs": needs, "flag": flag });
             self.rule("should_attend", &id, json!({ "rule": { "quorum": quorum } }));

@@ -13,7 +13,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Either, Expansion, Paper, Part, Writer, extend, is_longer, listed, period};
+use super::{Either, Expansion, PanelClause, Paper, Writer, extend, is_longer, listed, period};
 use crate::build::short::due::backwards;
 use crate::build::yaml::Node;
 
@@ -64,7 +64,7 @@ impl Writer<'_, '_> {
         if !types.is_empty() && !self.is_stated() {
             let says =
                 format!("{} hears these requests: {}.", self.the_panel, self.words(&types, "and"));
-            let id = self.clause(Part::Hears, "route", says);
+            let id = self.clause(PanelClause::Hears, "route", says);
             let list = json!({
                 "fact": "request_type", "allowed": types, "error": "request_type_not_panel_business", "returns": { "in_list": "in_remit" },
             });
@@ -112,7 +112,7 @@ impl Writer<'_, '_> {
                 "The administrator sends the papers to the members {} before the sitting.",
                 period(before)
             );
-            let id = self.clause(Part::Distribution, "booking", says);
+            let id = self.clause(PanelClause::Distribution, "booking", says);
             let from = json!([{ "fact": "panel_date", "offset": backwards(before) }]);
             let rule = json!({
                 "responsible": "panel_administrator",
@@ -144,7 +144,7 @@ impl Writer<'_, '_> {
             let text = "this panel has stated_in, so its deadline does not apply to the papers under hears. Add them to the list in your own clause on papers instead.";
             self.to.draft.report.warn(&self.source("hears").at, text);
         }
-        let id = self.clause(Part::Papers, "paperwork", says.join(" "));
+        let id = self.clause(PanelClause::Papers, "paperwork", says.join(" "));
         let lists = json!({ "required_by": { "fact": "request_type", "lists": required }, "optional": optional });
         self.rule("hears", &id, checklist(lists));
         Some(id)
@@ -169,8 +169,11 @@ impl Writer<'_, '_> {
         } else {
             "Late papers are flagged"
         };
-        let id =
-            self.clause(Part::Deadline, "paperwork", format!("Papers are due {when}. {then}."));
+        let id = self.clause(
+            PanelClause::Deadline,
+            "paperwork",
+            format!("Papers are due {when}. {then}."),
+        );
         let date = match due.get("at") {
             Some(at) => {
                 json!({ "cut_off": { "sitting": "panel_date", "at": at, "returns": { "due_at": "paperwork_due_at" } } })

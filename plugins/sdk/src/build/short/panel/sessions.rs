@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Many, Part, Writer, extend};
+use super::{Many, PanelClause, Writer, extend};
 
 /// A part of a sitting. Its code is yours to choose.
 #[derive(Deserialize, JsonSchema)]
@@ -53,7 +53,7 @@ impl Writer<'_, '_> {
             let requests = self.words(it.hears.iter(), "and");
             format!("The session \"{}\" hears {requests}.", self.vocabulary.label(code))
         });
-        let id = self.clause(Part::Sessions, "booking", says.collect::<Vec<_>>().join(" "));
+        let id = self.clause(PanelClause::Sessions, "booking", says.collect::<Vec<_>>().join(" "));
         let long = sessions.iter().map(|(code, it)| {
             let chair = if it.chair.is_empty() { &panel.chair } else { &it.chair };
             json!({

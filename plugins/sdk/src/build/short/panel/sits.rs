@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Many, Part, Writer, extend};
+use super::{Many, PanelClause, Writer, extend};
 use crate::build::yaml::Node;
 
 /// The calendar of a panel: one of `weekly`, `monthly` and `every`. With none of them each sitting is called by hand.
@@ -76,8 +76,8 @@ impl Writer<'_, '_> {
         }
         let id = match pattern {
             _ if self.is_stated() => None,
-            Pattern::AsCalled => Some(self.clause_with(Part::Sits, as_called(says))),
-            _ => Some(self.clause(Part::Sits, "frequency", says)),
+            Pattern::AsCalled => Some(self.clause_with(PanelClause::Sits, as_called(says))),
+            _ => Some(self.clause(PanelClause::Sits, "frequency", says)),
         };
         let long = json!({
             "clauses": id.as_ref().map_or_else(|| json!(*self.panel.stated_in), |id| json!([id])),

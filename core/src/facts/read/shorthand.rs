@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{At, Members, Reader};
+use super::{FactReader, JsonPosition, Members};
 use crate::code::{Code, FactName, snake};
 use crate::facts::closest::closest;
 use crate::facts::older::FOR_A_PLAIN_ANSWER;
 use crate::facts::{FactType, FactValue};
 
-impl Reader<'_> {
+impl FactReader<'_> {
     /// The facts that a record sets, each read with its own type.
-    pub(super) fn told_facts(
+    pub(super) fn facts_set_by(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         kind: &FactType,
     ) -> Vec<(FactName, FactValue)> {
@@ -25,9 +25,9 @@ impl Reader<'_> {
             let (_, fact) = named.find(|(name, _)| **name == *wire || name.is_camel(wire))?;
             Some((fact, dictionary.get(fact.as_str())?))
         };
-        let mut told = Vec::new();
+        let mut facts = Vec::new();
         for (wire, value) in value.as_object().into_iter().flatten() {
-            let at = At::Member(at, wire);
+            let at = JsonPosition::Member(at, wire);
             match fact(wire) {
                 None => self.unknown(&at, "this object has no such field", || {
                     let members = kind.tells().into_iter().flat_map(BTreeMap::keys);
@@ -36,17 +36,17 @@ impl Reader<'_> {
                 Some((name, fact)) => {
                     let value =
                         self.fact(&at, value, &fact.kind, dictionary.older_forms(name.as_str()));
-                    told.extend(value.map(|value| (name.clone(), value)));
+                    facts.extend(value.map(|value| (name.clone(), value)));
                 }
             }
         }
-        told
+        facts
     }
 
     /// Entries given by their codes; no or null means that there is no such entry.
     pub(super) fn entries_by_code(
         &mut self,
-        at: &At<'_>,
+        at: &JsonPosition<'_>,
         value: &Value,
         key: &FactName,
         list: Option<&Code>,
@@ -58,15 +58,15 @@ impl Reader<'_> {
         }
         let before = self.errors.len();
         let mut entries = Vec::new();
-        for (wire, told) in object {
-            let at = At::Member(at, wire);
+        for (wire, given) in object {
+            let at = JsonPosition::Member(at, wire);
             let Some(code) = self.code(&at, &snake(wire).into(), list) else {
                 continue;
             };
-            let Some(mut record) = self.told(&at, told, key, members) else {
+            let Some(mut record) = self.value_for_code(&at, given, key, members) else {
                 continue;
             };
-            if told.as_bool() != Some(false) && !told.is_null() {
+            if given.as_bool() != Some(false) && !given.is_null() {
                 record.insert(key.clone(), FactValue::Code(code));
                 entries.push(FactValue::Record(record));
             }
@@ -76,26 +76,26 @@ impl Reader<'_> {
 
     /// The value given for a code: yes or no, a record of further members, or the value of the first member that
     /// accepts it.
-    fn told(
+    fn value_for_code(
         &mut self,
-        at: &At<'_>,
-        told: &Value,
+        at: &JsonPosition<'_>,
+        given: &Value,
         key: &FactName,
         members: &BTreeMap<FactName, FactType>,
     ) -> Option<BTreeMap<FactName, FactValue>> {
-        if told.is_boolean() || told.is_null() {
+        if given.is_boolean() || given.is_null() {
             return Some(BTreeMap::new());
         }
-        if told.is_object() {
+        if given.is_object() {
             // Under an older name, the record may repeat the code as one of its members.
             let again = self.forms.is_some_and(|forms| forms.members.contains_key(key));
             let key = again.then_some((key, &FactType::Answer));
-            return self.record(at, told, Members { named: members, key });
+            return self.record(at, given, Members { named: members, key });
         }
         let first = FOR_A_PLAIN_ANSWER.iter().filter_map(|name| members.get_key_value(*name));
         for (name, kind) in first.chain(members) {
             let mut attempt = self.attempt();
-            if let Some(value) = attempt.value(at, told, kind)
+            if let Some(value) = attempt.value(at, given, kind)
                 && attempt.errors.is_empty()
             {
                 return Some([(name.clone(), value)].into());
