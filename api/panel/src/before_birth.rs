@@ -1,4 +1,5 @@
-//! Days before a child's birth. A panel can plan for an unborn child, but not before the pregnancy.
+//! Checks the date of a record against the child's date of birth.
+//! A panel can plan for an unborn child, so a day before the birth only gets a warning. A day before the pregnancy is refused.
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::record::Case;

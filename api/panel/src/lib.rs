@@ -1,4 +1,4 @@
-//! Permanence panels: sittings, bookings, papers, attendance, legal advice, decisions, follow-ups and members.
+//! Permanence panels: sittings, bookings, papers, attendance, legal advice, decisions, minutes, tasks and members.
 
 pub mod attendance;
 mod before_birth;

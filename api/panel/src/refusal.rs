@@ -1,4 +1,4 @@
-//! Refusals by the council's policy, each with the member of the request that caused it.
+//! Turns the policy's blocking findings into errors that point at the field of the request that caused each one.
 
 use std::collections::BTreeSet;
 
@@ -13,10 +13,11 @@ use permanence_service::codes::label;
 use permanence_service::{Fault, ServiceError};
 use serde_json::Value;
 
-/// A fact, with the member of the request that sets it. The entry for `fact::FACTS` is the member with all other facts.
+/// A fact, with the pointer to the field of the request that sets it.
+/// The entry for `fact::FACTS` points at the field that has all other facts.
 pub(crate) type Member = (&'static str, &'static str);
 
-/// Stands among the members for what a decision without agreement still lacks.
+/// A placeholder fact for the field that a decision without consensus still lacks.
 pub(crate) const AFTER_DISSENT: &str = "after_dissent";
 
 /// Code of the error for a type of request that the panel does not hear.
@@ -31,8 +32,8 @@ const ALWAYS_ABOUT: [(&str, &str); 5] = [
     ("decided_by_panel_member", fact::DECIDED_BY),
 ];
 
-/// Returns an error if an answer forbids the request. There is one entry for each member or member of `/facts` that is
-/// wrong or missing; if none is known, the entry has the pointer `otherwise`.
+/// Returns an error if an answer forbids the request. It has one entry for each field or fact that is wrong or missing.
+/// If the field is not known, the entry has the pointer `otherwise`.
 pub(crate) fn refuse(
     policy: &Policy,
     answers: &[&Answer],
@@ -90,7 +91,7 @@ fn pointers(policy: &Policy, finding: &Finding, members: &[Member]) -> Vec<Strin
     if let Some(pointer) = always.and_then(|(_, fact)| member(fact)) {
         return vec![pointer];
     }
-    // What is missing may be set by a member of its own, or is a fact.
+    // A missing fact is set either by its own field, or inside `/facts`.
     let place = |name: &FactName| {
         member(name.as_str()).or_else(|| Some(format!("{}/{}", member(fact::FACTS)?, name.camel())))
     };
@@ -101,7 +102,7 @@ fn pointers(policy: &Policy, finding: &Finding, members: &[Member]) -> Vec<Strin
     let clauses = finding.clauses.iter();
     let mut rules = clauses.flat_map(|clause| policy.rules_of(clause));
     let facts = rules.find_map(|rule| checked(rule, finding)).unwrap_or_default();
-    // A member of its own is what the caller has most likely sent.
+    // A fact with its own field is preferred, because the caller most likely sent that field.
     let own = facts.iter().find_map(|fact| member(fact.as_str()));
     own.or_else(|| facts.first().and_then(place)).into_iter().collect()
 }

@@ -1,4 +1,7 @@
-//! What is unusual about a request, but can be meant. It is saved with a warning, unless the client wants to ask its user first.
+//! Warnings about a request that is allowed but is probably a mistake, such as a sitting in the past.
+//!
+//! The request is normally saved, and the warnings are returned with it.
+//! A client that sends `refuseIfUnusual` gets them as an error instead, so that it can ask its user first.
 
 pub use permanence_cases::if_unusual::IfUnusual;
 use permanence_cases::views_warnings::RecordWarning;
@@ -8,10 +11,10 @@ use permanence_service::{Fault, ServiceError};
 /// The code of the field error with which a request is refused instead.
 const UNUSUAL: &str = "unusual";
 
-/// A warning. Its texts name no one, because they can be an error too.
+/// A warning. Its texts name no person, because they can also be returned in an error.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unusual {
-    /// The member of the request that it is about.
+    /// The pointer to the field of the request that the warning is about.
     pub(crate) pointer: String,
     pub(crate) code: &'static str,
     pub(crate) message: String,
@@ -30,13 +33,13 @@ impl Unusual {
         Err(ServiceError::Invalid(all.iter().map(fault).collect()))
     }
 
-    /// For a record that keeps its findings.
+    /// Converts the warning into a finding, for a record that stores its findings.
     pub(crate) fn into_finding(self) -> Option<Finding> {
         let finding = Finding::new(Code::new(self.code).ok()?, Effect::Flag, self.message);
         Some(Finding { next_step: Some(self.next_step.into()), ..finding })
     }
 
-    /// The member `warnings` of a response; `None` without any.
+    /// The field `warnings` of a response; `None` without any.
     pub(crate) fn views(all: &[Self]) -> Option<Vec<RecordWarning>> {
         let view = |it: &Self| RecordWarning {
             code: it.code.to_owned(),

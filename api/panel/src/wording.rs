@@ -1,4 +1,5 @@
-//! A decision in words. The history, the weekly list, the minutes, the case note and the letter all take them from here.
+//! Words a decision as a sentence.
+//! The history, the weekly list, the minutes, the case note and the letter all use this, so that they agree.
 
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL;
@@ -11,16 +12,17 @@ use permanence_service::codes::{in_sentence, label};
 use crate::decisions::record::{Decision, DecisionKind};
 use crate::sittings::page::date_text;
 
-/// The outcome that some councils give any request which they grant. It must not read as a ratification that is still awaited.
+/// The outcome that some councils use for any request that they grant.
+/// On an urgent decision it is worded as "Agreed", because the panel's ratification is still to come.
 const RATIFIED: &str = "ratified";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Wording {
-    /// Such as `Approved`.
+    /// The label of the outcome, such as `Approved`.
     pub outcome: String,
-    /// Such as `Decided on 4 March 2026 by Harper Example, Head of service.`
+    /// Who decided and when, such as `Decided on 4 March 2026 by Harper Example, Head of service.`
     pub made: String,
-    /// Both, with what became of a decision outside panel.
+    /// The outcome and who decided. For an urgent decision, it also says whether the panel has ratified it.
     pub summary: String,
 }
 
@@ -38,7 +40,8 @@ impl Wording {
         Self { summary: format!("{what}: {outcome}. {made}"), outcome, made }
     }
 
-    /// With the labels of its day. History can be older than the first edition.
+    /// Words a decision with the labels of the edition in force on its day.
+    /// An imported decision that is older than the first edition gets today's labels.
     #[must_use]
     pub fn in_council(context: &CouncilContext, brief: &DecisionBrief) -> Self {
         match context.policy(brief.decided_on).or(context.policy(context.services.today())) {
@@ -47,7 +50,7 @@ impl Wording {
         }
     }
 
-    /// The same for a stored decision, as in [`Decision::brief`].
+    /// Words a stored decision, with the state of its ratification. `only_recommends` is as in [`Decision::brief`].
     #[must_use]
     pub fn of(context: &CouncilContext, decision: &Decision, only_recommends: bool) -> Self {
         let mut wording = Self::in_council(context, &decision.brief(only_recommends));
@@ -72,7 +75,8 @@ fn maker(post: &str, name: Option<&str>, vocabulary: &Vocabulary) -> String {
     }
 }
 
-/// What the panel made of a decision outside panel. Its own decision says who spoke for it.
+/// A sentence on whether the panel has ratified an urgent decision.
+/// It names no person, because the panel's own decision does that.
 pub(crate) fn ratification(decision: &Decision) -> Option<String> {
     Some(match (decision.details.ratification.as_ref()?.state, decision.ratified_on) {
         (_, Some(on)) => format!("Ratified on {}.", date_text(on)),

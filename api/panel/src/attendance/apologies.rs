@@ -1,4 +1,7 @@
-//! A member's own apologies for one sitting. They are a task for the administrator, and reach the attendance when it is completed.
+//! Lets a panel member send their own apologies for a sitting, and take them back.
+//!
+//! Apologies first become a task for the panel administrator.
+//! They are added to the sitting's attendance when the administrator agrees them by completing that task.
 
 use chrono::{Days, NaiveDate};
 use permanence_cases::views_warnings::RecordWarning;
@@ -31,17 +34,17 @@ use crate::tasks::reopening::open_again;
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::task_list_of_sittings;
 
-/// The time for an answer, unless the sitting is sooner. A substitute needs time to read the papers.
+/// How long the administrator has to answer, unless the sitting is sooner. A substitute needs time to read the papers.
 const TO_ANSWER: Days = Days::new(3);
 
 const SITTING_MOVED: &str = "sitting_moved";
 const ALREADY_ATTENDS: &str = "already_attends";
 
-/// One person's part in a sitting.
+/// One person's appointments and apologies for a sitting, with the sitting's attendance list.
 struct Part {
     person: String,
     attendance: DraftAttendance,
-    /// Their appointments to its panel on its day.
+    /// The person's appointments to the sitting's panel on the day of the sitting.
     terms: Vec<PanelMember>,
     /// The tasks for their apologies that are open or agreed, and not taken back.
     tasks: Vec<Task>,
@@ -147,7 +150,8 @@ pub(crate) async fn agree(
         let check = async |conn: &mut Conn| part.check_substitute(conn, council, person).await;
         context.services.store.read(check).await?;
         part.attendance.seat(substitute, context.services.now());
-        // Only the policy's refusal is wanted: the list is not complete, so it neither names a chair nor opens the sitting.
+        // This only checks that the policy allows the substitute.
+        // The list is not complete yet, so the chair and the status that `admit` sets are discarded.
         admit(context, &mut part.attendance.sitting.clone(), &part.attendance.list).await?;
     }
     let (id, admits, attendance) = (task.id, admits.clone(), part.attendance);
@@ -195,7 +199,7 @@ pub(crate) async fn undo_agreement(
     work.await.map(Some)
 }
 
-/// What is unusual about apologies that the caller can agree, if anything is.
+/// The warnings on a task to agree apologies. `None` if there are none, or if the caller cannot agree them.
 pub(crate) async fn warnings(
     context: &CouncilContext,
     task: &Task,
@@ -359,7 +363,8 @@ fn sits(term: &PanelMember, sitting: &Sitting) -> bool {
     term.panel == sitting.panel && term.includes(sitting.held_on)
 }
 
-/// Such a sitting has no decisions or minutes that a change of its attendance would affect.
+/// Refuses a sitting that has begun or is cancelled.
+/// A coming sitting has no decisions or minutes that a change of attendance would affect.
 fn is_to_come(sitting: &Sitting, today: NaiveDate) -> Result<(), ServiceError> {
     if sitting.status == SittingStatus::Scheduled && today <= sitting.held_on {
         return Ok(());

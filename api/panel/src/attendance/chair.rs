@@ -1,4 +1,4 @@
-//! The chair is one of the people present.
+//! Compares a sitting's planned chair with its attendance list: names a deputy if the chair is away, and reports a chair who is not present.
 
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -8,7 +8,7 @@ use permanence_core::rulebook::Policy;
 use super::record::{Attendance, Capacity};
 use crate::sittings::record::{Sitting, planned_chair};
 
-/// A post such as `head_of_service_lac` is one of its kind, `head_of_service`.
+/// Whether a person attends in a post, or in a more specific form of it: `head_of_service_lac` counts as `head_of_service`.
 fn holds(entry: &Attendance, post: &str) -> bool {
     let rest = entry.role.as_str().strip_prefix(post);
     !entry.is_absent() && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('_'))
@@ -18,7 +18,8 @@ fn is_there(post: &Code, attendance: &[Attendance]) -> bool {
     attendance.iter().any(|it| holds(it, post.as_str()) || holds(it, PANEL_CHAIR))
 }
 
-/// Who chairs if the list does not say, and the planned chair is away: the next whom the policy allows, or else the substitute.
+/// The post that chairs if the list names no chair and the planned chair is away.
+/// It is the first attending post that the policy allows to chair, or else the chair's substitute.
 fn deputy(
     policy: &Policy,
     sitting: &Sitting,
@@ -39,7 +40,7 @@ fn deputy(
     allowed.or(substitute.map(|it| &it.role)).cloned()
 }
 
-/// Names these deputies as the chairs of the sitting and its sessions.
+/// Records a deputy as the chair of the sitting, and of each session, whose planned chair is away.
 pub(super) fn name_deputies(
     policy: &Policy,
     sitting: &mut Sitting,
@@ -61,7 +62,7 @@ pub(super) fn name_deputies(
     })
 }
 
-/// A finding if the chair whom the list names is not on it, or the planned one sent apologies and has no substitute.
+/// A finding if the named chair is not on the attendance list, or if the planned chair sent apologies and has no substitute.
 pub(super) fn not_present(
     sitting: &Sitting,
     session: Option<&Code>,

@@ -1,4 +1,4 @@
-//! A corrected attendance list can change whether the panel was quorate for a decision that is already recorded.
+//! Updates recorded decisions after a correction of the attendance list, which can change whether the panel was quorate for them.
 
 use permanence_cases::assessment::add_new;
 use permanence_core::contract::Quorum;
@@ -80,7 +80,7 @@ pub(super) async fn corrected(
     Ok(all)
 }
 
-/// The stored findings of the rules.
+/// The stored findings that cite a clause of the policy.
 fn findings_in(stored: Option<&Value>) -> Vec<Finding> {
     let all = stored.and_then(|it| Vec::<Finding>::deserialize(it).ok()).unwrap_or_default();
     all.into_iter().filter(is_of_rule).collect()

@@ -1,4 +1,4 @@
-//! A sitting's attendance while one member's apologies or substitute are added to it or removed. All other entries stay as they are.
+//! Edits a sitting's attendance list for `apologies.rs`: adds or removes one member's apologies or substitute, and leaves all other entries as they are.
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
@@ -21,13 +21,13 @@ use crate::sittings::store::sitting_get;
 pub(super) struct DraftAttendance {
     pub(super) sitting: Sitting,
     pub(super) list: Vec<Attendance>,
-    /// Each with its typed name.
+    /// Each apology, with the name that was typed for it.
     apologies: Vec<(Apology, Option<String>)>,
     pub(super) is_changed: bool,
 }
 
 impl DraftAttendance {
-    /// The sitting is read first, so its version shows whether the list is still current.
+    /// Loads the sitting before its list, so that the sitting's version later shows whether the list has changed.
     pub(super) async fn load(
         conn: &mut Conn,
         council: &CouncilCode,
@@ -52,7 +52,8 @@ impl DraftAttendance {
         self.list.iter().any(|it| is_seat_of(substitute, it))
     }
 
-    /// Takes the holder of these appointments off the list, and records their apologies. The minutes do not get their reason.
+    /// Takes the holder of these appointments off the list, and records their apologies.
+    /// Their reason is left out, so that it does not reach the minutes.
     pub(super) fn excuse(&mut self, terms: &[PanelMember]) -> Result<(), StoreError> {
         for term in terms {
             self.take_off(|it| {
@@ -92,6 +93,8 @@ impl DraftAttendance {
         self.take_off(|it| is_seat_of(substitute, it))
     }
 
+    /// Stores the list if it was edited.
+    ///
     /// # Errors
     /// [`ServiceError::Stale`] if the sitting has changed since it was read.
     pub(super) async fn store_in_txn(mut self, unit: &mut Unit<'_>) -> Result<(), ServiceError> {
@@ -104,14 +107,16 @@ impl DraftAttendance {
             name_apologies(details, &names);
         });
         edited.map_err(StoreError::from)?;
-        // The ids keep the order of the list, and show a decision under way that the list has changed.
+        // New ids keep the order of the list.
+        // They also let a decision that is being recorded notice that the list has changed.
         for entry in &mut self.list {
             entry.id = AttendanceId::generate();
         }
         store_in_txn(unit, self.sitting, &self.list, None).await.map(drop)
     }
 
-    /// Their interests stay, or a person who stood down would get that child back.
+    /// Takes the matching people off the list.
+    /// Their declared interests stay, or a person who stood down for a child would regain access to that child.
     fn take_off(&mut self, is_theirs: impl Fn(&Attendance) -> bool) -> Result<(), StoreError> {
         let gone: Vec<_> =
             self.list.extract_if(.., |it| !it.is_absent() && is_theirs(it)).collect();

@@ -1,4 +1,5 @@
-//! Who stood down for a booked child at another sitting. They cannot open the child's papers, so the panel must do without them.
+//! Finds the people who stood down for a booked child at another sitting, because of a conflict of interest.
+//! They cannot open the child's papers, so the panel must do without them.
 
 use permanence_service::access::store_stood_down::stood_down;
 use permanence_service::rights::Right;
@@ -15,7 +16,7 @@ pub(crate) struct StoodDownBefore {
     pub(super) sitting_id: SittingId,
 }
 
-/// Only for a caller who records attendance, and only for the bookings that they see.
+/// Lists these people for the bookings that the caller sees. The list is empty unless the caller may record attendance.
 pub(crate) async fn stood_down_before(
     context: &CouncilContext,
     attended: &Attended,

@@ -1,4 +1,4 @@
-//! The quorum of a sitting, for each session and for each item.
+//! Asks the council's policy whether a sitting is quorate, for each session and for each item of its agenda.
 
 use itertools::Itertools as _;
 use permanence_core::contract::{Quorum, Reading, fact};
@@ -66,7 +66,7 @@ pub(super) async fn quorum(
         let whole = answers.iter().find(|(session, _)| *session == booking.session);
         let Some((session, whole)) = whole else { continue };
         let there = in_office.hearing(&booking.item_among(bookings));
-        // Where the same people hear it as the rest of its session, the answer is that for the session.
+        // If everyone attends this item, the answer for its session applies.
         let answer = if there.len() == in_office.attendance.len() {
             whole.clone()
         } else {
@@ -100,14 +100,14 @@ pub fn quorum_facts(sitting: &Sitting, session: Option<&Code>, there: &[&Attenda
     sheet
 }
 
-/// The items that too few members heard. A list that does not show whether they were enough counts for none.
+/// The bookings that too few members heard. A booking is left out if the attendance list does not settle the question.
 pub(crate) async fn without_quorum(
     context: &CouncilContext,
     sitting: &Sitting,
     attendance: &[Attendance],
     bookings: &[Booking],
 ) -> Result<Vec<BookingId>, ServiceError> {
-    // An item that the panel has put off holds no place any more.
+    // A deferred booking has lost its place on the agenda, so it is treated as listed to get an answer for it.
     let listed = |it: &Booking| match it.status {
         BookingStatus::Deferred => Booking { status: BookingStatus::Listed, ..it.clone() },
         _ => it.clone(),

@@ -8,7 +8,7 @@ pub use permanence_service::records::Attendance;
 
 pub type Interest = panel::Interest<RecordIds>;
 
-/// The member of the details with the name of a person of whom the council has no record.
+/// The field of an entry's details with the name of a guest: a person of whom the council has no record.
 pub(super) const GUEST_NAME: &str = "guestName";
 
 pub(crate) fn guest_name(entry: &Attendance) -> Option<String> {

@@ -143,7 +143,7 @@ impl From<InterestRecord> for stored::Interest {
 }
 
 impl AttendanceRecord {
-    /// The complete list for a sitting.
+    /// Converts the request into the complete attendance list, including the people who were ticked on the form.
     pub(crate) async fn list(
         self,
         context: &CouncilContext,

@@ -92,7 +92,7 @@ pub(super) async fn store_in_txn(
     Ok((changed, bookings))
 }
 
-/// An error if callers give themselves a seat afterwards, and would read more with it.
+/// Returns an error if a caller adds themselves to the list too late, and would gain access to children by it.
 pub(crate) async fn late_seat(
     conn: &mut Conn,
     context: &CouncilContext,
@@ -105,7 +105,7 @@ pub(crate) async fn late_seat(
         Fault::new(format!("/present/{index}/personRef"), "post_not_held", message)
     };
     let is_own = |it: &&Attendance| it.person_ref.as_ref() == Some(&caller.actor.id);
-    // The caller's stored entries for the items of a new one.
+    // The caller's stored entries that already cover the items of a new entry.
     let before = |new: &Attendance| {
         let id = new.booking_id;
         stored

@@ -1,4 +1,7 @@
-//! The parts of an attendance list that belong to a child: interests, and people who attend for one item.
+//! Applies the caller's scope to an attendance list.
+//!
+//! Some parts of a list are about one child: declared interests, and people who attend for a single item.
+//! A caller who cannot see that child must not read these parts, nor remove them by replacing the list.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +24,7 @@ pub struct Visible {
 }
 
 impl Visible {
-    /// Those of a sitting, and those that its list still names after they have moved.
+    /// Finds the visible bookings of a sitting, including those that its list still names after they have moved to another sitting.
     pub(crate) async fn of(
         conn: &mut Conn,
         caller: &Caller,
@@ -81,7 +84,7 @@ impl Visible {
             });
             match place.and_then(|place| list.get_mut(place)) {
                 Some(new) => {
-                    // Leaving out their id must not undo that a person stood down.
+                    // A person who stood down must stay identified, even if the new list leaves out their id.
                     if new.person_ref.is_none() && interests.iter().any(|it| it.stands_down) {
                         new.person_ref = old.person();
                     }
@@ -99,7 +102,7 @@ impl Visible {
     }
 }
 
-/// The place of each stored person in the new list: by member or reference, and without those by role.
+/// The index of each stored person in the new list. People are matched by member id or reference, or else by role.
 fn places(stored: &[&Attendance], list: &[Attendance]) -> Vec<Option<usize>> {
     let by_identity = |old: &&Attendance| {
         let same =
@@ -120,7 +123,7 @@ fn places(stored: &[&Attendance], list: &[Attendance]) -> Vec<Option<usize>> {
     places
 }
 
-/// `None` if the entries have nothing by which to tell.
+/// Whether two entries are for the same person. `None` if they share no kind of id that could be compared.
 fn is_same_person(one: &Attendance, other: &Attendance) -> Option<bool> {
     let references = one.person().zip(other.person()).map(|(one, other)| one == other);
     references.or(one.member_id().zip(other.member_id()).map(|(one, other)| one == other))

@@ -75,12 +75,12 @@ pub struct AttendanceList {
     pub reason: Option<String>,
 }
 
-/// What a request says beside the list itself.
+/// The parts of a request to record attendance that are not in the list itself.
 #[derive(Debug, Default)]
 pub(crate) struct SentWith {
     /// The typed name of each person who is present, in the order of the list.
     pub(crate) guest_names: Vec<Option<String>>,
-    /// The same for the apologies.
+    /// The typed name of each person who sent apologies, in the order of the apologies.
     pub(crate) apology_names: Vec<Option<String>>,
     /// Whether to refuse a list with which a recorded decision loses its quorum.
     pub(crate) keeps_quorum: bool,
@@ -97,7 +97,7 @@ pub struct Attended {
     /// The answer for each item that is heard.
     pub items: Vec<ItemQuorum>,
     pub names: HashMap<AttendanceId, String>,
-    /// The bookings whose parts the caller may see.
+    /// The bookings whose interests and attendees the caller may see.
     pub visible: Visible,
 }
 
@@ -150,7 +150,7 @@ pub(crate) async fn record(
         })
         .map_err(StoreError::from)?;
     admit(context, &mut after, &attendance).await?;
-    // The version of the sitting, which the transaction checks, changes with its list.
+    // These reads need no lock: the sitting's version changes with its list, and the transaction checks that version.
     let complete = async |conn: &mut Conn| {
         let council = &context.caller.council;
         let stored = attendance_list_of_sitting(conn, council, id).await?;
@@ -212,7 +212,8 @@ async fn members(
                     let message = "The member's term does not include the day of the sitting.";
                     faults.push(Fault::new(pointer, "not_in_office", message));
                 }
-                // Both would get the sitting's papers. An id that no member has can be a further one of this person.
+                // An entry must not name two members, because both would get the sitting's papers.
+                // A reference that no member has may be a second id of the same person.
                 let both = entry.person_ref.as_ref().zip(member.person_ref.as_ref());
                 if both.is_some_and(|(sent, own)| sent != own) {
                     let all =

@@ -1,4 +1,5 @@
-//! What the appointments of those who attend mean for the quorum: their terms of office, and their qualities.
+//! Applies the members' appointments to the quorum.
+//! A member counts only during their term of office, and a policy can also ask whether they are independent or qualified.
 
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -18,20 +19,20 @@ use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::sittings::record::Sitting;
 
-/// Code of the finding on such a member.
+/// Code of the finding on a member who attends outside their term of office.
 const NOT_IN_OFFICE: &str = "not_in_office";
 
 /// The entries of an attendance list that can count for the quorum.
 pub(crate) struct InOffice {
     pub(crate) attendance: Vec<Attendance>,
-    /// The posts of those who were left out.
+    /// The posts of the members who were left out because their term does not include the sitting.
     lapsed: Vec<Code>,
     /// The appointments to all panels, oldest first.
     terms: Vec<PanelMember>,
 }
 
 impl InOffice {
-    /// The terms are read each time, because one can end after the list was entered.
+    /// Loads the terms of office each time, because a term can be ended after the list was entered.
     pub(crate) async fn of(
         context: &CouncilContext,
         sitting: &Sitting,
@@ -62,7 +63,7 @@ impl InOffice {
         }
     }
 
-    /// Those who take part in an item. A person who stands down does so in all their roles.
+    /// The people who take part in an item. A person who stands down does so in all their roles.
     pub(crate) fn hearing(&self, item: &[BookingId]) -> Vec<&Attendance> {
         let standing_down = self.attendance.iter().filter(|entry| entry.stands_down_for(item));
         let away: Vec<String> = standing_down.filter_map(Attendance::person).collect();
@@ -117,7 +118,7 @@ impl InOffice {
     }
 }
 
-/// Whether terms of office can matter for a list.
+/// Whether a list identifies any person. If it does not, no terms of office need to be loaded.
 pub(crate) fn names_people(attendance: &[Attendance]) -> bool {
     attendance.iter().any(|entry| entry.person_ref.is_some() || entry.member_id().is_some())
 }
@@ -130,7 +131,8 @@ pub(crate) async fn all_terms(context: &CouncilContext) -> Result<Vec<PanelMembe
     Ok(context.services.store.read(read).await?)
 }
 
-/// The name of a member of a list's entries, if the policy's dictionary has it. Any other would make the list unreadable.
+/// The name of a field of the entries in the fact `list`, if the policy's dictionary has that field.
+/// An unknown field would make the whole fact unreadable.
 fn member(policy: &Policy, list: &str, name: &str) -> Option<FactName> {
     let entries = json!([{ fact::ROLE: fact::CHAIR, camel(name): null }]);
     Facts::read(&Map::from_iter([(list.to_owned(), entries)]), policy.dictionary()).ok()?;

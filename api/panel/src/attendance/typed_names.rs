@@ -1,5 +1,5 @@
-//! The names of people of whom the council has no record. They are kept in members that end in `Name` or `Names`, which is how a
-//! redaction finds them.
+//! Stores the typed names of guests and of people who sent apologies, where the council has no record of the person.
+//! The names are kept in fields that end in `Name` or `Names`, which is how a redaction finds them.
 
 use permanence_core::contract::code::is_about_carers;
 use permanence_core::panel::SittingDetails;
@@ -11,7 +11,7 @@ use serde_json::json;
 use super::record::{Attendance, GUEST_NAME, guest_name};
 use crate::sittings::record::Sitting;
 
-/// One entry for each apology, in the same order.
+/// The field of a sitting's details that has one name for each apology, in the same order.
 const APOLOGIES: &str = "apologyNames";
 
 /// The roles of a child and their family. Carers have a group in the vocabulary.
@@ -46,7 +46,7 @@ pub(crate) fn name_guest(entry: &mut Attendance, name: Option<String>) -> Result
     })?)
 }
 
-/// The name of the person with the apology at this place.
+/// The typed name for the apology at this index.
 pub(crate) fn apology_name(sitting: &Sitting, place: usize) -> Option<String> {
     Some(sitting.details.get(APOLOGIES)?.get(place)?.as_str()?.to_owned())
 }

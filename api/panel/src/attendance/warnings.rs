@@ -1,4 +1,5 @@
-//! What cannot be true in a new attendance list, and what is unusual. Whatever the stored list has already passes, so it can be corrected.
+//! Checks a new attendance list: contradictions are errors, and unusual entries are warnings.
+//! Problems that the stored list already has are ignored, so that it can still be corrected.
 
 use itertools::Itertools as _;
 use permanence_cases::views_warnings::RecordWarning;
@@ -45,11 +46,12 @@ pub(super) async fn warnings(
         all.push(warning(LISTED_TWICE, &message, "Remove one of the entries."));
     }
     let is_new = |it: &&Attendance| old.1.iter().all(|stored| stored.person_ref != it.person_ref);
-    // A case gives its workers their access.
+    // Only members and substitutes are checked, because a social worker has access through the case.
     let sits = |it: &&Attendance| matches!(it.capacity, Capacity::Member | Capacity::Substitute);
     for entry in new.1.iter().filter(is_new).filter(sits).unique_by(|it| &it.person_ref) {
         let Some(reference) = &entry.person_ref else { continue };
-        // An appointment has had its own warnings, and from the day of the sitting the papers no longer matter.
+        // An appointed member was checked when they were appointed.
+        // From the day of the sitting, access to the papers does not matter.
         let needs_papers = context.services.today() < day && entry.member_id().is_none();
         let person = Seated::load(conn, council, reference).await?;
         all.extend(if needs_papers { person.warning(day) } else { person.absence(day) });

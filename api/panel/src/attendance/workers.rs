@@ -1,4 +1,5 @@
-//! The social workers and team managers of the children on an agenda, who attend only for their own children.
+//! Finds the social workers and team managers of the children on an agenda, so that the attendance form can offer them.
+//! Each attends only for their own children.
 
 use itertools::Itertools as _;
 use permanence_cases::store::case_list_by_ids;
@@ -30,7 +31,7 @@ pub(crate) struct Worker {
 }
 
 impl Worker {
-    /// Those of the bookings on the agenda that the caller sees.
+    /// The workers for the bookings on the agenda that the caller sees.
     pub(crate) async fn all(
         context: &CouncilContext,
         sitting: &Sitting,
@@ -57,7 +58,8 @@ impl Worker {
             let Some(case) = cases.iter().find(|it| it.id == booking.case_id) else { continue };
             let workers = case.social_worker.iter().map(|it| (SOCIAL_WORKER, it.clone()));
             let mut managers = staff_in_role(case, TEAM_MANAGER, sitting.held_on);
-            // A team's manager need not know of a restricted child.
+            // If the case names no manager, the managers of its team are offered.
+            // They may not know of a restricted child, so such a case gets none.
             if managers.is_empty() && !case.restricted {
                 let own = of_teams.iter().filter(|it| it.team == case.team);
                 managers.extend(own.filter_map(|it| it.reference.clone()));
@@ -105,7 +107,7 @@ pub(crate) fn ticked<'a>(
     Ok(all.iter().filter(|it| people.contains(&it.person)).collect())
 }
 
-/// The field `workersPresent` with those of these workers who have not left before the sitting; `None` if there are none.
+/// The form field `workersPresent`, which offers the workers who have not left before the sitting. `None` if there are none.
 pub(crate) async fn ticks(
     context: &CouncilContext,
     policy: &Policy,

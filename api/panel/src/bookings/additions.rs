@@ -1,5 +1,5 @@
-//! Reads a booking again in the transaction that changes it. Adding a paper or legal advice also increments the booking's version,
-//! so clients that read it earlier must read it again.
+//! Reads a booking again inside the transaction that changes it, to detect concurrent changes.
+//! Adding a paper or legal advice counts as a change, and increments the booking's version.
 
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::BookingId;

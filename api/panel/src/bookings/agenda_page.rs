@@ -29,7 +29,7 @@ pub fn agenda(
     }
     let chair = |document: &mut Document, session: Option<&Code>| {
         let post = chair_role(sitting, session).map(|chair| label(policy, chair.as_str()));
-        // "Chair: Chair" says nothing.
+        // A post that is only called "Chair" would print as "Chair: Chair".
         if let Some(post) = post.filter(|post| post != "Chair") {
             document.paragraph(format!("Chair: {post}"));
         }

@@ -1,4 +1,4 @@
-//! Approvals on papers that a user recorded without holding the post.
+//! Finds the unconfirmed approvals of papers: those that a user recorded in the name of a post that they do not hold.
 
 use permanence_core::Code;
 
@@ -6,8 +6,8 @@ use crate::papers::record::Paper;
 use crate::posts::record::OnBehalf;
 use crate::posts::record::notes_in;
 
-/// Each such approval with its paper. It is settled once a holder, or a user who records for others, hands the paper in
-/// with the same approval.
+/// Each unconfirmed approval, with the type of its paper.
+/// An approval is confirmed once a holder of the post, or a user who records for others, submits the paper with it.
 pub(crate) fn unconfirmed(papers: &[Paper]) -> Vec<(Code, OnBehalf)> {
     let mut open: Vec<(Code, OnBehalf)> = Vec::new();
     for paper in papers {

@@ -1,4 +1,6 @@
-//! The carers whom a booking or a decision names. They are stored with it, because the child's present carers may be others.
+//! The carers whom a booking or a decision is about: which requests have carers, who they are by default, and who may see their names.
+//!
+//! The carers are stored with the booking or decision, because the child may live with other carers now.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -34,7 +36,7 @@ const MOST_CARERS: u32 = 6;
 pub(crate) struct Request<'a> {
     kind: &'a Code,
     scope: Option<Scope>,
-    /// Whether its type alone says that it is about carers.
+    /// Whether this type of request is always about carers.
     has_carers: bool,
     about: About<'a>,
 }
@@ -54,7 +56,7 @@ impl<'a> Request<'a> {
         self.has_carers || matches!(self.about, About::PresentCarers | About::NextCarers)
     }
 
-    /// Whether it is about the present carers unless it names others.
+    /// Whether the request is about the child's present carers unless it names others.
     pub(crate) fn has_present_by_default(self) -> bool {
         let is_fostering = self.scope == Some(Scope::LongTermPlacement);
         matches!(self.about, About::PresentCarers)
@@ -65,19 +67,20 @@ impl<'a> Request<'a> {
         matches!(self.about, About::NextCarers)
     }
 
-    /// Whether its carers are to adopt the child, at once or after fostering them.
+    /// Whether the request's carers are to adopt the child, at once or after fostering them.
     pub(crate) fn is_about_adopters(self) -> bool {
         matches!(self.scope, Some(Scope::AdoptivePlacement | Scope::EarlyPermanencePlacement))
             || self.kind.as_str().contains("adopt")
             || matches!(self.about, About::Plan(option) if option.contains("adopt"))
     }
 
-    /// Whether its carers foster the child, or are to.
+    /// Whether the request's carers foster the child, or are going to.
     pub(crate) fn is_about_foster_carers(self) -> bool {
         !self.is_about_adopters() || self.scope == Some(Scope::EarlyPermanencePlacement)
     }
 
-    /// The carers that a user sends. Those who are `known` keep their references.
+    /// Validates the names or ids that a user sent, and converts them into carers.
+    /// A carer who is among `known` keeps their reference.
     pub(crate) async fn read(
         self,
         context: &CouncilContext,
@@ -145,7 +148,7 @@ pub fn is_like_an_id(text: &str) -> bool {
     !text.contains(' ') && text.contains(|it: char| it.is_ascii_digit())
 }
 
-/// The carers who may have one of these ids.
+/// Loads the recorded carers among whom the sent ids are looked up.
 async fn recorded(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -209,7 +212,7 @@ pub(crate) fn names(carers: &[Carer]) -> Vec<String> {
     carers.iter().map(|it| it.name.clone()).collect()
 }
 
-/// The names for a caller. One who keeps the records of a panel, but cannot open the case, gets none.
+/// The names of the carers, or none for a caller who keeps a panel's records but cannot open the case.
 #[must_use]
 pub fn shown(carers: &[Carer], caller: &Caller, case: Option<&Case>) -> Vec<String> {
     if case.is_some_and(|it| caller.access.opens(it)) { names(carers) } else { Vec::new() }
@@ -227,7 +230,7 @@ pub(super) fn takes_carers(booking: &Booking) -> Result<(), ServiceError> {
     Err(ServiceError::Conflict(reason.into()))
 }
 
-/// The same for a form, which is of use only if the request is about carers.
+/// Checks whether to offer the form for a booking's carers: they can still be changed, and the request is about carers.
 pub(super) fn offers_carers(
     context: &CouncilContext,
     booking: &Booking,
@@ -272,7 +275,8 @@ pub(super) async fn set(
     judged(context, Item { booking: write.await?, ..item }, None).await
 }
 
-/// The question on a match that does not say with whom, or on another request about carers if the policy files it for them.
+/// A finding that asks staff to name the carers.
+/// It applies to a match, and to any request about carers if the policy files the panel's record with them.
 pub(super) fn question(policy: &Policy, booking: &Booking) -> Option<Finding> {
     let files_for_carers = policy.rulebook.filing.iter().any(|it| it.on == FiledOn::Carers);
     let message = if is_match(policy, &booking.request_type) {

@@ -1,4 +1,5 @@
-//! A booking about carers whom the child has since left. A person withdraws it, or confirms it by closing a task.
+//! Detects that a child has moved since being booked, so that the booking may be about carers whom they have left.
+//! Staff then withdraw the booking, or confirm it by closing a task.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
@@ -28,7 +29,8 @@ pub struct BookedRequest<'a> {
 }
 
 impl BookedRequest<'_> {
-    /// The day of the move, unless a person has answered for it. A move after the sitting does not change what the panel heard.
+    /// The day on which the child left the carers, unless staff have confirmed the booking since.
+    /// A move after the sitting is ignored, because it does not change what the panel heard.
     #[must_use]
     pub fn carers_left_on(
         self,

@@ -60,7 +60,7 @@ pub(super) async fn carried_over(
     }
     let again = |mut paper: Paper| -> Result<Paper, StoreError> {
         let earlier = paper.id;
-        // An id belongs to one paper, and the earlier one keeps it.
+        // An id in another system can belong to only one paper, so the copy gets none.
         set_refs(&mut paper.details, Vec::new());
         paper.edit_details(|details| {
             details.carried_from = Some(earlier);

@@ -1,5 +1,5 @@
-//! Papers whose PDF file has pages that cannot be read. They are kept, because another program may open the file. But the members
-//! would not find them in the pack, so they do not count as sent.
+//! Handles papers whose PDF file has pages that cannot be read. Such a file is kept, because another program may open it.
+//! But it would be missing from the members' pack of papers, so the paper does not count as sent.
 
 use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;

@@ -1,4 +1,5 @@
-//! An item whose request has been decided outside panel since it was booked. A person says whether the panel still hears it.
+//! Detects that a booked request has been decided outside panel since the booking was made.
+//! The booking gets a finding, and staff choose whether the panel still hears it.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::stated::Stated;
@@ -11,7 +12,8 @@ use permanence_service::codes::postpones;
 use super::item::Item;
 
 impl Item {
-    /// The day of that decision. `None` also if the policy has the panel ratify such decisions.
+    /// The day on which the request was decided outside panel.
+    /// `None` if it was not, or if the policy has the panel ratify such decisions.
     pub(crate) fn decided_outside_on(&self, policy: &Policy) -> Option<NaiveDate> {
         let booking = Some(&self.booking).filter(|it| it.is_active())?;
         let days = self.child.stated.iter().filter_map(|stated| match stated {

@@ -1,4 +1,6 @@
-//! What a council's policy makes due for one item, and how it is done within a transaction.
+//! The due work for one booking: the notices that the policy requires by now, and taking the booking off the agenda if its papers are late.
+//!
+//! `assess` finds out what is due, and the other functions store it. `due_work::bookings` chooses the bookings.
 
 use chrono::NaiveDate;
 use permanence_core::life_cycle::BookingMove;
@@ -35,7 +37,7 @@ pub(crate) fn due(item: &Item, judgement: &Judgement) -> Due {
         due.notices
             .retain(|it| notices(&item.booking, [it.clone()]).iter().any(|it| stored.lacks(it)));
     }
-    // An earlier version has dealt with the notices of this sitting, and it is too late for others.
+    // A past sitting whose notices were migrated from an older database gets no further notices.
     if said.held_on < said.as_of && item.notices.iter().any(is_upgraded) {
         due.notices.clear();
     }
@@ -54,7 +56,7 @@ pub(crate) async fn assess(
     let judgement = if item.booking.status == BookingStatus::RemovedFromList {
         let mut listed = item.clone();
         listed.booking.status = BookingStatus::Listed;
-        // It would not return to a slot that was given away.
+        // If its slot was given to another booking, it is assessed without a slot.
         if item.others.iter().any(|other| overlaps(&item.booking, other)) {
             (listed.booking.slot_starts_at, listed.booking.slot_ends_at) = (None, None);
         }

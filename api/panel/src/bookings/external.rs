@@ -1,4 +1,4 @@
-//! Bookings by their ids in other systems.
+//! Reads, creates and moves a booking by the id that it has in another system, such as the council's case system.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judge
     get(context, id.ok_or(ServiceError::NotFound)?, None).await
 }
 
-/// Books a case with this id in another system. If a booking has it, moves that to the place in the request.
+/// Books a case under an id from another system. If a booking already has that id, it is moved to the requested place instead.
 ///
 /// # Errors
 /// As for [`create`] and [`move_to`]; [`ServiceError::ConflictAt`] if the booking is about another case or request, or the
@@ -83,7 +83,8 @@ async fn update(
     move_to(context, booking.id, admits, (new.place.clone(), with.if_unusual), reason).await
 }
 
-/// A hidden booking counts as unknown, so that both get the same response.
+/// Finds the booking with this id in another system.
+/// A hidden booking is reported as unknown, so that the response does not reveal it.
 async fn visible(
     context: &CouncilContext,
     key: &ExternalRef,
@@ -96,7 +97,7 @@ async fn visible(
     }
 }
 
-/// Whether a booking is at a place; what the place leaves open does not matter.
+/// Whether a booking is already at the requested place. A session or time that the request leaves out matches any.
 fn is_there(booking: &Booking, place: &SittingPlace) -> bool {
     booking.sitting_id == place.sitting_id
         && (place.session.is_none() || place.session == booking.session)

@@ -34,11 +34,11 @@ pub struct Item {
     pub papers: Vec<Paper>,
     pub advice: Vec<LegalAdvice>,
     pub attendance: Vec<Attendance>,
-    /// The other bookings of the sitting; while the item gets its place, only those on which that depends.
+    /// The other bookings of the sitting. While a place is being chosen, these are only the bookings that affect the choice.
     pub others: Vec<Booking>,
     /// Notices sent about the booking.
     pub notices: Vec<Task>,
-    /// The task to obtain another decision, if the policy takes the recorded one as a recommendation.
+    /// The task to obtain another decision, if the policy treats the recorded decision as only a recommendation.
     pub awaited: Option<Task>,
 }
 
@@ -53,7 +53,7 @@ impl Item {
         found.await?.ok_or(ServiceError::NotFound)
     }
 
-    /// The edition that judges the booking.
+    /// The edition of the policy that applies to the booking.
     pub(crate) fn edition<'a>(
         &self,
         context: &'a CouncilContext,
@@ -141,7 +141,8 @@ impl Item {
         Ok(sheet)
     }
 
-    /// Gives conditions the subject that deadlines assume for a booking without `about`. It is not stored, because the plan may change.
+    /// Adds a default subject to the facts of a booking without `about`: the present carers or the current plan.
+    /// The default is not stored, because the plan may change.
     fn with_subject(&self, facts: Facts, policy: &Policy) -> FactSheet {
         let scope = policy.dictionary().scope(Scoped::Requests, self.booking.request_type.as_str());
         let unsaid = match scope.is_some_and(Scope::follows_carers) {
@@ -173,7 +174,8 @@ impl Item {
     }
 }
 
-/// An entry for the facts that a decision stores. Who came for a sibling is not for this child's file, but a member counts by name.
+/// An attendance entry as a decision stores it among its facts.
+/// A person who came only for a sibling is made anonymous, unless they are a member of the panel.
 pub(crate) fn for_file(entry: &Attendance, booking: &Booking) -> Attendance {
     let is_own = entry.booking_id.is_none_or(|id| id == booking.id);
     let person_ref =

@@ -1,4 +1,4 @@
-//! The forms that the hearing of a request needs.
+//! The forms that a policy requires when a type of request is heard: which they are, which are filled in, and the tasks for the missing ones.
 
 use chrono::NaiveDate;
 use permanence_core::code::camel;
@@ -23,7 +23,7 @@ pub(crate) fn needed<'a>(policy: &'a Policy, request: &'a Code) -> impl Iterator
     policy.rulebook.forms.iter().filter(move |it| it.requests.contains(request))
 }
 
-/// The latest submission of each such form for a booking that is heard on this day.
+/// The latest submission of each required form for a booking that is heard on `held_on`.
 pub(crate) async fn filled_in(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -44,7 +44,8 @@ pub(crate) async fn filled_in(
     Ok(filter.forms.iter().filter_map(latest).cloned().collect())
 }
 
-/// A form that names no booking is for the hearing on the day that it names, or on which it was submitted.
+/// Whether a submitted form belongs to a booking.
+/// A form that names no booking belongs to the hearing on its panel date, or else on the day of its submission.
 pub(crate) fn is_for(form: &FormSubmission, booking: &Booking, held_on: NaiveDate) -> bool {
     let named = form.content.get(&camel(fact::PANEL_DATE)).and_then(day);
     form.booking_id.map_or_else(
@@ -53,7 +54,7 @@ pub(crate) fn is_for(form: &FormSubmission, booking: &Booking, held_on: NaiveDat
     )
 }
 
-/// The tasks to fill in those that a booking lacks when it is decided.
+/// A task for each required form that is still missing when the booking is decided.
 pub(crate) async fn to_fill_in(
     context: &CouncilContext,
     booking: &Booking,

@@ -1,4 +1,5 @@
-//! The policy's assessment of an item: its checklist of papers, its dates, and its status.
+//! Asks the council's policy about an agenda item.
+//! The result, a [`Judgement`], has the item's checklist of papers, its deadlines, its findings and its status.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
@@ -60,7 +61,7 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// The one list of the item's papers: see [`Paper::record`] and [`Paper::case_id`] for where each is kept.
+    /// All papers of the item. [`Paper::record`] and [`Paper::case_id`] say where each is stored.
     #[must_use]
     pub fn papers(&self) -> &[Paper] {
         &self.papers
@@ -74,7 +75,8 @@ impl Judgement {
         text_version(papers)
     }
 
-    /// For an item that is heard earlier than planned. All that depends on a deadline is as on the day that was `given`.
+    /// Takes the deadline for papers, and all that depends on it, from `given`: the assessment for the day that was first planned.
+    /// This applies to an item that was moved to an earlier day.
     fn with_deadline_of(mut self, mut given: Self) -> Self {
         let is_deadline = |day: &NamedDay| PAPERS_DUE.contains(&day.name.as_str());
         given.dates.retain(is_deadline);
@@ -83,7 +85,7 @@ impl Judgement {
         given.notices.retain(|notice| notice.removes_from_list);
         self.notices.retain(|notice| !notice.removes_from_list);
         given.notices.extend(self.notices);
-        // The later day must not make the item itself late.
+        // Findings that arise only from the planned day are dropped, so that they do not make the item look late.
         let of_day = [&given.booking, &given.routing].map(|answer| &answer.findings);
         given.findings.retain(|one| {
             self.findings.iter().any(|real| real.code == one.code)
@@ -114,7 +116,7 @@ impl Item {
         self.judge_with(context, as_of, None).await
     }
 
-    /// The same with the calendar of the item's edition, if it was read already.
+    /// As [`Self::judge`], but reuses the calendar of the item's edition if it is loaded already.
     pub(super) async fn judge_with(
         &self,
         context: &CouncilContext,
@@ -224,7 +226,7 @@ impl Item {
         })
     }
 
-    /// The notes on the override of a removal and on the legal advice.
+    /// The notes that a user acted for another post, when keeping the item on the agenda or recording legal advice.
     pub(super) fn on_behalf(&self) -> Vec<OnBehalf> {
         let mut notes = self.booking.details.on_behalf.clone();
         notes.retain(|_| self.booking.maintained_by_chair);

@@ -1,4 +1,5 @@
-//! The siblings of a child among the children who are booked, by the links that the weekly list uses.
+//! Finds a child's siblings among the children who are booked, so that they can be heard together.
+//! It uses the same links between siblings as the weekly list.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +20,8 @@ use super::store::booking_list;
 struct Kin<'a> {
     reference: &'a str,
     group: Option<String>,
-    /// Whether the group is from SSD tables, which do not show that the child has no sibling outside it.
+    /// Whether the sibling group came from an extract in the Standard Safeguarding Dataset (SSD) format.
+    /// Such a group may be incomplete.
     is_from_tables: bool,
     /// The council's ids for the siblings.
     people: Vec<&'a str>,

@@ -58,7 +58,7 @@ pub async fn list_dated(
     list_as_stored(context, filter, after, limit).await
 }
 
-/// The same for a request that has done their due work.
+/// As [`list_dated`], for a caller that has already done the due work of these bookings.
 pub async fn list_as_stored(
     context: &CouncilContext,
     filter: BookingFilter,
@@ -108,7 +108,7 @@ pub struct AgendaItem {
     pub listed: Listed,
     pub case: Case,
     pub papers: Vec<Code>,
-    /// The same papers as records: the one list that the checklist and the pack have too.
+    /// The records of those papers. The checklist and the pack use the same list.
     pub received: Vec<Paper>,
     /// The papers with an approval that a user recorded without holding the post.
     pub unconfirmed: Vec<(Code, OnBehalf)>,
@@ -155,14 +155,14 @@ pub async fn agenda(
             Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => None,
             on => on?,
         };
-        // Of a paper that is kept with a sibling whom the caller does not see here, only the type is shown.
+        // If a shared paper belongs to a sibling whom the caller does not see on this agenda, only its type is shown.
         for paper in received
             .iter_mut()
             .filter(|it| items.iter().all(|one| one.booking.case_id != it.case_id))
         {
             paper.details = json!({ RECORD: RecordKind::Paper });
         }
-        // A person who came for a sibling is about that child.
+        // A person who came for a sibling is shown only if the caller sees that sibling.
         let is_shown = |id: BookingId| items.iter().any(|it| it.booking.id == id);
         let presenters = item.attended().filter(|entry| {
             let is_own_worker =

@@ -1,4 +1,5 @@
-//! Loads the items of a sitting. One item and a whole agenda need the same number of statements.
+//! Loads agenda items: bookings with their child, papers, legal advice and notices.
+//! A whole agenda takes the same number of queries as one item.
 
 use permanence_cases::facts::child::children_load;
 use permanence_cases::store::case_list_by_ids;
@@ -23,7 +24,7 @@ use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::store::sitting_get;
 use crate::tasks::record::{FollowUpKind, Task};
 
-/// What the items of a sitting share.
+/// The records that all items of a sitting share.
 pub(super) struct OfSitting {
     pub(super) sitting: Sitting,
     pub(super) bookings: Vec<Booking>,
@@ -58,7 +59,7 @@ impl OfSitting {
         Ok(sitting.map(|sitting| Self { sitting, bookings, attendance }))
     }
 
-    /// The items of those of these bookings whose cases are within the scope.
+    /// Loads an item for each of these bookings whose case is within the scope.
     pub(super) async fn items(
         &self,
         conn: &mut Conn,
@@ -123,7 +124,7 @@ impl OfSitting {
     }
 }
 
-/// The sitting to which a deferred booking should move can itself be moved or cancelled.
+/// Updates the target of a deferred booking, because the sitting that it should move to can itself be moved or cancelled.
 async fn follow_target(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -57,7 +57,8 @@ pub async fn withdraw(
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
     refuse_only_named(&context.caller, &item.child.case, context.services.today())?;
-    // A client that closes a case and then withdraws its booking does not expect the server to have changed that.
+    // Closing a case defers its booking.
+    // A client that closes the case and then withdraws the booking does not know of that change, so the previous version is accepted too.
     let is_by_closure = is_deferred_by_closure(&item.booking);
     let admits: Admits =
         Arc::new(move |version| admits(version) || (is_by_closure && admits(version - 1)));
@@ -115,7 +116,7 @@ pub(crate) async fn target(
     })
 }
 
-/// The coming sittings of an item's panel after its own, each with whether it has room for the item.
+/// The later sittings of an item's panel, each with whether it has room for the item.
 pub(crate) async fn later_sittings(
     context: &CouncilContext,
     item: &Item,
@@ -215,7 +216,7 @@ async fn move_once(
     goal.status_reason = Some(reason.clone());
     let work = context.work();
     work.write(async move |unit| {
-        // Always in the same order, or two moves in opposite directions would wait for each other.
+        // The sittings are locked in the order of their ids, or two moves in opposite directions would deadlock.
         for sitting in BTreeSet::from([before.sitting_id, goal.sitting_id]) {
             sitting_lock_in_txn(unit.tx, unit.council, sitting).await?;
         }
@@ -278,7 +279,7 @@ pub(crate) async fn change(
     judged(context, Item { booking: write.await?, ..item }, None).await
 }
 
-/// Changes a booking unless it has changed since it was seen, and follows that in its tasks and the waiting list.
+/// Changes a booking unless it has changed since it was read. Its tasks and the sitting's waiting list are updated to match.
 pub(super) async fn change_in_txn(
     unit: &mut Unit<'_>,
     seen: &Booking,

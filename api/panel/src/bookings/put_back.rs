@@ -1,4 +1,5 @@
-//! The place of a booking that returns to the agenda after its slot may have been given away.
+//! Chooses the slot of a booking that is put back on the agenda after it was removed for late papers.
+//! Its old slot may have been given away.
 
 use permanence_core::panel::places::{SITTING_FULL, check_free, from_waiting_list, overlaps};
 use permanence_service::{CouncilContext, ServiceError};
@@ -6,7 +7,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::item::Item;
 use super::record::Booking;
 
-/// A removed booking at the place to which it can return: with its sibling, in its own slot, or else in the next free one.
+/// Returns the booking with its new slot: that of its sibling, its own if that is still free, or else the next free one.
 pub(crate) fn returned(context: &CouncilContext, item: &Item) -> Result<Booking, ServiceError> {
     let (mut booking, mut sitting) = (item.booking.clone(), item.sitting.clone());
     sitting.know_parts_of_day(context.policy(sitting.held_on)?);

@@ -1,4 +1,5 @@
-//! A booking that brings a decision made outside panel to the panel, and the sitting that can take it.
+//! Links an urgent decision, made outside panel, to the booking at which the panel ratifies it.
+//! Also suggests a sitting for that booking.
 
 use permanence_cases::facts::child::{Child, child_load};
 use permanence_core::Code;
@@ -16,7 +17,7 @@ use crate::sittings::record::Sitting;
 use crate::tasks::record::Task;
 
 impl Item {
-    /// The decision outside panel that the panel has to ratify with this item, or has.
+    /// The urgent decision that the panel is to ratify with this item, or has ratified with it.
     pub(crate) fn urgent_decision(&self, caller: &Caller) -> Option<&UrgentDecision> {
         let all = unsealed(&self.child, caller);
         UrgentDecision::of_booking(all, &self.booking, self.decision_id, self.sitting.held_on)
@@ -27,7 +28,7 @@ impl Item {
     }
 }
 
-/// The latest decision on a request that waits for the panel.
+/// The child's latest urgent decision on this type of request that still awaits ratification.
 pub(super) fn awaiting<'a>(
     child: &'a Child,
     caller: &Caller,
@@ -42,7 +43,7 @@ fn unsealed<'a>(child: &'a Child, caller: &Caller) -> impl Iterator<Item = &'a U
     child.urgent_decisions().filter(|it| !seal.hides(it.id.untyped()))
 }
 
-/// The sitting that a task to ratify a decision offers.
+/// The sitting to suggest in a task to ratify an urgent decision.
 pub(crate) async fn sitting_for_task(
     context: &CouncilContext,
     task: &Task,

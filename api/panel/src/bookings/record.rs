@@ -8,7 +8,7 @@ use permanence_core::scope::{Scope, Scoped};
 pub use permanence_service::records::Booking;
 use permanence_store::ids::{CaseId, DecisionId, SittingId};
 
-/// Filter for a list of bookings; an empty member does not restrict the list.
+/// Filter for a list of bookings; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct BookingFilter {
     pub case_id: Option<CaseId>,
@@ -20,7 +20,7 @@ pub struct BookingFilter {
 /// The reason for deferring the bookings of a closed case, and for cancelling its tasks.
 pub(crate) const CASE_CLOSED: &str = "case_closed";
 
-/// The same for the end of the child's time in care.
+/// The reason for deferring the bookings of a child who has left care, and for cancelling their tasks.
 pub(crate) const CARE_ENDED: &str = "time_in_care_ended";
 
 /// Whether a booking was deferred because its case was closed, or the child left care.
@@ -39,7 +39,7 @@ pub(crate) fn is_about_carers(policy: &Policy, request_type: &Code) -> bool {
     is_match(policy, request_type) || scope.is_some_and(Scope::is_about_carers)
 }
 
-/// Whether it matches the child with carers.
+/// Whether a type of request asks to match the child with carers.
 pub(crate) fn is_match(policy: &Policy, request_type: &Code) -> bool {
     let scope = policy.dictionary().scope(Scoped::Requests, request_type.as_str());
     request_type.as_str().ends_with("_match") || scope == Some(Scope::LongTermPlacement)

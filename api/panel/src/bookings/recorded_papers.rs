@@ -1,6 +1,6 @@
-//! Records that count as a paper of a booking, so that no one submits them again.
+//! Lets a child's existing records, such as a submitted form, count as papers of a booking, so that no one has to submit them again.
 //!
-//! The checklist and the pack read one list. Records are not copied into it, so it follows their corrections.
+//! These papers are derived each time and never stored, so a correction of the record also corrects the paper.
 
 use std::borrow::Cow;
 
@@ -48,7 +48,7 @@ impl Item {
         Ok(item)
     }
 
-    /// The records that would count as a paper, if that had not been submitted as well.
+    /// The child's records that would count as papers, had a paper of the same type not been submitted.
     pub async fn records_beside_papers(
         &self,
         context: &CouncilContext,
@@ -62,8 +62,8 @@ impl Item {
         Ok(records)
     }
 
-    /// The latest record for each paper that was not submitted. An earlier hearing of the same request has used up the
-    /// records before it, and those of a span that has ended are about something else.
+    /// The latest record for each type of paper that was not submitted.
+    /// Records from before an earlier decision on the same request are ignored, as are those about a plan or placement that has ended.
     fn offered(&self, policy: &Policy, as_of: NaiveDate) -> Result<Vec<Paper>, ServiceError> {
         let (dictionary, until) = (policy.dictionary(), as_of.min(self.sitting.held_on));
         let records = || {
@@ -100,7 +100,7 @@ impl Item {
     }
 
     fn paper(&self, named: &Named, document: Code, approvals: Vec<Code>) -> Paper {
-        // A correction does not make a form late.
+        // The paper counts as received when the form was first saved, so that a correction does not make it late.
         let days_since = named.record.date - first_day(named);
         Paper {
             id: PaperId::generate(),

@@ -1,4 +1,4 @@
-//! A booking that brings a decision made outside panel back to the panel.
+//! Supplies the fact `urgent_decision_on`, for policies with rules on how soon the panel must hear a decision that was made outside panel.
 
 use chrono::NaiveDate;
 use permanence_core::contract::fact;
@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::item::Item;
 
-/// The fact with the day of that decision, for a council that declares it.
+/// The fact with the day of the urgent decision. It is set only if the council's rulebook declares it.
 pub(super) const URGENT_DECISION_ON: &str = "urgent_decision_on";
 
 impl Item {

@@ -246,7 +246,7 @@ async fn create_booking(
     let checks = Arc::new(OnceLock::new());
     let check = async |item| {
         let found = checks_of_new(&context, item).await?;
-        // A second attempt for a lost slot is on the same sitting.
+        // If the slot was lost and the booking is tried again, the sitting is the same, so the first checks still apply.
         checks.get_or_init(|| found);
         Ok(())
     };

@@ -1,4 +1,4 @@
-//! Names the first booking when a second one is refused.
+//! When a request is refused because the child is already booked, adds a link to the existing booking to the error.
 
 use permanence_core::Code;
 use permanence_core::panel::places::BOOKED_TWICE;
@@ -9,10 +9,10 @@ use permanence_store::ids::{CaseId, SittingId};
 use super::lists::list_as_stored;
 use super::record::BookingFilter;
 
-/// More than a case has on one sitting for one request, with the withdrawn ones.
+/// A limit that is above the number of bookings of one case, sitting and type of request, including withdrawn ones.
 const MOST: u16 = 200;
 
-/// The case, the sitting and the type of request.
+/// What two bookings have in common if one is a duplicate of the other.
 pub(super) type Wanted = (CaseId, SittingId, Code);
 
 pub(super) async fn naming_first(

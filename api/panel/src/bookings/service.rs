@@ -63,12 +63,12 @@ pub struct NewBooking {
     pub external_refs: Vec<ExternalRef>,
 }
 
-/// What a request says beside the booking itself.
+/// The parts of a request to book a case that are not fields of the booking.
 #[derive(Debug, Default)]
 pub(super) struct SentWith {
-    /// Whether the child has the carers of the sibling in its place.
+    /// Whether the child has the same carers as the sibling whose item they join.
     pub(super) same_carers: Option<bool>,
-    /// The types of the papers that are handed in with it.
+    /// The types of the papers that are submitted with the booking.
     pub(super) papers: Vec<Code>,
     pub(super) if_unusual: IfUnusual,
 }
@@ -88,8 +88,10 @@ impl Judged {
     }
 }
 
-/// Books a case on a sitting. Findings that only flag a problem are returned; if the policy forbids the booking, it is
-/// rejected with the clause.
+/// Books a case on a sitting.
+/// Findings that only flag a problem are returned; if the policy forbids the booking, it is rejected with the clause.
+///
+/// `if_late` is called before the transaction if the day of the sitting has come, or if the booking is taken off the agenda at once.
 ///
 /// # Errors
 /// [`ServiceError::Refused`] if the policy forbids the booking; [`ServiceError::Conflict`] if the slot is taken or the
@@ -283,7 +285,7 @@ fn handed_in(booking: &Booking, document: Code) -> Paper {
     }
 }
 
-/// Asks the policy whether it allows the booking at this place. `calendar` is that of today's edition, if it was read already.
+/// Asks the policy whether it allows an item at its place. `calendar` is that of today's edition, if it is loaded already.
 pub(crate) async fn admit(
     context: &CouncilContext,
     booking: Booking,
@@ -320,7 +322,7 @@ pub(crate) async fn admit(
     Ok(Judged { item, judgement })
 }
 
-/// The rulebook lists all request types that a panel hears.
+/// Refuses a type of request that the rulebook does not list for the panel.
 fn panel_takes(
     policy: &Policy,
     panel: &Panel,
@@ -366,7 +368,7 @@ pub(crate) async fn load_as_stored(
     Item::load(context, &context.caller.scope, unsealed(context, id).await?).await
 }
 
-/// A booking can be named in the body of a request, which the check of its address does not see.
+/// Reports a sealed booking as not found. The router checks the ids in a URL for this, but not those in a request body.
 async fn unsealed(context: &CouncilContext, id: BookingId) -> Result<BookingId, ServiceError> {
     if context.work().seal().await?.hides(id.untyped()) {
         Err(ServiceError::NotFound)
@@ -384,7 +386,7 @@ pub(crate) async fn judged(
     Ok(Judged { item, judgement })
 }
 
-/// The error for a booking that a member of the request names, and that was not found.
+/// The error for a booking that a field of the request names, and that was not found.
 pub(crate) fn unknown_booking_at(pointer: &str, error: ServiceError) -> ServiceError {
     let message = "The booking does not exist or is outside your scope.";
     match error {

@@ -1,6 +1,6 @@
-//! Siblings who are heard as one item share attendance and, if they have the same carers, the papers and forms about these.
+//! What siblings share when they are heard as one agenda item: the attendance and, if they have the same carers, the papers and forms about those carers.
 //!
-//! Each child still has their own decision and follow-ups, so that scope, export, merge and disposal act on one case.
+//! Each child still has their own decision and tasks, so that scope, export, merge and disposal act on one case.
 
 use itertools::Itertools as _;
 use permanence_cases::disposed::text::{is_free, is_name};
@@ -78,7 +78,7 @@ pub(super) async fn attendance_for(
 }
 
 impl Item {
-    /// The bookings that are on its item, or were until one of the two was moved.
+    /// The ids of the bookings that are heard together with this one, or were until either was moved.
     pub(super) async fn sibling_ids(
         &self,
         context: &CouncilContext,
@@ -97,8 +97,7 @@ impl Item {
         Ok(ids.into_iter().sorted_unstable().dedup().collect())
     }
 
-    /// The items that are heard together with it and are still on the list. One outside the caller's scope looks like one that does
-    /// not exist.
+    /// The siblings' items that are still on the agenda. A sibling outside the caller's scope is left out.
     pub(crate) async fn listed_siblings(
         &self,
         context: &CouncilContext,
@@ -115,8 +114,8 @@ impl Item {
         Ok(siblings)
     }
 
-    /// Those bookings, each with what is known of its carers. The result does not depend on the caller, because the papers decide
-    /// whether an item stays on the agenda.
+    /// The siblings' bookings, each with whether that child has the same carers.
+    /// The result ignores the caller's scope, because shared papers decide whether an item stays on the agenda.
     async fn households(
         &self,
         context: &CouncilContext,
@@ -156,7 +155,7 @@ impl Item {
         Ok(all.filter(|(_, known)| *known == Household::Same).map(|(booking, _)| booking).collect())
     }
 
-    /// Asks about the carers, if nothing says whether a sibling on the item has the same.
+    /// A finding that asks staff to name the carers, if it is not known whether a sibling on the item has the same carers.
     pub(super) async fn question_on_carers(
         &self,
         context: &CouncilContext,
@@ -175,7 +174,8 @@ impl Item {
         Ok(code.map(|code| Finding::new(code, Effect::Flag, message)))
     }
 
-    /// The item with what its siblings have on the same carers, unless it has its own. `None` if it has no such sibling.
+    /// The item with the papers and forms about the carers that its siblings have and it lacks.
+    /// `None` if no sibling has the same carers.
     pub(crate) async fn with_siblings(
         &self,
         context: &CouncilContext,
@@ -222,7 +222,8 @@ fn form_of(named: &Named) -> Option<&str> {
     named.record.members.get("form")?.as_str()
 }
 
-/// A decision keeps the facts that it was made on, so free text stays with its child, except the carers' names.
+/// Whether an answer on a sibling's form may become a fact about this child.
+/// A decision stores its facts, so free text is not shared, except the carers' names.
 fn is_shared_answer(name: &str, value: &Value) -> bool {
     let path = [name.to_owned()];
     match value {

@@ -99,7 +99,8 @@ pub(crate) async fn booking_list_for_place(
     Ok(BookingRow::records(rows))
 }
 
-/// Whether a booking is `listed` or `removed_from_list`. With a list of both, the statement would be planned each time.
+/// The condition that a booking is `listed` or `removed_from_list`.
+/// It uses `OR`, because with a list of values the database would plan the query each time.
 #[diesel::dsl::auto_type]
 pub(crate) fn is_active() -> _ {
     let listed: &'static str = BookingStatus::Listed.as_str();
@@ -115,8 +116,8 @@ pub struct Placed {
     pub held_on: NaiveDate,
 }
 
-/// Lists the active bookings (`listed` or `removed_from_list`) to which the case and the sitting of a filter apply, oldest
-/// first, with their sittings.
+/// Lists the active bookings (`listed` or `removed_from_list`) with their sittings, oldest first.
+/// Only the filter's case and sitting are used.
 pub async fn booking_list_placed(
     conn: &mut Conn,
     council: &CouncilCode,

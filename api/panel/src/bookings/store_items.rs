@@ -12,7 +12,7 @@ use crate::papers::record::Paper;
 use crate::tasks::record::Task;
 use crate::tasks::store::TaskRow;
 
-/// Those of each booking are oldest first. Withdrawn papers are left out.
+/// The papers, legal advice and tasks of these bookings, oldest first for each booking. Withdrawn papers are left out.
 pub(super) async fn records_of_bookings(
     conn: &mut Conn,
     council: &CouncilCode,

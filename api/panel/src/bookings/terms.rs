@@ -1,6 +1,6 @@
-//! The terms on which a case was booked: the edition that judges the booking, and the deadline for its papers.
+//! Which edition of the policy applies to a booking, and when its papers are due.
 //!
-//! The deadline never moves into the past, because that would remove a child whose papers were on time.
+//! The deadline never moves into the past, because that would take a child off the agenda whose papers were on time.
 
 use chrono::NaiveDate;
 use permanence_core::contract::NamedDay;
@@ -15,10 +15,10 @@ use crate::sittings::record::Sitting;
 use crate::tasks::record::FollowUpKind;
 use crate::tasks::service::Draft;
 
-/// The names under which rules give that deadline.
+/// The names under which rules return the deadline for papers.
 pub(crate) const PAPERS_DUE: [&str; 2] = ["paperworkDueAt", "paperworkDueOn"];
 
-/// The edition that judges a booking for its whole life.
+/// The edition of the policy that applies to a booking for as long as the booking exists.
 pub(crate) fn edition<'a>(
     context: &'a CouncilContext,
     booking: &Booking,
@@ -36,8 +36,9 @@ pub(crate) fn papers_due(
     panel.papers_due(booking.details.papers_due_as_for.unwrap_or(sitting.held_on))
 }
 
-/// Keeps the deadline that was given, if that of the new day is earlier and has come. It is then the day of the sitting at the
-/// latest. Returns the notice for the administrator if it does.
+/// Keeps the original deadline for papers when a booking moves to an earlier sitting whose own deadline has already come.
+/// The kept deadline is never later than the new sitting.
+/// Returns a notice for the administrator if a deadline was kept and has not passed.
 pub(crate) fn keep_deadline(
     policy: &Policy,
     booking: &mut Booking,

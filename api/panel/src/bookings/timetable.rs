@@ -96,7 +96,8 @@ pub(crate) async fn set(
         }
         let mut moved: Vec<Booking> =
             after.iter().filter(|it| !before.contains(it)).cloned().collect();
-        // No two items may start together, even within the transaction.
+        // A unique index forbids two items with the same start, even within the transaction.
+        // So a slot that another item takes is cleared first.
         for booking in &mut moved {
             let old = before.iter().find(|it| it.id == booking.id).and_then(|it| it.slot_starts_at);
             if old.is_some()
@@ -123,7 +124,7 @@ pub(crate) async fn set(
     Ok(warnings)
 }
 
-/// Gives the slot to the bookings of an item. Without an end, it keeps its length.
+/// Gives the slot to a booking and its siblings. If the slot has no end, the item keeps its length.
 fn place(
     sitting: &Sitting,
     slot: &Slot,

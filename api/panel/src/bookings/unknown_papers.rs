@@ -1,5 +1,5 @@
-//! Papers of a type that the council does not know. They are accepted, because the list of types is open, but a misspelt type
-//! would leave a required paper missing without anyone noticing why.
+//! Warns of papers whose type the council's policy does not know. They are accepted, because the list of types is open.
+//! But a misspelt type would leave a required paper missing, and no one would see why.
 
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Effect, Finding};
@@ -7,7 +7,7 @@ use serde_json::{Map, json};
 
 use crate::papers::record::Paper;
 
-/// The type of a further paper that is meant to count for no required one.
+/// The type for an extra paper that is not meant to count as a required one.
 const OTHER: &str = "other";
 
 /// Whether the list `documents` has a type, or a checklist of the policy names it.

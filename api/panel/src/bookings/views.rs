@@ -220,7 +220,8 @@ impl BookingView {
         }
     }
 
-    /// Creates a booking, or adds something to one, once for each idempotency key. `checks` must be set before the transaction.
+    /// Runs an idempotent request that creates a booking or adds to one, and responds with the booking.
+    /// `checks` must be set before the transaction.
     pub(crate) async fn created_by(
         context: &CouncilContext,
         key: &Idempotency,
@@ -251,7 +252,7 @@ impl BookingView {
         Ok(Tagged::computed(Self::checked(context, judged).await?, judged.item.booking.version))
     }
 
-    /// The same with the outcomes, which are derived only for a request that reads one booking.
+    /// As [`Self::tagged`], with the possible outcomes. They are computed only for a request that reads one booking.
     pub(super) async fn with_outcomes(
         context: &CouncilContext,
         judged: &Judged,

@@ -48,7 +48,8 @@ pub(super) fn of_booking(
     Ok(advice.into_iter().chain(recommended).collect())
 }
 
-/// It has only the posts that the policy accepts, and for which the caller may act.
+/// The form to put a removed item back on the agenda.
+/// It offers only the posts that the policy accepts, and for which the caller may act.
 pub(super) async fn keeping_form(
     context: &CouncilContext,
     view: &BookingView,
@@ -59,7 +60,7 @@ pub(super) async fn keeping_form(
     }
     let (policy, (asking, agreeing)) = (item.edition(context)?, keepers(context, item).await?);
     let choice = |posts: Vec<Code>| {
-        // Several codes mean whoever chairs.
+        // Several codes mean "the chair", so only one of them is offered.
         let key = |post: &Code| (!means_the_chair(post.as_str())).then(|| post.clone());
         let posts = posts.into_iter().unique_by(key).collect_vec();
         let field = policy.dictionary().choice(&posts);

@@ -150,7 +150,8 @@ impl BookingSummary {
     }
 }
 
-/// The operations whose own checks pass. With `is_awaited`, its decision was only a recommendation.
+/// The operations that the booking's state allows.
+/// `is_awaited` says that its decision was only a recommendation, so that another can be recorded.
 pub(crate) fn operations(
     context: &CouncilContext,
     booking: &Booking,

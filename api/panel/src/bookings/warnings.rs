@@ -1,4 +1,5 @@
-//! What is unusual about the place that a request gives a booking.
+//! Warnings about the sitting, time or sibling that a request chooses for a booking.
+//! They point out likely mistakes, and do not forbid the booking.
 
 use chrono::NaiveTime;
 use permanence_cases::facts::stated::Stated;
@@ -51,7 +52,7 @@ async fn of_sitting(context: &CouncilContext, item: &Item) -> Result<Vec<Unusual
         if let Stated::Booking(other) = stated
             && other.id != booking.id
             && other.request_type == booking.request_type
-            // On the same sitting it is refused.
+            // A second booking on the same sitting is refused elsewhere, so it needs no warning.
             && item.others.iter().all(|it| it.id != other.id)
             && is_listed(other.id)
             && !context.work().seal().await?.hides(other.id.untyped())
@@ -84,7 +85,8 @@ async fn of_sibling(
     }))
 }
 
-/// For a time that the request chose. An overlap within one session is refused, but sessions can run side by side.
+/// Warns of a requested time that is outside its session, or overlaps an item of another session.
+/// An overlap within one session is an error instead.
 pub(super) async fn of_slot(
     context: &CouncilContext,
     (booking, sitting): (&Booking, &Sitting),
@@ -133,7 +135,7 @@ pub(super) async fn of_slot(
     Ok(warnings)
 }
 
-/// For a booking that is put back on the agenda.
+/// Warns that a sibling is still off the agenda when a booking is put back on it.
 pub(crate) async fn of_return(
     context: &CouncilContext,
     item: &Item,

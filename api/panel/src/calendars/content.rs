@@ -1,4 +1,4 @@
-//! Which entries the calendar of a panel or of a person has.
+//! Chooses the entries of a calendar feed: a panel's sittings and deadlines, or one person's sittings, bookings and tasks.
 
 use std::collections::BTreeSet;
 
@@ -45,7 +45,7 @@ pub(super) async fn write(
     Ok(calendar(&format!("{name}, {council}"), &entries))
 }
 
-/// Sittings from one year ago on, also cancelled ones, so that programs remove them.
+/// Lists the sittings from one year ago onwards. Cancelled ones are included, so that calendar programs remove them.
 async fn sittings(
     context: &CouncilContext,
     panel: Option<Code>,
@@ -60,7 +60,7 @@ async fn sittings(
     .await
 }
 
-/// What a person has to know of: sittings of their panels, bookings of their cases, and their tasks.
+/// A person's name and entries: the sittings of their panels, the bookings of their cases, and their tasks.
 async fn of_person(
     context: &CouncilContext,
     id: PersonId,
@@ -69,7 +69,7 @@ async fn of_person(
     let found = context.read(async |conn, council| person_get(conn, council, id).await).await?;
     let person = found.filter(|person| !person.has_left(today)).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
-    // The creator of the calendar knows its address, so it has only what both may see.
+    // The user who created the calendar knows its address, so it shows only cases that both they and the person may see.
     let mut hidden = hidden_cases(&context.services, council, &reference, Ways::ALL).await?;
     hidden.extend(
         hidden_cases(&context.services, council, &context.caller.actor.id, Ways::ALL).await?,

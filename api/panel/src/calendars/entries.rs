@@ -1,4 +1,4 @@
-//! The entries for sittings, their deadlines and their bookings.
+//! Turns sittings, their deadlines and their bookings into calendar entries.
 
 use std::collections::HashMap;
 
@@ -20,8 +20,8 @@ use crate::sittings::record::{Sitting, SittingStatus};
 /// Length of the entry for a deadline with a time.
 const DEADLINE: TimeDelta = TimeDelta::minutes(15);
 
-/// What a change of a booking adds to its sequence. It is more than any version of a sitting, so that the sequence also rises
-/// when the booking moves to a sitting with a lower version.
+/// How much each change of a booking adds to the sequence number of its entry.
+/// It exceeds any version of a sitting, so that the number also rises when the booking moves to a sitting with a lower version.
 const BOOKING_STEP: i64 = 10_000;
 
 /// The label of a code in the policy of today.
@@ -70,7 +70,7 @@ pub(super) fn with_deadlines(context: &CouncilContext, sitting: &Sitting) -> Vec
     entries
 }
 
-/// The entry for a deadline of another entry, with which it changes and is cancelled.
+/// The entry for a deadline. It is updated and cancelled together with the entry `of`.
 fn deadline(id: String, day: &NamedDay, of: &Entry) -> Entry {
     let name = day.name.strip_suffix("On").or(day.name.strip_suffix("At")).unwrap_or(&day.name);
     let starts = day.at.as_deref().and_then(london::parse).map(|moment| moment.time());
@@ -112,7 +112,7 @@ pub(super) fn of_booking(
         Some(start) => (Some(start), booking.slot_ends_at),
         None => (hours.first, hours.closes_at),
     };
-    // The reason for a status is free text, and can name the child.
+    // The title gets a fixed word, because the stored reason is free text and can name the child.
     let (status, why) = match booking.status {
         BookingStatus::Listed | BookingStatus::Decided => (slot.status, ""),
         _ if slot.status == EventStatus::Cancelled => (slot.status, ""),

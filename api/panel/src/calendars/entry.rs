@@ -1,4 +1,4 @@
-//! One entry, and a calendar of entries, in iCalendar format (RFC 5545).
+//! Writes calendar entries in iCalendar format (RFC 5545), for calendar feeds and for invitations by email.
 
 use chrono::{DateTime, Days, NaiveDate, NaiveTime, TimeDelta, Utc};
 use icalendar::{Calendar, Component as _, Event, EventLike as _, EventStatus, Property};
@@ -14,9 +14,9 @@ const EMPTY: &str = "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19
 /// An entry of a calendar. It names no child: a calendar is copied to phones and shared.
 #[derive(Debug, Clone)]
 pub(crate) struct Entry {
-    /// The same through all changes.
+    /// Identifies the entry through all its changes.
     pub id: String,
-    /// Rises with each change, and never falls.
+    /// The entry's revision. It rises with each change, and never falls.
     pub sequence: i64,
     pub changed_at: DateTime<Utc>,
     pub title: String,
@@ -52,7 +52,7 @@ impl Entry {
         }
     }
 
-    /// The title with the status, which some programs ignore otherwise.
+    /// The title, with the status in front, because some calendar programs do not show the status.
     pub(crate) fn summary(&self) -> String {
         let prefix = match self.status {
             EventStatus::Cancelled => "Cancelled: ",

@@ -33,7 +33,7 @@ pub struct CalendarFeed {
     /// Hash of the key in the address. The key itself is not stored.
     #[serde(skip)]
     pub key_hash: Vec<u8>,
-    /// Whose dates it has.
+    /// The panel or person whose dates the calendar shows.
     pub of: CalendarOf,
     pub description: Option<String>,
     pub created_by: String,

@@ -1,4 +1,5 @@
-//! Keeps revoked calendars in the destruction log, so that a restore does not make their addresses work again.
+//! Copies each revocation of a calendar feed to the destruction log, a file outside the database.
+//! Restoring an old backup therefore cannot make a revoked address work again.
 
 use permanence_core::CouncilCode;
 use permanence_service::destruction_log::LogFile;
@@ -24,7 +25,7 @@ async fn feeds(store: &Store, council: &CouncilCode) -> Result<Vec<CalendarFeed>
         .await
 }
 
-/// The lines of the database that are not among these.
+/// A log line for each feed that is revoked in the database and is not among `known`.
 pub async fn lines_beyond(
     store: &Store,
     council: &CouncilCode,
@@ -36,7 +37,7 @@ pub async fn lines_beyond(
     Ok(lines.filter(|it| !known.contains(it)).collect())
 }
 
-/// Those of these calendars that the database has, and has not revoked.
+/// Those of the given feeds that exist in the database and are not revoked there.
 pub async fn still_working(
     store: &Store,
     council: &CouncilCode,
@@ -54,7 +55,8 @@ pub async fn revoke_again(unit: &mut Unit<'_>, id: CalendarFeedId) -> Result<(),
     Ok(())
 }
 
-/// Logs a revocation. It is committed by then, so after a failure the server only raises its alert and tries again.
+/// Adds a revocation to the log.
+/// The revocation is already committed, so a failure only raises an alert, and the server tries again later.
 pub(super) async fn log(services: &Services, council: &CouncilCode, id: CalendarFeedId) {
     let Some(folder) = services.log_folder(council) else { return };
     let line = [RevokedCalendar { council: council.clone(), revokes_calendar: id }];

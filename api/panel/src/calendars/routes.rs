@@ -208,7 +208,7 @@ async fn get_calendar(path: Path<CalendarPath>, state: State) -> Reply<ICalendar
     Ok(ICalendar(service::read(&state.services, &council, &path.calendar_key).await?))
 }
 
-/// 200 with a calendar.
+/// A 200 response with an iCalendar body.
 struct ICalendar(String);
 
 impl Responder for ICalendar {
@@ -223,7 +223,7 @@ impl Responder for ICalendar {
     }
 }
 
-// The request has no caller, so the service records the cases whose tasks a calendar names.
+// The request has no token, so the router cannot audit it. The service itself records which cases the calendar reads.
 permanence_http::names_no_case!(ICalendar);
 
 impl Answers for ICalendar {

@@ -19,14 +19,14 @@ use crate::people::store::person_list_known;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewFeed {
-    /// The panel whose sittings it has.
+    /// The panel whose sittings the calendar shows.
     pub panel: Option<Code>,
-    /// The person whose dates it has. Default: the caller.
+    /// The person whose dates the calendar shows. Default: the caller.
     pub person: Option<Named>,
     pub description: Option<String>,
 }
 
-/// A feed with the key in its address, which only its creation returns.
+/// A new feed with the secret key of its address. The key is returned only once, on creation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WithKey {
     pub feed: CalendarFeed,
@@ -105,7 +105,7 @@ pub async fn list(
     page.await
 }
 
-/// Ends the address of a calendar.
+/// Revokes a calendar feed, so that its address stops working.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it has already ended.

@@ -1,4 +1,7 @@
-//! A correction that keeps the outcome and the carers. The new record takes the place of the earlier one, and nothing is undone.
+//! Stores an amendment: a correction of a decision that keeps its outcome and its carers.
+//!
+//! The new record replaces the earlier one and takes over its tasks, so nothing has to be done again.
+//! `correction.rs` chooses between this and a full replacement.
 
 use permanence_core::contract::code::task::CHECK_SENT_LETTER;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, RATIFY};
@@ -23,15 +26,15 @@ use crate::tasks::record::{FollowUpKind, Task, TaskState, Verdict};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::{task_list_of_decision, task_list_of_decisions};
 
-/// Why a task was cancelled that the corrected decision no longer has.
+/// The reason for cancelling a task that the corrected decision does not require.
 const DECISION_CORRECTED: &str = "decision_corrected";
 
-/// The sent letters whose words a correction changes, each with its writer if the council has a record of them.
+/// The sent letters whose text an amendment changes, each with its writer if the council has a record of them.
 #[derive(Clone)]
 pub(super) struct Amendment(Vec<(Task, Option<PersonId>)>);
 
 impl Amendment {
-    /// Gives the replacement what a correction of words must not change, and compares the sent letters.
+    /// Copies the decision maker and the ratification to the replacement, and finds the sent letters that would read differently.
     pub(super) async fn of(
         context: &CouncilContext,
         old: &Decision,
@@ -114,7 +117,7 @@ impl Amendment {
         Ok(Decided { decision, follow_ups, case, booking_status: None })
     }
 
-    /// A writer who has not answered the question after an earlier correction is not asked again.
+    /// Gives the writer of each changed letter a task to consider sending it again, unless they have such a task open.
     async fn ask_writers_in_txn(
         self,
         unit: &mut Unit<'_>,
@@ -141,7 +144,7 @@ impl Amendment {
     }
 }
 
-/// One letter for several children gives its writer one question.
+/// Whether a sibling's copy of this letter already has such a task. A letter for several children needs only one.
 async fn is_asked_for_sibling(
     context: &CouncilContext,
     letter: &Task,
@@ -158,7 +161,7 @@ async fn is_asked_for_sibling(
     Ok(read.await?.iter().any(|it| it.is_open() && is_about_twin(it)))
 }
 
-/// A person who corrects the words of a decision has not made it.
+/// Keeps the name of the original decision maker, because correcting the words of a decision is not making it.
 fn keep_maker(old: &Decision, new: &mut Decision) {
     new.details.keeps_outcome = true;
     let names_other =
@@ -184,7 +187,7 @@ fn keep_ratification(old: &Decision, replacement: &mut Replacement) {
     before.push(Draft { due_on: earlier.due_on, ..action.clone() });
 }
 
-/// Gives the urgent decision that the earlier record has settled the id, the day and the maker of the new one.
+/// If the earlier record ratified or refused an urgent decision, points that urgent decision at the new record.
 async fn follow_in_ratified_in_txn(
     unit: &mut Unit<'_>,
     old: &Decision,
@@ -203,7 +206,7 @@ async fn follow_in_ratified_in_txn(
     unit.update(urgent, None).await.map(drop)
 }
 
-/// Whether minutes would say the same of both, apart from their actions.
+/// Whether two versions of a decision would read the same in the minutes, apart from their actions.
 fn has_same_words(old: &Decision, new: &Decision) -> bool {
     let (before, now) = (&old.details, &new.details);
     let facts = |it: &Decision| it.details.facts.clone().unwrap_or_default();

@@ -26,7 +26,7 @@ use crate::posts::service::Posts;
 pub(crate) struct Authority(PanelFile);
 
 impl Authority {
-    /// For the offers of these decisions, each with whether the caller can open its case.
+    /// Loads the records for these decisions. Each comes with whether the caller can open its case.
     pub(crate) async fn load<'a>(
         context: &CouncilContext,
         all: impl Iterator<Item = (&'a Decision, bool)>,
@@ -71,7 +71,8 @@ impl Authority {
         Err(ServiceError::invalid("", NOT_HELD, message))
     }
 
-    /// Today's holder of a post counts too, so that a mistake can be put right after its maker has left.
+    /// Whether the caller held the deciding post on the day of the decision, or holds it today.
+    /// Today's holder counts so that a mistake can be corrected after its maker has left.
     fn overrules(
         &self,
         context: &CouncilContext,
@@ -111,8 +112,10 @@ pub(super) async fn check_authority(
     authority.may_change(context, decision, Some(case), is_readable)
 }
 
-/// Those who oversee imports correct history, whose posts may no longer exist. An administrator without the permission to decide
-/// is limited to their own slips elsewhere.
+/// Whether the caller may change a decision without holding its post.
+///
+/// This applies to their own decision while it is recent or they can open the case, and to imported history if they oversee imports.
+/// A caller without `panel.decide` passes too, because the route limits them to their own mistakes.
 fn needs_no_post(context: &CouncilContext, decision: &Decision, is_readable: bool) -> bool {
     let caller = &context.caller;
     let is_own = decision.details.recorded_by.as_ref().is_some_and(|it| it.id == caller.actor.id);
@@ -128,7 +131,7 @@ pub(crate) fn is_readable(readable: &CaseScope, case: Option<&Case>) -> bool {
     case.is_some_and(|it| is_in_scope(readable, it))
 }
 
-/// The post that had the last word.
+/// The post that made the decision final: the one that ratified it, or else the one that decided.
 fn post_of(decision: &Decision) -> String {
     let sent = decision.details.facts.clone().unwrap_or_default();
     let ratifier = sent.get(&camel(fact::RATIFIED_BY)).and_then(Value::as_str);

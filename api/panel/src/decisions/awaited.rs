@@ -1,5 +1,5 @@
-//! Decisions that are only recommendations. A policy marks one by creating the action `obtain_decision` with it. The item
-//! then accepts a second decision, and the first becomes its recommendation.
+//! Handles a decision that the policy treats as only a recommendation, which it shows by requiring the task `obtain_decision`.
+//! The booking then accepts a second, awaited decision, and the first record becomes its recommendation.
 
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::record::RecordKind;
@@ -18,7 +18,8 @@ use crate::bookings::record::{Booking, recommendation_of};
 use crate::tasks::engine::apply_in_txn;
 use crate::tasks::record::Verdict;
 
-/// The item as the awaited decision finds it: on the list, with a recommendation. Any other item stays as it is.
+/// If an item awaits a second decision, returns it as listed, with the first decision as its recommendation.
+/// Any other item is returned unchanged.
 pub(super) fn as_recommended(mut item: Item) -> Result<Item, ServiceError> {
     if let Some(first) = item.awaited.as_ref().and_then(|task| task.decision_id) {
         reopen(&mut item.booking, first)?;
@@ -32,7 +33,7 @@ fn reopen(booking: &mut Booking, first: DecisionId) -> Result<(), ServiceError> 
     Ok(())
 }
 
-/// Makes room for the awaited decision, and completes the task to obtain it.
+/// Turns the first decision into a recommendation, reopens the booking for the awaited decision, and completes the task to obtain it.
 pub(super) async fn make_room_in_txn(
     unit: &mut Unit<'_>,
     (item, decision, drafts, _): &mut Planned,

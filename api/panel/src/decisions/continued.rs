@@ -1,4 +1,5 @@
-//! The actions that a correction carries over from the decision that it replaces.
+//! Matches the actions of a corrected decision with the earlier actions that they continue.
+//! A request links the two with `continuesId`.
 
 use permanence_service::ServiceError;
 use permanence_store::ids::TaskId;
@@ -13,7 +14,8 @@ pub(super) struct Continued {
 }
 
 impl Continued {
-    /// `ids` has the earlier action of each of the new `actions`.
+    /// Pairs the new `actions` with their earlier ones.
+    /// `ids` has, for each new action, the id of the action that it continues.
     pub(super) fn among(
         earlier: &[Task],
         ids: &[Option<TaskId>],

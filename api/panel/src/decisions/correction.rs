@@ -1,5 +1,7 @@
-//! Correcting a decision. A new record replaces it, so that the history has both. What followed from it stays if the outcome and
-//! the carers do, and is undone otherwise.
+//! Corrects a decision by replacing it with a new record, so that the history shows both.
+//!
+//! If the outcome and the carers stay the same, the tasks are kept (see `amendment.rs`).
+//! Otherwise the earlier decision is withdrawn, and its effects are undone.
 
 use permanence_cases::record::Case;
 use permanence_core::contract::code::MINUTES;
@@ -42,16 +44,18 @@ use crate::trackers::joining::Following;
 pub(super) struct Replacement {
     pub(super) decision: Decision,
     pub(super) case: Case,
-    /// Its item, and what it makes of an urgent decision that the item brings.
+    /// The agenda item, and the resulting state of any urgent decision that it ratifies.
+    /// `None` for a decision without a booking.
     pub(super) heard: Option<(Item, RatificationState)>,
     pub(super) drafts: Vec<Draft>,
-    /// The tasks that the policy would give the earlier decision today. Only what differs from them follows from the correction.
+    /// The tasks that the policy would require for the earlier decision today.
+    /// The correction changes only the tasks that differ from these.
     pub(super) before: Vec<Draft>,
 }
 
-/// Replaces a panel's decision by another one on the same booking, which follows the same rules as any other. A decision that
-/// is history, or was made outside panel, is replaced by another such one.
-/// `continued` has the earlier action that each new one continues.
+/// Replaces a panel's decision with another on the same booking, which must pass the usual checks.
+/// An imported or urgent decision is replaced by one of the same kind.
+/// `continued` has, for each new action, the earlier action that it continues.
 ///
 /// # Errors
 /// Any error of withdrawing and of recording a decision.
@@ -96,7 +100,8 @@ pub(super) async fn correct(
     .await
 }
 
-/// Naming the carers of a decision that had none does not change them.
+/// Whether a correction keeps the outcome and the carers.
+/// Naming carers where the decision had none does not count as a change.
 fn keeps_outcome(old: &Decision, Replacement { decision: new, heard, .. }: &Replacement) -> bool {
     let (before, now) = (&old.details.carers, &new.details.carers);
     // A fact can turn a ratification into a refusal.
@@ -148,7 +153,7 @@ async fn plan(
         Box::pin(recommendation::corrected(context, item, old, &new)).await.map_err(below)?
     } else {
         item.booking.status = item.booking.after(BookingMove::Reopen)?;
-        // A correction does not make the decision maker late.
+        // The original date is kept, so that a correction does not make the decision look late.
         let is_later =
             old.details.recommendation_id.is_some() || decides_later(context, &item, &new)?;
         new.decided_on =
@@ -177,7 +182,7 @@ async fn replace_in_txn(
     let mut continued = Continued::among(&tasks, continued, actions)?;
     let mut done: Vec<Task> =
         continued.iter().map(|it| it.old.clone()).filter(|it| !it.is_open()).collect();
-    // The note of the new decision says that it replaces the one on the file.
+    // A completed filing task needs no undoing if the new decision is filed too, because the new note says that it replaces the old one.
     let is_filed_anew = |task: &&Task| {
         !task.is_open()
             && drafts.iter().any(|it| files_decision(&it.details) && it.code == task.code)

@@ -1,4 +1,5 @@
-//! The decision maker of a panel that only recommends: when they receive a recommendation and decide on it, and whether they are a member.
+//! Supports panels that only recommend, and leave the decision to a separate decision maker.
+//! It records when that person receives a recommendation and decides on it, and checks whether they are a member of the panel.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -43,7 +44,8 @@ pub(crate) async fn sent_with(
     Ok(minuted.filter_map(|one| one.decision_id).collect())
 }
 
-/// Notes the day of receipt on the recommendations among these. Corrected minutes do not start the time again.
+/// Records the day on which the decision maker received these recommendations.
+/// Sending corrected minutes does not restart their time limit.
 pub(crate) async fn received_in_txn(
     unit: &mut Unit<'_>,
     ids: Vec<DecisionId>,
@@ -74,7 +76,7 @@ pub(super) fn decides_later(
         return Ok(is_recommended
             || new.decided_by.as_ref().is_some_and(|role| recommends.to.contains(role)));
     }
-    // Other rulebooks say only which post gives an outcome.
+    // A rulebook that names no decision maker for the panel may still reserve an outcome for a certain post.
     let outcomes = if is_recommended { outcomes_of(context, item)? } else { Vec::new() };
     let posts = outcomes
         .into_iter()
@@ -104,7 +106,8 @@ pub(super) async fn decided_in_txn(
     of_booking_in_txn(unit, booking.id, |plan| plan.judge(done)).await.map(drop)
 }
 
-/// Whether the chair has approved the minutes of a booking's recommendation. The decision on it then needs none of its own.
+/// Whether the chair has approved the minutes of a booking's recommendation.
+/// The later decision then needs no minutes of its own.
 pub(super) async fn is_minuted_in_txn(
     unit: &mut Unit<'_>,
     booking: &Booking,

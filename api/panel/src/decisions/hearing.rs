@@ -1,4 +1,5 @@
-//! Whether the panel can decide on a booking, and for which posts the caller speaks. Handlers and offers use the same check.
+//! Checks whether the panel is quorate for a booking, and which posts the caller holds at its hearing.
+//! Recording a decision and offering that operation use the same checks.
 
 use chrono::NaiveDate;
 use permanence_core::contract::fact;
@@ -21,7 +22,7 @@ use crate::sittings::record::Sitting;
 pub(crate) struct Hearing<'a> {
     pub(crate) sitting: &'a Sitting,
     pub(crate) booking: &'a Booking,
-    /// The same with the child's records, unless it is part of a list.
+    /// The booking with the child's records. Lists do not load them.
     pub(crate) item: Option<&'a Item>,
     agenda: &'a [Booking],
     attendance: &'a [Attendance],
@@ -29,7 +30,7 @@ pub(crate) struct Hearing<'a> {
 }
 
 impl<'a> Hearing<'a> {
-    /// The file that the hearing of an item needs. With `for_posts`, it also has what [`Self::posts`] needs.
+    /// Loads the records that the hearing of an item needs. With `for_posts`, it also loads what [`Self::posts`] needs.
     pub(crate) async fn file_of(
         context: &CouncilContext,
         item: &Item,
@@ -38,7 +39,7 @@ impl<'a> Hearing<'a> {
         PanelFile::default().fetch(context, people(context, &item.attendance, for_posts)).await
     }
 
-    /// The same for all bookings on these sittings.
+    /// As [`Self::file_of`], for all bookings on these sittings.
     pub(crate) async fn file_of_sittings(
         context: &CouncilContext,
         ids: impl IntoIterator<Item = SittingId>,

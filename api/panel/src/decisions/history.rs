@@ -1,5 +1,5 @@
 //! Decisions from before the council used this service. They have no booking, are not checked by rules and create no
-//! follow-ups. They supply the same facts about a child as any other panel decision.
+//! tasks. They supply the same facts about a child as any other panel decision.
 //!
 //! An invented booking would need exceptions in every rule on papers, quorum and minutes.
 
@@ -31,7 +31,8 @@ pub fn is_history(decision: &Decision) -> bool {
     decision.details.history
 }
 
-/// Builds the record. Its codes are those of today's edition, whose rules read it.
+/// Builds the record of a past decision.
+/// Its codes are checked against today's edition of the policy, whose rules will read it.
 ///
 /// # Errors
 /// [`ServiceError::Invalid`] for an unknown code or fact, or an impossible date.

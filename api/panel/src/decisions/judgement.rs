@@ -32,7 +32,7 @@ use crate::duties::findings::clauses_reading;
 use crate::refusal::{AFTER_DISSENT, Member, refuse};
 use crate::tasks::service::Draft;
 
-/// The facts that members of a decision set.
+/// The facts that the fields of a request set, so that a refusal can point at the right field.
 pub(crate) const MEMBERS: [Member; 6] = [
     (fact::FACTS, "/facts"),
     (fact::OUTCOME, "/outcome"),
@@ -42,8 +42,7 @@ pub(crate) const MEMBERS: [Member; 6] = [
     (fact::CHAIR_DECISION, "/chairDecision"),
 ];
 
-/// What is to be stored for a decision: the item as assessed, the decision, its follow-ups, and what it makes of the urgent
-/// decision that it is about, if any.
+/// A decision that the policy has accepted, ready to be stored.
 pub(crate) type Planned = (Item, Decision, Vec<Draft>, RatificationState);
 
 /// The policy's answer on a decision, with the question.

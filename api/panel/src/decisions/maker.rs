@@ -1,4 +1,4 @@
-//! The post and the person who made a decision, where the request leaves that open.
+//! Works out which post and which person made a decision, if the request does not name them.
 
 use permanence_core::Code;
 use permanence_core::code::camel;
@@ -55,7 +55,7 @@ pub(super) async fn name_of(
         return Ok(None);
     }
     if let Some(named) = details.on_behalf_of.as_deref().filter(|it| !it.trim().is_empty()) {
-        // It can be a user id.
+        // `onBehalfOf` can be a user id instead of a name.
         let known = Names::load(context, [], [], [named.to_owned()]).await?;
         return Ok(Some(known.by_reference(named).unwrap_or(named).to_owned()));
     }

@@ -51,7 +51,7 @@ pub(crate) fn outcomes_of(
     Ok(outcomes)
 }
 
-/// The outcomes that the request allows for some child.
+/// The outcomes that a booking's type of request can have, without looking at the child's records.
 pub(crate) fn outcomes_of_request(
     context: &CouncilContext,
     sitting: &Sitting,
@@ -62,7 +62,7 @@ pub(crate) fn outcomes_of_request(
         .code(fact::PANEL, Some(&sitting.panel))
         .code(fact::REQUEST_TYPE, Some(&booking.request_type));
     let mut outcomes = with_facts(context, (sitting, booking), sheet, false)?;
-    // The child's facts would show the recommendation.
+    // Without the child's facts, the policy does not know that a recommendation is recorded.
     let is_recommended = recommendation_of(booking).is_some();
     outcomes.iter_mut().for_each(|it| it.recommendation_first &= !is_recommended);
     Ok(outcomes)
@@ -94,7 +94,7 @@ fn with_facts(
     Ok(outcomes)
 }
 
-/// Refuses an outcome that is not among the allowed ones, and names these.
+/// Refuses an outcome that is not allowed. The error lists the allowed ones.
 pub(super) fn require_among(
     allowed: &[AllowedOutcome],
     outcome: &Code,

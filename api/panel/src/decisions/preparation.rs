@@ -1,4 +1,4 @@
-//! Builds the record of a decision that the policy allows, and its follow-ups.
+//! Builds the record of a decision that the policy allows, and its tasks.
 
 use chrono::NaiveDate;
 use permanence_cases::assessment::{add_new, is_problem};
@@ -95,7 +95,7 @@ pub(super) async fn tasks_of(
     if decision.kind == DecisionKind::Recommendation {
         drafts.retain(|it| it.details.is_typed_at_panel());
     }
-    // The panel fills them in, so a decision on its recommendation does not ask again.
+    // The panel fills in the required forms, so a later decision on its recommendation does not ask for them again.
     if decision.details.recommendation_id.is_none()
         && !postpones(context.policy(on)?, &decision.outcome)
     {
@@ -160,7 +160,7 @@ pub(crate) fn decision(
     }
 }
 
-/// The same for a decision about which the policy was not asked. It has no edition yet.
+/// Builds a decision record without the policy's assessment. Its edition is left empty.
 pub(super) fn unjudged(
     context: &CouncilContext,
     case_id: CaseId,

@@ -36,7 +36,7 @@ pub use permanence_core::panel::RatificationState;
 
 pub use super::record::Ratification;
 
-/// Of the open tasks to ratify a decision: those whose request is on no agenda, and those whose sitting is still to come.
+/// Returns two lists of open tasks to ratify a decision: those whose case is not booked yet, and those whose sitting is still to come.
 pub(crate) async fn steps_to_ratify(
     context: &CouncilContext,
     tasks: &[Task],
@@ -48,7 +48,7 @@ pub(crate) async fn steps_to_ratify(
     }
     let file = PanelFile::of_cases(cases).read(context, [Part::Bookings, Part::Sittings]).await?;
     let heard_on = |task: &Task| {
-        // Tasks of earlier versions do not have the type.
+        // A task that an earlier release created does not name the type of request.
         let request = task.details.request_type.as_ref();
         let bookings = task.case_id.into_iter().flat_map(|id| file.bookings(id));
         let own = bookings
@@ -70,7 +70,8 @@ pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> 
     Some(awaited(action))
 }
 
-/// The same for a decision that needs the panel although the policy says nothing.
+/// The ratification at the panel's next sitting, with its task.
+/// It is for an urgent decision that needs the panel although the policy has no rule on it.
 pub(super) async fn at_next_sitting(
     context: &CouncilContext,
     panel: &Code,
@@ -184,14 +185,15 @@ fn is_awaited(urgent: &Decision) -> bool {
         && urgent.allows(DecisionMove::Ratify)
 }
 
-/// If an edition has since given the request to another panel, that one ratifies.
+/// Whether the item's panel is the one that ratifies an urgent decision.
+/// If a later edition has given the request to another panel, that panel ratifies.
 fn is_its_panel(hearing: &Policy, urgent: &Decision, item: &Item) -> bool {
     let own = urgent.details.panel.as_ref().and_then(|code| hearing.panel(Some(code.as_str())));
     own.is_none_or(|own| own.code == item.sitting.panel || !own.hears(&item.booking.request_type))
 }
 
-/// Notes in a panel's decision the latest urgent decision on the same request that waits for it, also if the decision that it
-/// corrects has settled that. Returns what its outcome makes of an urgent decision.
+/// Links a panel's decision to the latest urgent decision on the same request that awaits ratification, or that the corrected decision had settled.
+/// Returns whether the outcome ratifies an urgent decision, refuses it, or leaves it open.
 pub(super) async fn note_ratified(
     context: &CouncilContext,
     item: &Item,
@@ -266,7 +268,7 @@ pub(crate) async fn await_again_in_txn(
     move_action(unit, urgent.id, Verdict::Reopen).await
 }
 
-/// Completes the action to ratify a decision, or opens it again. One that was cancelled stays so.
+/// Completes or reopens the task to ratify a decision. A cancelled task stays cancelled.
 async fn move_action(
     unit: &mut Unit<'_>,
     urgent: DecisionId,

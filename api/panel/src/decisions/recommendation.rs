@@ -104,7 +104,7 @@ pub(super) async fn corrected(
         return Err(ServiceError::invalid(pointer, "not_allowed", message));
     }
     forget(&mut item.booking)?;
-    // The head of service can correct what the panel recorded.
+    // Setting this marks the request as a correction, which the head of service may make for the panel.
     item.decision_id = Some(old.id);
     let mut planned = plan(context, item, new).await?;
     planned.1.details.minutes_received_on = old.details.minutes_received_on;
@@ -178,8 +178,8 @@ async fn plan(
     Ok((item, made, actions, RatificationState::Awaited))
 }
 
-/// An answer about a decision with only the findings of the clauses that read the papers. Who decides, and on which
-/// recommendation, is no question yet.
+/// Keeps only the findings about papers in the policy's answer on a decision.
+/// The rules on who decides do not apply to a recommendation.
 fn about_papers(policy: &Policy, mut answer: Answer) -> Answer {
     const ABOUT_DECIDER: [&str; 3] =
         [RECOMMENDATION_MISSING, "decision_maker_not_authorised", "decided_by_panel_member"];

@@ -14,13 +14,13 @@ pub type Ratification = permanence_core::panel::Ratification<RecordIds>;
 /// Code of the action to review a decision.
 pub(crate) const REVIEW: &str = "review_decision";
 
-/// Why a booking is listed again, and why follow-ups were cancelled.
+/// The reason for listing a booking again, and for cancelling its tasks, when its decision is withdrawn.
 pub(crate) const DECISION_WITHDRAWN: &str = "decision_withdrawn";
 
 /// Position of a decision in a list: its date, then the order of recording.
 pub type DecisionCursor = (NaiveDate, DecisionId);
 
-/// Filter for a list of decisions; an empty member does not restrict the list.
+/// Filter for a list of decisions; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct DecisionFilter {
     pub case_id: Option<CaseId>,
@@ -30,9 +30,9 @@ pub struct DecisionFilter {
     /// Last date.
     pub to: Option<NaiveDate>,
     pub outcome: Vec<Code>,
-    /// Matches any of these values; if empty, all but recommendations.
+    /// The kinds to list. If empty, all kinds except recommendations are listed.
     pub kind: Vec<DecisionKind>,
-    /// Matches any of these values; if empty, decisions in force.
+    /// The statuses to list. If empty, only decisions in force are listed.
     pub status: Vec<DecisionStatus>,
 }
 

@@ -1,4 +1,4 @@
-//! Who recorded a decision, and for whom.
+//! Notes on a decision which user recorded it, and checks that they hold the post that decided or may record on its behalf.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;

@@ -1,4 +1,4 @@
-//! The request that each decision of a list answers: its type, and where it stands.
+//! Loads, for a list of decisions, the request that each one answers: its type, and whether it is still open.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -38,14 +38,14 @@ impl Requests {
         })
     }
 
-    /// That of the decision's booking. A decision without a booking has its own, if one was recorded.
+    /// The type of request from the decision's booking. A decision without a booking has its own, if one was recorded.
     #[must_use]
     pub fn request_type(&self, decision: &Decision) -> Option<String> {
         let booked = self.booking(decision).map(|(kind, _)| kind.clone());
         booked.or_else(|| decision.details.request_type.clone().map(String::from))
     }
 
-    /// Whether the policy takes it as a recommendation, although it was sent as the decision.
+    /// Whether the policy treats a decision as only a recommendation.
     #[must_use]
     pub fn only_recommends(&self, decision: &Decision) -> bool {
         self.recommending.contains(&decision.id)

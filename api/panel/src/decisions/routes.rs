@@ -189,7 +189,7 @@ fn member_views(views: Vec<MemberViewRecord>) -> Reply<Vec<MemberView>> {
     views.collect()
 }
 
-/// Responds with the decision that `record` stores, or with the first response to this key.
+/// Runs `record`, and responds with the decision that it stores. A repeated idempotency key gets the first response again.
 pub(super) async fn record_once(
     context: &CouncilContext,
     key: &Idempotency,

@@ -183,7 +183,7 @@ async fn record_urgent_decision(
     body: Json<UrgentDecisionRecord>,
 ) -> Reply<Created<DecisionView>> {
     let mut context = who.context()?;
-    // The post is the authority, and its holder has no sitting yet that would give them the case.
+    // An urgent decision has no sitting that would give a chair access to the case, so the chair's post itself gives that access.
     context.caller.scope.all |= who.chairing().is_some() && !who.limits().has_left;
     context.caller.scope.hidden.extend(who.chairing().iter().flat_map(|it| &it.stood_down));
     let names_role = body.0.decided_by.is_some();

@@ -22,7 +22,7 @@ pub fn configure(routes: &mut Routes) {
     routes.add(withdraw_decision).add(correct_decision);
 }
 
-/// The permission to correct decisions, which an administrator does not need for their own slip.
+/// The permission to correct decisions. A panel administrator does not need it for a decision that they recorded themselves.
 struct CorrectsDecisions;
 
 impl Scope for CorrectsDecisions {

@@ -1,5 +1,5 @@
 //! Recording the decisions of a panel: checked against the council's policy, and stored in one transaction with their
-//! follow-ups.
+//! tasks.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
@@ -66,13 +66,13 @@ pub struct NewDecision {
     pub on_behalf_of: Option<String>,
     /// Date on which the decision is reviewed.
     pub review_on: Option<NaiveDate>,
-    /// Whether it also applies to the siblings who are heard as one item with the child.
+    /// Whether the decision also applies to the siblings who are heard as one item with the child.
     pub for_siblings: bool,
     /// The names or references of the carers; `None` for the default.
     pub carers: Option<Vec<String>>,
 }
 
-/// A decision with its follow-ups.
+/// A decision with its tasks.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Decided {
     pub decision: Decision,
@@ -83,7 +83,7 @@ pub struct Decided {
 }
 
 impl NewDecision {
-    /// What was sent for a stored decision, without its actions.
+    /// Rebuilds the request for a stored decision, without its actions.
     pub(crate) fn of(decision: &Decision) -> Self {
         let was_sent = |name: &str| Code::new(decision.facts.get(camel(name))?.as_str()?).ok();
         Self {
@@ -105,7 +105,8 @@ impl NewDecision {
         }
     }
 
-    /// The same for a sibling, who keeps the carers of their own booking unless both have the same.
+    /// A copy of this request for a sibling.
+    /// The sibling keeps the carers of their own booking, unless both children have the same carers.
     pub(super) fn for_sibling(&self, sibling: &Booking, with_same_carers: &[Booking]) -> Self {
         let has_same = with_same_carers.iter().any(|it| it.id == sibling.id);
         Self { carers: self.carers.clone().filter(|_| has_same), ..self.clone() }
@@ -113,7 +114,7 @@ impl NewDecision {
 }
 
 impl Decided {
-    /// Whether the policy takes it as a recommendation, although it was sent as the decision.
+    /// Whether the policy treats this decision as only a recommendation.
     pub(crate) fn only_recommends(&self) -> bool {
         self.follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION)
     }
@@ -164,7 +165,7 @@ pub async fn record_decision(
     .await
 }
 
-/// Stores a decision and its follow-ups if the item has not changed since it was assessed.
+/// Stores a decision and its tasks if the item has not changed since it was assessed.
 pub(crate) async fn write_in_txn(
     unit: &mut Unit<'_>,
     (item, decision, mut drafts, state): Planned,
@@ -291,7 +292,7 @@ pub(super) fn decided_by_whom(
     Err(ServiceError::invalid("/onBehalfOf", "required", message))
 }
 
-/// Says which booking an error is about.
+/// Adds the id of a sibling's booking to an error, so that the user knows which child it is about.
 pub(super) fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
     let named = |faults: Vec<Fault>| {
         let named = |fault: Fault| Fault {
@@ -318,7 +319,7 @@ pub(super) async fn add_tasks_in_txn(
     drafts: Vec<Draft>,
 ) -> Result<Decided, ServiceError> {
     let follow_ups = add_in_txn(unit, Origin::from(&decision), drafts).await?;
-    // A recommendation is recorded or corrected only before the decision on it.
+    // No booking status is needed here: a recommendation that is being recorded has no decision on it yet.
     Ok(Decided { decision, follow_ups, case, booking_status: None })
 }
 
@@ -338,7 +339,7 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
     context.services.store.read(read).await
 }
 
-/// As [`get`], after the due work on its follow-ups.
+/// As [`get`], after the due work on its tasks.
 pub(super) async fn get_settled(
     context: &CouncilContext,
     id: DecisionId,

@@ -31,7 +31,7 @@ row! {
     update decision_update_in_txn;
 }
 
-/// The first format of the table has no kind for recommendations.
+/// The column `kind` has no value for recommendations, so they are stored as `panel` with the flag `recommends`.
 fn stored_kind(kind: DecisionKind) -> DecisionKind {
     if kind == DecisionKind::Recommendation { DecisionKind::Panel } else { kind }
 }

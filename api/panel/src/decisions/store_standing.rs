@@ -1,4 +1,4 @@
-//! Reads what the standing of a request depends on beside its own row.
+//! Queries that show where a request stands: whether its decision only recommends, and whether an urgent decision awaits ratification.
 
 use std::collections::HashSet;
 
@@ -30,7 +30,7 @@ pub async fn only_recommending(
     Ok(found.into_iter().flatten().collect())
 }
 
-/// The decisions outside panel on these cases that the panel has to ratify, or has.
+/// The urgent decisions on these cases that need the panel's ratification, or have had it.
 pub async fn urgent_decisions(
     conn: &mut Conn,
     council: &CouncilCode,

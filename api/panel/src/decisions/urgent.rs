@@ -44,7 +44,7 @@ use crate::unusual::{IfUnusual, Unusual};
 pub struct NewUrgentDecision {
     pub case_id: CaseId,
     pub request_type: Code,
-    /// The panel whose business it is. Default: the first that hears this type of request.
+    /// The panel that would normally decide. Default: the first that hears this type of request.
     pub panel: Option<Code>,
     /// Role that decided.
     pub decided_by: Code,
@@ -76,8 +76,8 @@ pub async fn record(
     .await
 }
 
-/// Names the caller's own post as the decider, if the policy refuses their role and accepts exactly one of their posts. Of
-/// several, the one that they hold themselves comes before those that the rulebook adds to it.
+/// For a request that names no decider: if the policy refuses the caller's role but accepts exactly one of their posts, uses that post.
+/// If it accepts several, a post that the caller holds directly comes before one that the rulebook derives from it.
 pub(super) async fn in_own_post(
     context: &CouncilContext,
     new: NewUrgentDecision,
@@ -106,8 +106,8 @@ pub(super) async fn in_own_post(
     Ok(accepted.into_iter().exactly_one().unwrap_or(new))
 }
 
-/// The decision that replaces an earlier one, with the tasks that the earlier one would have today. It keeps that one's request and
-/// reason, and the date, post, facts and carers that it lacks.
+/// Plans the correction of an urgent decision, and returns it with the tasks that the earlier decision would require today.
+/// The type of request and the reason are kept. The date, post, facts and carers are kept unless the correction has its own.
 pub(super) async fn corrected(
     context: &CouncilContext,
     old: &Decision,
@@ -200,7 +200,7 @@ async fn plan(
     plan_with(context, new, None).await
 }
 
-/// `carers` are those that a correction keeps.
+/// Checks an urgent decision, and builds its record and its tasks. A correction passes the `carers` that it keeps.
 async fn plan_with(
     context: &CouncilContext,
     new: NewUrgentDecision,
@@ -268,8 +268,8 @@ async fn plan_with(
     Ok((decided, child.case, drafts))
 }
 
-/// Whether the rules name the posts that may make this decision: they refuse another. A rule for all decisions that names the chair
-/// means the panel.
+/// Whether the rules limit who may make this decision. This is tested by asking again with a post that does not exist.
+/// A general rule that names the chair does not count, because it means the chair at a sitting.
 async fn names_posts(
     context: &CouncilContext,
     (facts, on): (&Facts, NaiveDate),
@@ -281,7 +281,7 @@ async fn names_posts(
     let general = (!means_the_chair(decided_by.as_str())).then_some(Capability::Decision);
     for capability in [Capability::UrgentDecision].into_iter().chain(general) {
         let answer = context.ask(capability, on, other.clone().into_facts()).await?;
-        // The same facts were accepted with the caller's post.
+        // The same facts were accepted with the real post, so a refusal here is about the post.
         if refuse(context.policy(on)?, &[&answer], members, "").is_err() {
             return Ok(true);
         }
@@ -304,7 +304,8 @@ fn refuse_unnamed(
     }
 }
 
-/// The panel whose business the request is. The fact `panel` can choose among those that hear it, as the member does.
+/// The panel that would normally decide the request.
+/// The field `panel` or the fact `panel` can choose among the panels that hear it.
 fn panel_of<'a>(
     context: &'a CouncilContext,
     new: &NewUrgentDecision,

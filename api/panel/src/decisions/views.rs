@@ -248,7 +248,7 @@ pub struct DecisionView {
     pub summary: String,
 }
 
-/// `to_change` is the permission with which the caller can withdraw or correct it.
+/// The operations on a decision. `to_change` is the permission with which the caller can withdraw or correct it.
 pub(super) fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operations {
     let in_force = withdrawable(decision);
     let mut all = Operations::checked([

@@ -1,5 +1,6 @@
-//! A decision as a note for the child's record in another system. It has the decision as the minutes have it, without the
-//! members' views, and never reads legal advice or the text of minutes.
+//! Writes a decision as a case note, for the child's record in another system.
+//! The note says what the minutes say of the decision, without the members' views.
+//! It never reads legal advice or the typed text of minutes.
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
@@ -118,7 +119,7 @@ impl CaseNoteView {
         context: &CouncilContext,
         decided: &Decided,
     ) -> Result<Self, ServiceError> {
-        // History has the codes of the edition that imported it, and can be older than the first one.
+        // An imported past decision uses today's codes, and can be older than the first edition of the policy.
         let then = context.policy(decided.decision.decided_on).ok();
         let policy = then
             .filter(|_| !is_history(&decided.decision))
@@ -128,7 +129,7 @@ impl CaseNoteView {
         Ok(Self::new(context, policy, decided, booking.as_ref(), panel, successor.as_ref()))
     }
 
-    /// `panel` is that of the decision's sitting.
+    /// Builds the note. `panel` is the panel of the decision's sitting.
     fn new(
         context: &CouncilContext,
         policy: &Policy,
@@ -174,7 +175,7 @@ impl CaseNoteView {
         };
         note.title = note.title(decision);
         let mut head = note.head(decided, wording.made);
-        // A policy may not file the new outcome, and the file must still say what it is.
+        // The note of a replaced decision names the new outcome, because a policy may not require the new decision to be filed.
         head.extend(
             successor.map(|it| format!("The corrected outcome is: {}.", named(&it.outcome))),
         );
@@ -199,7 +200,7 @@ impl CaseNoteView {
         format!("{what}: {}{}", self.outcome_label, request.unwrap_or_default())
     }
 
-    /// Who decided when, and whether it applies.
+    /// The opening lines of the note: who decided, when, and whether the decision is in force.
     fn head(&self, decided: &Decided, mut made: String) -> Vec<String> {
         let decision = &decided.decision;
         if decided.only_recommends() || decision.kind == DecisionKind::Recommendation {
@@ -234,7 +235,7 @@ impl CaseNoteView {
                 (false, Some(_)) => "Withdrawn and replaced",
                 (false, None) => "Withdrawn",
             };
-            // The note goes on a file, and the reason often names the child for whom the decision was meant.
+            // The reason is left out: the note goes on a child's file, and the reason often names another child for whom the decision was meant.
             lines.push(format!("{what} on {}.", date_text(on)));
         }
         lines

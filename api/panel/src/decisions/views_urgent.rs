@@ -1,4 +1,4 @@
-//! A decision outside panel as it comes to the panel.
+//! Response types for ratifying an urgent decision: its summary for the panel, and the sitting that is suggested for it.
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;

@@ -26,7 +26,7 @@ use crate::tasks::store::task_list_of_decision;
 
 pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
 
-/// Withdraws a decision. Its booking is on the agenda again, its open follow-ups are cancelled, and an urgent decision that
+/// Withdraws a decision. Its booking is on the agenda again, its open tasks are cancelled, and an urgent decision that
 /// it ratified or refused awaits ratification again. What was already sent or approved gets a task to put it right.
 /// `readable` has the cases that the caller can open.
 ///
@@ -56,7 +56,7 @@ pub(super) async fn is_own_slip(
 ) -> Result<bool, ServiceError> {
     let is_own =
         decision.details.recorded_by.as_ref().is_some_and(|it| it.id == context.caller.actor.id);
-    // A letter that is opened again was issued all the same.
+    // A letter counts as issued even if its task has been reopened since.
     let is_known = |it: &Task| {
         is_approved(it)
             || (it.kind == FollowUpKind::Letter
@@ -72,7 +72,7 @@ pub(super) async fn is_own_slip(
     Ok(!is_in_approved_minutes(decision, &revisions))
 }
 
-/// Rejects a decision for several children where it replaces or ratifies that on one.
+/// Refuses `forSiblings` in a correction or a ratification, which is always about one child.
 pub(super) fn refuse_for_siblings(new: &NewDecision) -> Result<(), ServiceError> {
     if !new.for_siblings {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Finds the stored bookings for which something is due, and does it.
+//! Finds the bookings that have due work, such as a notice or a removal for late papers, and has `bookings::due` do it.
 
 use chrono::NaiveDate;
 use permanence_core::evaluation::FollowUpKind;
@@ -46,13 +46,13 @@ pub(crate) async fn settled_item(
         return Ok((item, Some(judgement)));
     }
     match carry_out(context, item.booking, due).await {
-        // If another request changed the item, what it left is read.
+        // If another request changed the item first, its result is read instead.
         Ok(_) | Err(ServiceError::Stale) => Ok((Item::load(context, scope, id).await?, None)),
         Err(other) => Err(other),
     }
 }
 
-/// Does the due work of the bookings of the case and the sitting of a filter.
+/// Does the due work of the bookings that match the filter's case and sitting.
 pub(super) async fn settle(
     context: &CouncilContext,
     (filter, only): (&BookingFilter, Only<'_>),
@@ -79,7 +79,7 @@ pub(super) async fn settle(
         if page.is_empty() && !full {
             return Ok(done);
         }
-        // Nothing is kept for another day than today.
+        // The cache of settled bookings is used only for today.
         if memory.is_none() && as_of == context.services.today() {
             let board = &context.services.settled;
             memory = Some(PerCase::load(context, board, Cache::Bookings, as_of).await?);
@@ -123,7 +123,7 @@ pub(super) async fn settle(
     }
 }
 
-/// Returns whether anything was due.
+/// Does the due work of one booking. Returns whether anything was due.
 async fn settle_one(
     context: &CouncilContext,
     id: BookingId,
@@ -146,7 +146,7 @@ async fn settle_one(
     Ok(true)
 }
 
-/// Returns the new notices.
+/// Stores the due work of a booking in its own transaction, and returns the new notices.
 async fn carry_out(
     context: &CouncilContext,
     seen: Booking,
@@ -160,7 +160,7 @@ async fn carry_out(
     .await
 }
 
-/// Whether anything can be due for a booking. This only saves questions to the policy, which gives the answer.
+/// Whether anything can be due for a booking. This quick test only avoids needless questions to the policy.
 fn may_be_due(
     context: &CouncilContext,
     booking: &Booking,

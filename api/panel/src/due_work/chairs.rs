@@ -1,4 +1,5 @@
-//! The administrator's task to appoint the chair of a panel that is going to sit. A chair's access follows from that.
+//! Gives the administrator a task to appoint a chair for each panel that has a coming sitting and no chair.
+//! Without an appointment, a chair cannot read the papers before a sitting.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::task::APPOINT_CHAIR;
@@ -23,7 +24,7 @@ use crate::tasks::store::actions_with_code;
 
 /// A panel has no appointed chair, now or to come.
 struct Vacancy {
-    /// The last day of its last chair, if it has had one.
+    /// The last day in office of the panel's last chair, if it has had one.
     since: Option<NaiveDate>,
 }
 
@@ -79,7 +80,7 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
     engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await.map(drop)
 }
 
-/// `last` is the last day of the last chair.
+/// The task for one panel. `last` is the last day in office of its last chair.
 fn task(
     policy: &Policy,
     panel: &str,

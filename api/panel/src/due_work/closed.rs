@@ -1,7 +1,7 @@
-//! Takes a child off the agenda whose case is closed, or whose time in care has ended. This is due work, because imports record
-//! both too, and do not depend on panels.
+//! Takes a child off the agenda when their case is closed or their time in care has ended.
+//! The booking is deferred, not withdrawn, so that it keeps its papers if the closure was a mistake.
 //!
-//! The booking is deferred, so that it keeps its papers if that was a mistake.
+//! This is due work because imports also close cases, and the code that closes a case does not depend on this crate.
 
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::record::CaseStatus;
@@ -21,7 +21,7 @@ use crate::sittings::record::SittingStatus;
 use crate::sittings::waiting::fill_places_in_txn;
 use crate::tasks::engine::leave_sitting_in_txn;
 
-/// Defers the bookings that leave their sitting, for the case and the sitting of a filter. Returns whether there were any.
+/// Defers each such booking that matches the filter's case and sitting. Returns whether there were any.
 pub(super) async fn defer_all(
     context: &CouncilContext,
     filter: &BookingFilter,
@@ -52,8 +52,8 @@ pub(super) fn leaves(context: &CouncilContext, item: &Item) -> Option<&'static s
     has_care_ended(context, item).unwrap_or_default().then_some(CARE_ENDED)
 }
 
-/// Whether the child has left care since the booking was last changed. Staff who book a child after that know of it. As for
-/// actions, coming of age ends nothing, and neither does leaving if the request is about the child's whole life.
+/// Whether the child has left care since the booking was last changed. Staff who book a child after that know of it.
+/// Coming of age does not count, and neither does leaving care if the request is about the child's whole life.
 fn has_care_ended(context: &CouncilContext, item: &Item) -> Option<bool> {
     let (booking, today) = (&item.booking, context.services.today());
     let ended = item.child.events.iter().filter(|it| it.kind == EPISODE && it.ended_on.is_some());

@@ -1,5 +1,5 @@
-//! Remembers the cases and bookings for which nothing is due. Lists are requested again and again, and the policy would have to
-//! assess every record each time.
+//! Caches in memory the cases and bookings for which nothing is due.
+//! Without it, every request for a list would have the policy assess every record again.
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{MutexGuard, PoisonError};
@@ -14,10 +14,10 @@ use permanence_store::ids::CaseId;
 
 use crate::bookings::record::Booking;
 
-/// Number of bookings on past sittings that are kept.
+/// The maximum number of bookings on past sittings that are cached.
 const MAX_FINAL: usize = 100_000;
 
-/// What is kept for each case of a council, until its records change.
+/// A cached value for each case of a council. A value is dropped when the case's records change.
 pub(super) struct PerCase<'a, T> {
     board: &'a Board<T>,
     council: &'a CouncilCode,

@@ -1,4 +1,5 @@
-//! Gives each sitting one task for the next step of its minutes.
+//! Keeps one task on each sitting for the next step of its minutes: write, approve or distribute them.
+//! `tasks::minutes_steps` works out which step is next.
 
 use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
@@ -29,13 +30,14 @@ use crate::tasks::record::TaskDetails;
 use crate::tasks::record::{FollowUpKind, Plan, Task, Verdict, joined};
 use crate::tasks::service::{Draft, Origin};
 
-/// Number of the latest sittings that are looked at, beside those with an open task. The work must not grow with the years.
+/// How many of the latest sittings are checked, besides those with an open task.
+/// The limit keeps the work from growing over the years.
 const SITTINGS: i64 = 50;
 
-/// The time for a step to which the policy gives none.
+/// The time allowed for a step if the policy sets none.
 const USUAL_TIME: Days = Days::new(14);
 
-/// Does the work for one sitting, or for the council.
+/// Updates the task of one sitting, or those of the whole council.
 pub(super) async fn update_tasks(
     context: &CouncilContext,
     only: Option<SittingId>,
@@ -59,7 +61,7 @@ pub(super) async fn update_tasks(
         Ok::<_, StoreError>((PanelFile::of_sittings(ids).load(conn, council, parts).await?, past))
     });
     let (file, past) = read.await?;
-    // No decision requires minutes of these, so the policy is asked about their items.
+    // These sittings have no decision that requires minutes, so the policy is asked whether their other items do.
     let is_in_question = |sitting: &&Sitting| {
         let progress = Progress::in_file(&file, sitting.id);
         let is_over = past.contains(&sitting.id) && sitting.held_on < today;
@@ -86,7 +88,7 @@ pub(super) async fn update_tasks(
     Ok(())
 }
 
-/// Wants the task for the next step, and ends the others.
+/// Plans the task for the next step of a sitting's minutes, and ends the tasks for other steps.
 fn decide(
     policy: &Policy,
     (id, progress): (SittingId, &Progress),
@@ -95,7 +97,7 @@ fn decide(
 ) {
     let wanted = progress.next().and_then(|step| {
         let origin = Origin { sitting_id: Some(id), ..Origin::default() };
-        // A user can cancel only the chair's task, and can complete only the others.
+        // A user can cancel the chair's task, so it does not come back. The other tasks can only be completed.
         let returns = if step == Step::Approve { ComesBack::Never } else { ComesBack::AtOnce };
         let mut task = draft(policy, progress, step, required)?.wanted(origin).returning(returns);
         task.updates_details = true;
@@ -112,7 +114,7 @@ fn has_minutes(policy: &Policy) -> bool {
     Code::new(MINUTES).is_ok_and(|code| rules.any(|rule| rule.can_create(&code)))
 }
 
-/// What the decisions of a sitting require of a step, as one task.
+/// Merges the tasks that the sitting's decisions have for one step into a single task.
 fn of_children(progress: &Progress, step: Step) -> Option<Draft> {
     let all = progress.of_children(step);
     let first = all.clone().next()?;

@@ -45,7 +45,7 @@ pub enum About<'a> {
     Sitting(SittingId),
     /// The case and the sitting of a filter.
     Bookings(&'a BookingFilter),
-    /// The bookings of the case and the sitting of a filter, and the follow-ups of all records that it names.
+    /// The bookings of the case and the sitting of a filter, and the tasks of all records that it names.
     FollowUps(&'a TaskFilter),
 }
 
@@ -55,7 +55,7 @@ pub enum Extent {
     Status,
     /// Also notices and tasks.
     All,
-    /// The same as of another day than today.
+    /// As `All`, but as of another day than today.
     AllAsOf(NaiveDate),
 }
 
@@ -67,7 +67,7 @@ pub struct Done {
     pub removals: usize,
     /// Number of bookings that were left out because of a concurrent change, or because their facts cannot be read.
     pub left: usize,
-    /// Number of new notices about follow-ups that are overdue or have a reminder.
+    /// Number of new notices about tasks that are overdue or have a reminder.
     pub overdue: usize,
 }
 
@@ -92,7 +92,7 @@ pub fn catch_up<'a>(
         let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
         closed::defer_all(context, &filter).await?;
         let mut done = bookings::settle(context, (&filter, None), as_of, extent).await?;
-        // A child's completed follow-ups are among their facts.
+        // One case's tasks are updated even for `Extent::Status`, because its completed tasks are among its facts.
         if extent != Extent::Status || matches!(about, About::Case(_)) {
             children::update_tasks(context, case_id.map(|id| vec![id])).await?;
         }
@@ -149,10 +149,10 @@ pub(crate) async fn catch_up_within(
     overdue::notify(context, (filter, Some(&ids)), today).await.map(drop)
 }
 
-/// The cases to which work is limited, in order; `None` for all.
+/// The cases to which due work is limited, sorted by id; `None` for all cases.
 type Only<'a> = Option<&'a [CaseId]>;
 
-/// A record without a case always is.
+/// Whether a record's case is among `only`. A record without a case always counts.
 fn is_among(only: Only<'_>, case: Option<CaseId>) -> bool {
     only.zip(case).is_none_or(|(ids, id)| ids.binary_search(&id).is_ok())
 }
@@ -170,7 +170,7 @@ pub async fn follow_change(context: &CouncilContext, about: About<'_>) {
     }
 }
 
-/// As [`settled_item`], and also with the notices about its follow-ups.
+/// As [`settled_item`], and also with the notices about its tasks.
 pub(crate) async fn settled_item_with_notices(
     context: &CouncilContext,
     id: BookingId,

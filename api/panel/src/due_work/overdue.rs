@@ -19,7 +19,7 @@ use crate::tasks::store::{task_list_of_booking, task_list_of_kinds, task_list_to
 /// Number of tasks read at a time.
 const PAGE: i64 = 200;
 
-/// Creates the notices that are due for tasks of these cases, bookings, sittings and decisions. Returns their number.
+/// Creates the notices for the overdue tasks and due reminders that match a filter. Returns how many it created.
 pub(super) async fn notify(
     context: &CouncilContext,
     (about, only): (&TaskFilter, Only<'_>),
@@ -62,8 +62,9 @@ pub(super) async fn notify(
     Ok(made + remind(context, (about, only), as_of).await?)
 }
 
-/// Papers have their own reminders, and the action for the next period reminds of a duty. Mail reminds of a task about access
-/// directly. The work for one child does not know whether the sitting has a task for the minutes.
+/// Whether an overdue task gets a notice.
+/// Tasks about papers, repeating duties and access do not, because they have reminders of their own.
+/// Minutes do not when only one child is updated, because the sitting may have a task for them.
 fn is_chased(task: &Task, about: &TaskFilter) -> bool {
     let is_left_out = [SUBMIT_PAPERS, PROVIDE_PAPERS].contains(&task.code.as_str())
         || matches!(task.cause(), Cause::Period(_))

@@ -1,5 +1,5 @@
-//! Requests that a sitting left undecided: which sitting should hear each next, and what ends it. Tasks and the weekly list both
-//! read this, so the list does not depend on whether a task has been created yet.
+//! Follows up requests that a sitting left undecided: which sitting should hear each next, and when the request has ended.
+//! Tasks and the weekly list both use this, so the list does not depend on whether a task has been created yet.
 
 use std::collections::HashMap;
 
@@ -33,7 +33,7 @@ const WITHOUT_SITTING: Days = Days::new(84);
 /// The findings on each child whose request has missed its sitting.
 pub type OverdueRequests = HashMap<CaseId, Vec<Finding>>;
 
-/// The panel and the day of some sittings, and all later days of the panels.
+/// The panel and the date of some sittings, with the dates of those panels' later sittings.
 pub(super) struct Diary {
     pub(super) sittings: HashMap<SittingId, (String, NaiveDate)>,
     pub(super) days: SittingDays,
@@ -124,7 +124,7 @@ pub(super) fn brings_back(policy: &Policy, task: &Task) -> bool {
 }
 
 impl Diary {
-    /// For the bookings of these cases, whose sittings the file has.
+    /// Loads the dates for the bookings of these cases. `file` must contain their sittings.
     pub(super) async fn load(
         context: &CouncilContext,
         file: &PanelFile,
@@ -146,7 +146,8 @@ impl Diary {
 }
 
 impl Request<'_> {
-    /// The other bookings that have taken it over. One that was made earlier counts if it is on a later agenda.
+    /// The other bookings that have taken over this request.
+    /// A booking that was made earlier counts if it is on a later agenda.
     pub(super) fn successors(&self) -> impl Iterator<Item = &Booking> {
         let is_later = |it: &Booking| {
             it.id > self.booking.id
@@ -168,7 +169,7 @@ impl Request<'_> {
         })
     }
 
-    /// The day on which it ended without a hearing: a user cancelled the latest task to bring it back, or it was decided outside panel.
+    /// The day on which the request ended without a hearing: a user cancelled the latest task to book it again, or it was decided outside panel.
     pub(super) fn ended_on(&self) -> Option<NaiveDate> {
         let latest =
             self.own_tasks().filter(|it| brings_back(self.policy, it)).max_by_key(|it| it.id);
@@ -202,7 +203,7 @@ impl Request<'_> {
         actions.filter(is_awaited).max_by_key(|it| (it.code == *REVIEW, it.due_on))?.due_on
     }
 
-    /// The day of the sitting that should hear it.
+    /// The day of the sitting that should hear the request next.
     pub(super) fn due_on(&self) -> Option<NaiveDate> {
         let (panel, held_on) = self.diary.sittings.get(&self.booking.sitting_id)?;
         // After a decision, the policy's own task names the first sitting with room.
@@ -223,14 +224,15 @@ impl Request<'_> {
         })
     }
 
-    /// Whether the time in care, and the plan or the placement that it is about, go on.
+    /// Whether the time in care, plan or placement that the request is about still goes on.
     fn lasts(&self, timeline: &Timeline) -> bool {
         let scope =
             self.policy.dictionary().scope(Scoped::Requests, self.booking.request_type.as_str());
         let is_back = timeline.in_care().map(|it| it.started_on > self.booking.booked_on);
         let has_left = match self.booking.status_reason.as_deref() {
             Some(CARE_ENDED) => is_back != Some(false),
-            // A source closes the case of a child who has left care.
+            // Imports close the case of a child who leaves care.
+            // If the child has come back since, the request belongs to the earlier time in care.
             Some(CASE_CLOSED) => is_back == Some(true),
             _ => false,
         };

@@ -1,7 +1,8 @@
-//! The task by which the head of service learns of a restore, and of the protections that the destruction log has put back.
+//! Gives the head of service a task after the database was restored from a backup, because recent restrictions and holds may have been lost.
 //!
-//! The log can be as old as the backup, so every restore raises it. The audit log has both facts, and the task has the position
-//! of the last one that it is about.
+//! The task also lists the protections that were put back from the destruction log, a file outside the database.
+//! That file can be as old as the backup, so every restore creates the task.
+//! Restores and put-back protections are both read from the audit log, and the task stores the position of the last event that it covers.
 
 use chrono::{DateTime, TimeDelta, Utc};
 use itertools::Itertools as _;
@@ -22,9 +23,9 @@ use crate::tasks::record::{CHECK_RESTORED, TaskState};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::actions_with_code;
 
-/// The field of the task's details with the time of the backup: that of the last event which it had.
+/// The field of the task's details with the time of the last audit event in the restored backup.
 const RESTORED_TO: &str = "restoredTo";
-/// An older event is not news, such as one from before an upgrade.
+/// Older events create no task, so that an upgrade does not report past restores.
 const NEWS_FOR: TimeDelta = TimeDelta::days(14);
 const MAX_EVENTS: i64 = 1_000;
 
@@ -32,7 +33,7 @@ const PUT_BACK: &str = "The server has put back restrictions, exclusions, holds 
 
 /// Creates the task, or adds the latest events to the open one.
 ///
-/// `has_recovered` says that the database has not been served since its last restore, which is then news at any age.
+/// `has_recovered` says that the server has not run since the last restore. That restore is then reported however old it is.
 pub async fn settle(context: &CouncilContext, has_recovered: bool) -> Result<(), ServiceError> {
     let (council, now) = (&context.caller.council, context.services.now());
     let tasks = async |conn: &mut Conn| actions_with_code(conn, council, CHECK_RESTORED).await;

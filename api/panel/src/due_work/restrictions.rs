@@ -1,4 +1,5 @@
-//! The head of service's tasks about the cases that imports have restricted. They name no child, because others can list them too.
+//! Gives the head of service tasks to check the cases that imports have restricted.
+//! The tasks only count the cases and name no child, because people without access to them can list the tasks too.
 
 use std::collections::BTreeMap;
 
@@ -17,10 +18,11 @@ use crate::tasks::record::{CHECK_IMPORTED, CHECK_WAITING, Verdict, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::actions_with_code;
 
-/// A weekend's faulty lists raise no task.
+/// How long a case may await the list of restricted records before a task is created.
+/// A fault that lasts a weekend creates none.
 const WAIT: Days = Days::new(3);
 
-/// Creates the tasks, and completes those whose cases are all open again.
+/// Creates the tasks, and completes each one whose cases are all unrestricted again.
 pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
     let (council, today) = (&context.caller.council, context.services.today());
     let cases = async |conn: &mut Conn| restricted_by_imports(conn, council).await;
@@ -51,7 +53,7 @@ fn waiting(cases: &[Case], today: NaiveDate) -> Option<WantedTask> {
         cases.len(),
         cases.iter().copied().filter(lacks_worker).count()
     );
-    // No one waits to work on a closed case.
+    // If only closed cases are left, no one is kept from working, so the task does not come back.
     let returns = if cases.iter().any(is_open) { ComesBack::AfterAWeek } else { ComesBack::Never };
     let task = task(CHECK_WAITING, "awaiting_list", text, today)?;
     Some(WantedTask { since: Some(since), returns, ..task })

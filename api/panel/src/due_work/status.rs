@@ -16,7 +16,7 @@ use crate::bookings::record::BookingFilter;
 /// With more cases than this, it is less work to read all bookings.
 const FEW: usize = 10;
 
-/// The day and the state of the records for which nothing was left to do.
+/// The day and the position in the audit log at which a council last had no due work left.
 #[derive(Default)]
 struct Reached(Lock<Option<(NaiveDate, Mark)>>);
 

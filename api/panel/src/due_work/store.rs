@@ -91,7 +91,7 @@ pub(crate) async fn sitting_days(
     Ok(rows.into_iter().filter_map(read).collect())
 }
 
-/// The stored notices among which these wanted ones would be: those with the same code, case and due date.
+/// The stored notices that may duplicate the wanted ones: overdue notices and reminders with the same cases and due dates.
 pub(super) async fn notices_about(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -131,7 +131,8 @@ const MAY_HAVE_ENDED: &str = "(cases.status = 'closed' \
     OR EXISTS (SELECT 1 FROM source_facts WHERE source_facts.council = bookings.council \
         AND source_facts.case_id = bookings.case_id AND source_facts.recorded_at > bookings.updated_at))";
 
-/// The active bookings on sittings that have not taken place which may end, for the case and the sitting of a filter.
+/// The active bookings on coming sittings whose child may have left care or whose case is closed.
+/// Only the filter's case and sitting are used.
 pub(super) async fn bookings_that_may_end(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -177,7 +178,7 @@ pub(super) async fn panels_sitting_from(
     load!(conn, planned.select(sittings::panel).distinct())
 }
 
-/// The day of the last change before the upgrade that began to ask about the carers' staff, for those of these cases that are older.
+/// For each of these cases that existed before the check on carers' staff was added, the time of its last change before that upgrade.
 pub(super) async fn upgrade_days(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,4 @@
-//! The administrator's task when a sync has stopped, or leaves out too many children for a question about each.
+//! Gives the administrator a task when the regular import from a case system has stopped, or has left out many children.
 
 use chrono::NaiveDate;
 use permanence_cases::syncs::{QUIET_AFTER, SyncState, Syncs};

@@ -1,4 +1,4 @@
-//! Keeps an action for each period of each duty.
+//! Creates a task for each period of each repeating duty of a council, such as a yearly report, and completes it when the records show the duty as done.
 
 use chrono::{Months, NaiveDate};
 use permanence_core::Facts;
@@ -12,14 +12,14 @@ use crate::tasks::engine::{self, Lock, own_work};
 /// Periods that ended longer ago get no action: it is too late to do their duties.
 const LOOK_BACK: Months = Months::new(12);
 
-/// Brings the actions of the council's duties up to a day.
+/// Updates the tasks for the council's duties as of a day.
 pub(crate) async fn settle(context: &CouncilContext, as_of: NaiveDate) -> Result<(), ServiceError> {
     let policy = context.policy(as_of)?;
     if policy.rulebook.duties.is_empty() {
         return Ok(());
     }
     let since = as_of.checked_sub_months(LOOK_BACK).unwrap_or(as_of);
-    // A period that ends within the look back can begin a year before it.
+    // A period that ends within `LOOK_BACK` can have begun a year earlier, so older records are needed too.
     let evidence = since.checked_sub_months(LOOK_BACK).unwrap_or(since);
     let evidence = Evidence::load(context, policy, evidence).await?;
     let Some(began_on) = evidence.began_on else { return Ok(()) };

@@ -1,4 +1,5 @@
-//! The days on which a council did its duties, according to its sittings, forms, trackers and completed actions.
+//! Finds the days on which a council did its repeating duties, such as holding a meeting or writing a report.
+//! The evidence is its sittings, forms, trackers and completed tasks.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::store_stated::tracker_record_list;
@@ -26,7 +27,7 @@ const PAGE: i64 = 1_000;
 pub(super) struct Evidence {
     /// The day of the council's first record.
     pub(super) began_on: Option<NaiveDate>,
-    /// The day on which its present rules came into service.
+    /// The day on which the council's present rulebook was activated.
     pub(super) activated_on: Option<NaiveDate>,
     pub(super) actions: Vec<Task>,
     sittings: Vec<Sitting>,
@@ -49,7 +50,7 @@ pub async fn duty_facts(
     let evidence = Evidence::load(context, policy, since).await?;
     let days = |(duty, fact): (&Duty, &FactName)| {
         let mut days = evidence.recorded(policy, duty);
-        // What was made up for later counts for the period for which it was owed.
+        // A duty that was done late counts for the period in which it was due.
         let done = evidence.actions_of(duty).filter(|action| shows_done(policy, duty, action));
         days.extend(done.filter_map(|action| Some(action.completed_on?.min(action.due_key))));
         days.sort_unstable();
@@ -122,7 +123,8 @@ impl Evidence {
         self.actions.iter().filter(move |action| action.code == duty.code)
     }
 
-    /// The days for which a record shows the duty as done, in order. Only a sitting counts ahead of its day.
+    /// The days on which a record shows the duty as done, in order.
+    /// A sitting counts even if it is still to come; other records do not.
     pub(super) fn recorded(&self, policy: &Policy, duty: &Duty) -> Vec<NaiveDate> {
         let sittings = self.sittings.iter().filter(|it| Some(&it.panel) == duty.panel.as_ref());
         let mut days: Vec<NaiveDate> = sittings.map(|sitting| sitting.held_on).collect();
@@ -137,7 +139,7 @@ impl Evidence {
         days
     }
 
-    /// The first day of the child who has been longest on the tracker, among those who are in a section now.
+    /// The earliest day on which one of the children who are now in a section joined it.
     pub(super) fn occupied_since(&self, policy: &Policy, section: &Code) -> Option<NaiveDate> {
         let is_in = |record: &&Record| {
             let get = |name: &str| record.get(name, policy.dictionary(), self.today);

@@ -1,9 +1,9 @@
-//! The findings on members and forms that depend on other records of the council. They are computed whenever the record is
-//! returned, because a later record can raise or clear them.
+//! Computes the policy's findings on panel members, and on forms about the council, that depend on the council's other records.
+//! They are not stored, because a later record can raise or clear them.
 //!
-//! A member is checked by the `quorum` rules that read `appointments` or `PANEL_members`, and a form about the council
-//! by those of them that read its facts. A sitting is checked by the `sittings` rules that read such a form. A
-//! cancelled or moved sitting is checked by the rules of its panel's duty, for the period that it left.
+//! A member is checked by the `quorum` rules that read `appointments` or `PANEL_members`.
+//! A form about the council is checked by those of these rules that read its facts.
+//! `sittings::findings` does the same for sittings.
 
 use std::collections::BTreeSet;
 

@@ -89,7 +89,7 @@ pub(crate) async fn check(
     Ok(check)
 }
 
-/// The child with the form among its records, so that what the rulebook derives from it counts before it is stored.
+/// Adds an unsaved form to a copy of the child's records, so that the facts derived from the form count in the check.
 fn with_form(child: &Child, submission: &FormSubmission) -> Child {
     let mut child = without_form(child.clone(), submission);
     let named = Named { booking_id: None, record: record(submission), at: submission.updated_at };

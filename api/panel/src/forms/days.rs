@@ -1,4 +1,5 @@
-//! Warns of a doubtful day for the meeting that a form records. Time limits run from it.
+//! Warns if the date of a meeting on a submitted form looks wrong: in the future, before the child's birth, or on a day without a recorded review.
+//! The date matters because time limits run from it.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +19,7 @@ use super::record::FormSubmission;
 /// The shared fact that makes a form the record of a statutory review.
 const OF_REVIEW: &str = "endorsing_review_on";
 
-/// Only about the days that differ from the content `before`.
+/// The warnings on a form's dates. A date that is the same as in the earlier content, `before`, is not checked.
 pub(super) fn warnings(
     policy: &Policy,
     child: &Child,

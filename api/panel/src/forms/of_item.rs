@@ -1,4 +1,4 @@
-//! What follows from a form that the hearing of a request needs.
+//! Updates an agenda item after one of the forms that its hearing requires is submitted or changed.
 
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{ALL_ROWS, CaseScope};
@@ -12,7 +12,7 @@ use crate::minutes::changes::follow_records;
 use crate::tasks::engine::of_booking_in_txn;
 use crate::tasks::record::{Plan, Verdict};
 
-/// After a form is stored: completes the task for it, and compares it with approved minutes.
+/// Completes the task to fill in the form, and asks for a correction of approved minutes that show other answers.
 pub(super) async fn follow(
     context: &CouncilContext,
     form: &FormSubmission,

@@ -58,7 +58,7 @@ pub struct CheckedForm {
     pub submission: FormSubmission,
     /// Result of the policy check on the day of the last change.
     pub check: FormCheck,
-    /// About the days that this request has set.
+    /// Warnings about the dates that this request has set.
     pub warnings: Vec<RecordWarning>,
 }
 
@@ -257,8 +257,8 @@ fn form_of<'a>(policy: &'a Policy, code: &Code) -> Option<&'a Form> {
     policy.rulebook.forms.iter().find(|form| form.code == *code)
 }
 
-/// A form about a case is visible to callers who can see the case; a form about the council to callers who can see all cases, and
-/// to its author.
+/// Loads a form that the caller may see. A form about a case needs access to that case.
+/// A form about the council is visible to its author, to chairs, and to callers who see all cases.
 async fn find(
     context: &CouncilContext,
     id: FormSubmissionId,

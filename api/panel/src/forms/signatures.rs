@@ -1,4 +1,5 @@
-//! A field of a form such as `teamManagerSignature` is the signature of that role.
+//! Checks the signatures on a submitted form.
+//! A field named after a role, such as `teamManagerSignature`, is that role's signature, and only a holder of the role may fill it in.
 
 use permanence_cases::record::Case;
 use permanence_core::Code;
@@ -16,7 +17,8 @@ fn fields() -> Vec<(Code, String)> {
     posts.map(|post| (post.clone(), camel(&format!("{post}_signature")))).collect()
 }
 
-/// A signature is for the answers as they were. If they change, this removes the earlier signatures, except the caller's own.
+/// Removes the earlier signatures, except the caller's own, if a form's answers change.
+/// A signature is only for the answers that were signed.
 pub(super) async fn remove_outdated(
     context: &CouncilContext,
     case: Option<&Case>,

@@ -54,7 +54,7 @@ pub async fn form_submission_list(
     })
 }
 
-/// Notes it if a new form about a case repeats one that its author submitted on that day and has not changed.
+/// Marks a new form about a case as a repeat if its author submitted the same answers earlier that day.
 pub(super) async fn form_submission_note_repeat_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -70,7 +70,7 @@ pub(super) async fn form_submission_note_repeat_in_txn(
             == (1, new.booking_id, &new.submitted_by, &new.content)
             && local_day(it.created_at) == local_day(new.created_at)
     };
-    // With another one in between, it goes back to an earlier answer.
+    // Only an unbroken run counts: after a different submission, the same answers are a real change back.
     if let Some(first) = all.iter().rev().filter(|it| it.id != new.id).take_while(is_same).last() {
         let row = form_submissions::table.find((council.as_str(), new.id));
         on!(tx, execute(diesel::update(row).set(form_submissions::repeats_id.eq(first.id))))?;

@@ -1,4 +1,4 @@
-//! One item while the panel hears it: who is in the room, and what a form for its decision begins with.
+//! The view of one agenda item while the panel hears it: who is in the room, and the forms to record or correct its decision.
 
 mod obstacles;
 mod room;

@@ -1,4 +1,5 @@
-//! The refusals of a decision that no answer in its form can prevent, because they are about the papers or the people present.
+//! Finds the reasons why the policy would refuse an outcome whatever is entered in the decision's form, such as a missing paper or attendee.
+//! The hearing shows them before the user fills in the form.
 
 use itertools::Itertools as _;
 use permanence_core::Capability;

@@ -1,5 +1,7 @@
-//! Who is in the room at one item. A person who arrives or leaves there gets one entry of the list for each booking that they hear, so
-//! that no other item changes.
+//! Records who is in the room while one agenda item is heard.
+//!
+//! A sitting has one attendance list.
+//! A person who arrives or leaves partway through gets a separate entry on it for each booking that they hear, so that the attendance of other items does not change.
 
 use std::collections::BTreeSet;
 
@@ -29,7 +31,7 @@ use crate::sittings::record::SittingStatus;
 pub(super) struct Attendee {
     /// The id of the member, or else that of the first entry.
     pub(super) id: Uuid,
-    /// What each of their entries says about them.
+    /// The data that all entries of this person share.
     pub(super) model: Attendance,
     pub(super) name: Option<String>,
     entries: Vec<Attendance>,
@@ -39,14 +41,14 @@ pub(super) struct Attendee {
 pub(super) struct Room {
     pub(super) attended: Attended,
     pub(super) booking_id: BookingId,
-    /// The bookings that are heard together with it, and that one.
+    /// This booking, and those of the siblings who are heard together with it.
     pub(super) item: Vec<BookingId>,
     attendees: Vec<Attendee>,
     /// The workers of the item's children.
     pub(super) workers: Vec<Worker>,
 }
 
-/// Who is in the room.
+/// A request that states who is in the room, and which interests they declare.
 pub(super) struct Change {
     pub(super) present: Vec<Uuid>,
     pub(super) workers: Vec<String>,
@@ -159,7 +161,8 @@ impl Room {
         self.item.iter().copied().filter(|id| self.attended.visible.has(*id)).collect()
     }
 
-    /// Those whom the caller can tick. Who came only for a hidden child is about that child.
+    /// The people whom the caller can tick on the form.
+    /// A person who came only for a hidden child is left out, because their presence would reveal that child.
     pub(super) fn offered(&self) -> impl Iterator<Item = &Attendee> {
         let (seen, visible) = (self.seen(), &self.attended.visible);
         self.attendees.iter().filter(move |it| {
@@ -262,7 +265,7 @@ pub(super) async fn record(
         name_guest(&mut guest, Some(name))?;
         list.push(guest);
     }
-    // The ids keep the order of the list, and show a decision under way that the list has changed.
+    // New ids keep the order of the list. They also let a decision that is being recorded notice that the list has changed.
     for entry in &mut list {
         entry.id = AttendanceId::generate();
     }

@@ -1,4 +1,4 @@
-//! The form of `correctDecision`, which begins with what was recorded.
+//! Builds the form for `correctDecision`, and fills it in with the recorded decision.
 
 use itertools::Itertools as _;
 use permanence_core::life_cycle::BookingMove;
@@ -57,7 +57,8 @@ pub(super) async fn outcomes(
     Ok(all)
 }
 
-/// The child's records now give the facts that were sent with the decision, so the rules no longer ask for them.
+/// Adds a field for each fact that was sent with the decision.
+/// The rules would not ask for these again, because the child's records now supply them.
 fn add_facts(form: &mut Value, policy: &Policy, sent: &Map<String, Value>) {
     let dictionary = policy.dictionary();
     let empty = json!({ "title": "What the policy asks for", "type": "object", "properties": {} });

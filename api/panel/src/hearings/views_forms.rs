@@ -1,4 +1,4 @@
-//! The forms that are part of an item.
+//! The forms that the policy requires for an agenda item, each with its latest submission, as the API returns them.
 
 use permanence_api_macros::dto;
 use permanence_core::code::camel;

@@ -1,4 +1,4 @@
-//! The form of `recordAttendanceAtItem`, which begins with those who are in the room.
+//! Builds the form for `recordAttendanceAtItem`, with the people who are already in the room ticked.
 
 use itertools::Itertools as _;
 use permanence_service::codes::label;

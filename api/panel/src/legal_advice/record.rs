@@ -16,7 +16,7 @@ pub struct LegalAdviceDetails {
     pub exceptional_reason: Option<String>,
     /// Date on which the lawyer confirmed the advice.
     pub confirmed_on: Option<NaiveDate>,
-    /// Only if the user who recorded it does not hold the post that gave it.
+    /// Set if the user who recorded the advice does not hold the post that gave it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf: Option<OnBehalf>,
 }

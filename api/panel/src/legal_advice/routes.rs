@@ -124,7 +124,7 @@ async fn list_legal_advice(
     let (case_id, found, next) = service::list(&context, id, after, query.limit).await?;
     let clauses = check_privilege(&who, case_id).await?;
     let view = |one: &LegalAdvice| LegalAdviceView::new(one, &clauses);
-    // That there is no advice is about the child too.
+    // The read is audited even if the list is empty, because that is information about the child too.
     Ok(About::cases([case_id], listing.page(found.iter().map(view), next)?))
 }
 

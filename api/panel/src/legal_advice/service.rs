@@ -124,7 +124,8 @@ pub(crate) async fn is_readable(
     Ok(found.await?.is_some())
 }
 
-/// Records an attempt on advice outside `scope`. The router cannot tell, because the booking itself is in the caller's scope.
+/// Audits a refused attempt to read advice outside `scope`.
+/// The router would miss it, because the booking itself is in the caller's scope.
 pub(crate) async fn record_attempt(
     context: &CouncilContext,
     scope: CaseScope,
@@ -208,7 +209,8 @@ async fn plan(
     Ok((advice, Judged { item, judgement }))
 }
 
-/// Advice without a date of its own may have been given earlier than it is recorded.
+/// Refuses a date of confirmation in the future, or before the advice.
+/// Advice without a stated date may be older than its record, so any past date is accepted for it.
 fn check_confirmation(new: &NewAdvice, today: NaiveDate) -> Result<(), ServiceError> {
     let (code, message) = match new.details.confirmed_on {
         Some(day) if day > today => (

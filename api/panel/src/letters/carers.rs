@@ -1,5 +1,6 @@
-//! Whom a letter means by the carers, if its decision is about carers. Those are the ones whom the panel heard, who need not be the
-//! child's present ones.
+//! Chooses the carers' names for a letter about a decision on carers.
+//! These are the carers whom the panel considered, who need not be the child's present ones.
+//! Adopters' names are hidden from a letter that the child's family may read.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,7 @@ use crate::bookings::carers::{Request, names, present};
 use crate::bookings::record::{Booking, about_in};
 use crate::decisions::record::Decision;
 
-/// The last words of the codes of posts. Any other role may be the child's family.
+/// The words that mark a role as a member of staff. Any other role may be the child's family.
 const POSTS: [&str; 9] = [
     "worker",
     "manager",
@@ -38,12 +39,12 @@ pub(super) struct Heard {
     are_adopters: bool,
     are_foster_carers: bool,
     are_next: bool,
-    /// Whether the child lives with them, so that what the records say of the present carers is about them.
+    /// Whether the child lives with these carers, so that the records of the present carers are about them.
     have_child: bool,
 }
 
 impl Heard {
-    /// `None` if the decision is not about carers. `placed_on` is the day of the child's last move.
+    /// Finds the carers of a decision; `None` if it is not about carers. `placed_on` is the day of the child's last move.
     pub(super) async fn of(
         context: &CouncilContext,
         decision: &Decision,
@@ -66,7 +67,7 @@ impl Heard {
         let asked_on =
             booking.map_or(decision.decided_on, |it| it.booked_on.min(decision.decided_on));
         let have_child = match details.carers.is_empty() {
-            // No record says whom the panel heard, and the case can have named others since.
+            // The decision names no carers. The case's present carers may be others, so they must not be assumed.
             true => {
                 !request.is_about_next_carers() && placed_on <= Some(asked_on) && present.is_empty()
             }
@@ -84,8 +85,8 @@ impl Heard {
         }))
     }
 
-    /// Puts them in the place of the present carers among the names of a letter. Returns their names if it may print them.
-    /// `attended` are the people who came for the item.
+    /// Replaces the present carers in `named` with the carers of the decision.
+    /// Returns their names if the letter may print them. `attended` has the people who came for the item.
     pub(super) fn address(
         self,
         policy: &Policy,
@@ -114,7 +115,7 @@ impl Heard {
         if is_hidden { Vec::new() } else { self.names }
     }
 
-    /// Whether a letter goes to them, although no one has named them.
+    /// Whether a letter is addressed to the carers, although the decision does not name them.
     pub(super) fn lacks(&self, policy: &Policy, addressees: &[Code]) -> bool {
         self.names.is_empty() && addressees.iter().any(|it| self.is_their_role(policy, it.as_str()))
     }

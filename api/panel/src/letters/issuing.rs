@@ -107,7 +107,7 @@ pub(crate) async fn issue(
         done.details.draft = Some(kept);
         letter.details.replace_with(&done.details);
     }
-    // The letter that goes out has what was typed for the sibling.
+    // A joint letter includes the text that was typed in the sibling's draft.
     let whole = with_draft(&letter, theirs);
     let facts = whole.details.draft.clone().unwrap_or_default().facts;
     if let Some((answer, lacking)) = ask(context, &letter, &facts).await? {
@@ -150,7 +150,7 @@ fn copies_to(roles: &[Code], today: NaiveDate) -> Option<Draft> {
     (!roles.is_empty()).then_some(draft)
 }
 
-/// The digest of a letter that is about siblings too, and their letters, each with the text for that child's file.
+/// For a joint letter about siblings: the digest of the whole letter, and each sibling's task with the text for that child's file.
 async fn for_siblings(
     context: &CouncilContext,
     letter: &Task,
@@ -183,7 +183,8 @@ pub(super) fn with_draft(letter: &Task, draft: Option<DraftedLetter>) -> Task {
     copy
 }
 
-/// A draft as a sibling's file has it. What was typed stays with the child for whom it was typed.
+/// The version of a draft for a sibling's file.
+/// Typed text is replaced by a note, because it belongs to the child for whom it was typed.
 fn for_sibling(mut draft: DraftedLetter) -> DraftedLetter {
     let note = "This part of the letter is in the file of a brother or sister.";
     draft.facts.retain(|name, _| !name.starts_with("child"));

@@ -34,7 +34,7 @@ pub(crate) struct People {
     pub(super) addressees: Vec<String>,
     /// The carers whom the decision is about, if this letter may name them.
     pub(super) carers: Vec<String>,
-    /// Whether it goes to the carers of a decision that names none.
+    /// Whether the letter is addressed to carers whom its decision does not name.
     lacks_carers: bool,
     pub(super) chair: Option<String>,
     pub(super) chair_post: Option<Code>,
@@ -114,7 +114,8 @@ impl People {
                 by_role.insert(role.to_string(), named);
             }
         }
-        // Such a letter went to the case's carers. It is written again only to see whether it is the one that was sent.
+        // A letter from an earlier release went to the case's carers.
+        // It must be rebuilt the same way, so that it can be compared with what was sent.
         let is_earlier = is_of_earlier_version(details);
         let heard = Heard::of(context, decision, booking.as_ref(), &child, placed_on).await?;
         if let Some(heard) = heard.filter(|_| !is_earlier) {
@@ -132,7 +133,7 @@ impl People {
         Ok(people)
     }
 
-    /// Takes the names that no record has from the child's facts, such as those of a form.
+    /// Fills in the names that are still missing from the child's facts, such as the answers on a form.
     fn fill_gaps(&mut self, facts: &Facts) {
         if self.addressees.is_empty() {
             self.addressees = named(facts, fact::ADDRESSEE_NAMES);
@@ -141,7 +142,8 @@ impl People {
         self.child = self.child.take().or_else(|| named(facts, fact::CHILD_NAME).pop());
     }
 
-    /// Takes the names that a request states, which override the records. They may be members of a fact for the whole letter.
+    /// Overrides the recorded names with those that a request states.
+    /// They may be nested in a fact that describes the whole letter.
     pub(crate) fn state(&mut self, facts: &Map<String, Value>) {
         let stated = |name: &str| {
             let name = camel(name);
@@ -176,7 +178,7 @@ impl People {
     }
 }
 
-/// Whether a letter was issued before decisions named their carers and their maker, and has not been opened again.
+/// Whether a letter was issued by a release in which decisions did not name their carers and their maker, and has not been reopened.
 pub(super) fn is_of_earlier_version(letter: &TaskDetails) -> bool {
     letter.marks.issued_sha256.is_some()
         && letter.marks.issued_for.is_none()
@@ -184,7 +186,8 @@ pub(super) fn is_of_earlier_version(letter: &TaskDetails) -> bool {
         && letter.sent_to.is_some()
 }
 
-/// Takes the names that are on record off the list of what the letters of a new decision lack, and adds carers whom no one has named.
+/// Updates the list of missing content on a new decision's letters.
+/// Names that are on record are removed, and the addressees are added if they are carers whom no one has named.
 pub(crate) async fn without_known_names(
     context: &CouncilContext,
     decision: &Decision,

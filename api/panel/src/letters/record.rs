@@ -7,7 +7,7 @@ use permanence_store::ids::{IssuedLetterId, TaskId, TemplateId};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-/// The member of a letter's details with the digest of what was issued. The audit log then proves the content.
+/// The field of a letter's details with the digest of the issued text. Through it, the audit log proves what the letter said.
 pub const ISSUED_DIGEST: &str = "issuedSha256";
 
 /// A council's template for a letter. The audit log stores its JSON form.

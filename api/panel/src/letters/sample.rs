@@ -21,12 +21,13 @@ pub fn rulebook_errors(policy: &Policy) -> Vec<String> {
 
 /// A template filled with invented values, or its first error with the line.
 pub(super) fn filled(policy: &Policy, template: &str) -> Result<Vec<Block>, String> {
-    // Values that a letter may not have are absent the first time.
+    // The template is filled twice: first without the optional values, then with them.
     fill(template, &values(policy, false)).map_err(|error| error_text(&error))?;
     fill(template, &values(policy, true)).map_err(|error| error_text(&error))
 }
 
-/// The first name in a template that never exists, with its line, also in a branch that the invented values skip.
+/// An error for the first unknown placeholder in a template, with its line.
+/// It also looks in branches that the invented values skip.
 pub(super) fn misspelt(policy: &Policy, template: &str) -> Option<String> {
     check_names(template, &values(policy, true)).err().map(|error| error_text(&error))
 }

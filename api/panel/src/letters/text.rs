@@ -44,7 +44,8 @@ struct About {
 }
 
 impl About {
-    /// Makes it about siblings too. Reasons and conditions that are not the same for all say whose they are.
+    /// Adds siblings to the letter.
+    /// A reason or condition that is not the same for all children is prefixed with the child's name.
     fn add(&mut self, siblings: &[Twin]) {
         let (Some(case), Some(decision), false) =
             (&mut self.case, &mut self.decision, siblings.is_empty())
@@ -78,7 +79,7 @@ impl About {
     }
 }
 
-/// The siblings whom a letter is about too: those whose letters are open like it, or were issued with it.
+/// The siblings whom a letter is also about: those whose letters are still open like this one, or were issued with it.
 pub(crate) async fn siblings(
     context: &CouncilContext,
     letter: &Task,

@@ -1,5 +1,7 @@
-//! A task to give access gets no notice when it is overdue, because the notice would be hidden with its case. So the head of service
-//! is reminded directly. Like their list of tasks, the message says nothing of the child.
+//! Emails the head of service about overdue tasks to give access to a case.
+//!
+//! Other overdue tasks get a notice, but a notice about these would be hidden along with the case.
+//! The message says nothing about the child.
 
 use chrono::NaiveDate;
 use permanence_core::Code;

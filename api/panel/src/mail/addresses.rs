@@ -1,4 +1,5 @@
-//! The administrator's task to add or correct an address: one for each person, however many messages wait.
+//! Gives the administrator a task when a message cannot be sent because an email address is missing or was refused.
+//! Each person gets one task, however many messages wait for them.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -17,7 +18,7 @@ use crate::tasks::store::actions_with_code;
 /// Code of the task.
 pub const CORRECT_ADDRESS: &str = "correct_email_address";
 
-/// Members of its details: the person's reference, and the address that was refused.
+/// Fields of the task's details: the person's reference, and the address that was refused.
 const RECIPIENT: &str = "recipient";
 const REFUSED: &str = "refusedAddress";
 
@@ -52,7 +53,8 @@ impl Tasks {
         to.email.is_some() && !self.all.iter().any(blocks)
     }
 
-    /// Wants a task for each person for whom a message waits. It stays until they can be reached, or have left.
+    /// Keeps one task open for each person whose messages cannot be sent.
+    /// The task ends when they can be reached, or have left.
     pub(super) async fn settle<'a>(
         &self,
         state: &State<'_>,
@@ -71,7 +73,7 @@ impl Tasks {
         engine::settle(state.context.work(), Lock::Mail, plan.changes()).await.map(drop)
     }
 
-    /// Wants the task for an address that the mail server has just refused, even if a user has just completed one.
+    /// Creates the task for an address that the mail server has just refused, even if a user has just completed such a task.
     pub(super) async fn refuse(
         self,
         context: &CouncilContext,

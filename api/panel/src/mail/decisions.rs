@@ -11,7 +11,7 @@ use super::state::State;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use crate::decisions::store_list::decision_list;
 
-/// The recent decisions in force that followed a recommendation. A correction of their words is no news.
+/// The recent decisions in force that followed a recommendation. Corrections that keep the outcome are left out.
 pub(super) async fn load(
     conn: &mut Conn,
     council: &CouncilCode,

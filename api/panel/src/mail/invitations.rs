@@ -1,8 +1,7 @@
-//! Computes calendar invitations and their updates, by comparing each person's part in a sitting with the last invitation
-//! sent.
+//! Works out which calendar invitations, updates and cancellations to send.
+//! For each person and sitting, it compares when they are expected now with the last invitation that they were sent.
 //!
-//! The calendar entry and the person's list of items are tracked separately, because a change to either can need its own
-//! message.
+//! The calendar entry and the person's list of agenda items are tracked separately, because a change to either can need its own message.
 
 use chrono::{Days, NaiveDate, NaiveTime};
 use itertools::Itertools as _;
@@ -26,7 +25,7 @@ use crate::tasks::record::{FollowUpKind, Task, TaskState};
 /// Members are invited this long before a sitting, so that a year's sittings do not arrive at once.
 const NOTICE_FOR_MEMBERS: Days = Days::new(28);
 
-/// An action to invite people is not about a sitting that is further from it than this.
+/// A task to invite people to panel applies only to bookings that are made within this time of its occasion.
 const INVITED_FOR: Days = Days::new(60);
 
 const ENTRY: &str = "invitation:";
@@ -38,7 +37,7 @@ pub(super) struct Seat {
     pub(super) starts: Option<NaiveTime>,
     pub(super) ends: Option<NaiveTime>,
     pub(super) place: Option<String>,
-    /// Their own items.
+    /// The bookings for which the person attends.
     bookings: Vec<BookingId>,
 }
 
@@ -57,7 +56,7 @@ pub(super) struct Offer {
     pub(super) cancelled: bool,
 }
 
-/// The names of the news about a person's calendar entry, and about their items.
+/// The two keys under which a sitting's news is remembered: one for a person's calendar entry, and one for their items.
 pub(super) fn abouts(day: &Day) -> [String; 2] {
     [ENTRY, "items:"].map(|name| format!("{name}{}", day.sitting.id))
 }
@@ -76,7 +75,7 @@ pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>
         for to in &state.people {
             let last = |about: &str| to.id.and_then(|id| memory.last_offer(about, id));
             let sent = last(&entry).filter(|last| !last.cancelled).map(|last| &last.seat);
-            // Earlier versions remembered the items only with the entry.
+            // Earlier releases stored the list of items only with the calendar entry.
             let known = last(&items).or(last(&entry)).filter(|last| !last.cancelled);
             let before = known.map(|last| last.seat.bookings.clone()).unwrap_or_default();
             let is_member =
@@ -89,7 +88,7 @@ pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>
             let Some(seat) = wanted.as_ref().or(last(&entry).map(|last| &last.seat)) else {
                 continue;
             };
-            // A new address has not had the invitation.
+            // If the person's address has changed, the invitation is sent again.
             let sent = sent.filter(|_| !is_expected || !memory.went_elsewhere(&entry, to));
             let news = |about: &str, topic: Topic, seat: Seat| {
                 let next = last(about).map_or(0, |last| last.sequence + 1);
@@ -101,7 +100,7 @@ pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>
             let change = entry_topic(state, (day, to), &before, sent, wanted.as_ref());
             let mut topics = item_topics(state, (day, to), &before, &own);
             if topics.is_empty() {
-                // The items are then remembered with the message about the entry.
+                // With no news about the items, their list is stored with the message about the calendar entry.
                 topics.extend(change.clone());
             }
             all.extend(topics.into_iter().map(|topic| news(&items, topic, seat.clone())));
@@ -116,7 +115,7 @@ pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>
 struct Guest<'a> {
     to: &'a Recipient,
     booking: &'a Booking,
-    /// Whether they are to be invited if they have not been.
+    /// Whether an invitation is due, if the person has not had one yet.
     is_due: bool,
 }
 
@@ -133,7 +132,7 @@ pub(super) fn invited_posts<'a>(state: &State<'a>, day: &Day) -> Vec<&'a str> {
     if is_prescribed(state) { Vec::new() } else { all.collect() }
 }
 
-/// Those in such a post who have to do with the child: whom the case names, or else the only holder.
+/// The holders of a post to invite for a child: the people whom the case names, or else the post's only holder.
 pub(super) fn invited<'a>(
     state: &'a State<'_>,
     role: &str,
@@ -167,7 +166,7 @@ fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
     all
 }
 
-/// If a follow-up invites for this item: whether its people are to get a calendar entry that they do not have yet.
+/// Whether a task invites people to this item. `None` if it does not; `Some(false)` if it did, and no new invitation is due.
 fn invites(one: &Task, day: &Day, booking: &Booking) -> Option<bool> {
     if one.kind == FollowUpKind::Action && one.code == *INVITE_TO_PANEL {
         let details = &one.details;
@@ -230,7 +229,7 @@ fn entry_topic(
     })
 }
 
-/// A reminder does not say that the social worker has to attend.
+/// The topic for a person's new item. If the policy only sends a reminder, the message does not ask them to attend.
 fn new_item(state: &State<'_>) -> Topic {
     let only_reminds = is_prescribed(state) && !state.prescribes(BOOKING_EMAIL);
     if only_reminds { Topic::CaseListed } else { Topic::CaseToAttend }

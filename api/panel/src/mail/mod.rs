@@ -1,7 +1,8 @@
-//! Which message goes to whom, and its text. The crate `events` sends them.
+//! Decides which emails are due, to whom, and with which text. The crate `events` sends them.
 //!
-//! Each poll computes the due messages from the current records and earlier deliveries. So no outdated message is
-//! sent, and no text is stored.
+//! Each poll computes the due messages afresh from the current records and the earlier deliveries.
+//! So no outdated message is sent, and no text is stored.
+//! A message combines several pieces of news (`news.rs`, `invitations.rs`) for one person.
 
 mod access;
 mod addresses;
@@ -46,19 +47,19 @@ pub struct Sender {
 /// A message to one person. It names no child.
 #[derive(Clone)]
 pub struct Message {
-    /// The same for each attempt to send the same news to the same person.
+    /// Identifies the message. It is the same for each attempt to send the same news to the same person.
     pub key: String,
-    /// What it is mainly about, such as `invitation`.
+    /// The main topic of the message, such as `invitation`.
     pub code: String,
     pub person_id: PersonId,
-    /// As it was typed.
+    /// The recipient's email address, as it was typed.
     pub address: String,
     pub subject: String,
     /// Plain text.
     pub text: String,
     pub invitation: Option<Invitation>,
     to: Recipient,
-    /// Whether it only mentions tasks without a date.
+    /// Whether the message only mentions tasks without a due date.
     is_only_undated: bool,
     receipts: Vec<Receipt>,
     reaches: Vec<Reach>,
@@ -81,9 +82,9 @@ impl std::fmt::Debug for Message {
     }
 }
 
-/// Does the due work, and returns each message that matters now and has not been accepted.
+/// Does the due work, and returns each message that is due and that the mail server has not accepted yet.
 ///
-/// A person without a usable address gets none, and the administrator gets a task.
+/// A person without a usable address gets no message, and the administrator gets a task instead.
 pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Message>, ServiceError> {
     catch_up(context, About::Council, Extent::All).await?;
     let state = State::load(context).await?;
@@ -172,9 +173,10 @@ fn digest(of: &str) -> String {
     hex::encode(Sha256::digest(of.as_bytes()).split_at(16).0)
 }
 
-/// Gives the administrator the task to correct an address. Until then the person gets no messages.
+/// Handles an address that the mail server refused.
+/// The administrator gets a task to correct it, and the person gets no messages until then.
 ///
-/// The mention of a task without a date creates no further task, so it is given up.
+/// A message that only mentions tasks without a due date is dropped instead.
 pub async fn refused(context: &CouncilContext, message: &Message) -> Result<(), ServiceError> {
     if message.is_only_undated {
         return accepted(context, message).await;

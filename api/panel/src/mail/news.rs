@@ -1,4 +1,5 @@
-//! Computes the updates that are due to each person today, from notices and from the papers and minutes of sittings.
+//! Computes the news that each person should get by email today: notices, reminders about papers, and minutes to approve or read.
+//! `mod.rs` removes what was already sent, and groups the rest into messages.
 
 use chrono::{Days, NaiveDate, NaiveTime};
 use permanence_core::Code;
@@ -39,10 +40,10 @@ const ATTENDEES: &str = "panel_attendees";
 
 const A_WEEK: Days = Days::new(7);
 
-/// For this time after a change of minutes, a decision, or the day of a notice about no upcoming sitting, they are news.
+/// How long minutes, a decision, or a notice about no coming sitting are worth an email. Older ones are not sent.
 pub(super) const FRESH: Days = Days::new(14);
 
-/// What a person learns. The first one of a message gives its subject.
+/// What a piece of news tells a person. The variants are in order of importance, and the first in a message gives its subject.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Topic {
     Cancelled,
@@ -80,15 +81,15 @@ pub(super) type DueTask = (Option<NaiveDate>, String);
 #[derive(Clone)]
 pub(super) struct News<'a> {
     pub(super) to: &'a Recipient,
-    /// A person gets the news with this name once.
+    /// The key under which the news is remembered. A person gets the news with one key only once.
     pub(super) about: String,
     pub(super) topic: Topic,
     pub(super) day: Option<&'a Day>,
-    /// The follow-up that is complete once all its recipients have this.
+    /// The task that is completed once all its recipients have had this news.
     pub(super) completes: Option<&'a Task>,
     /// The change to the person's calendar entry, or to their items.
     pub(super) offer: Option<Offer>,
-    /// It asks for the papers of this booking.
+    /// The booking whose papers this news asks for. `reminders.rs` checks that they are still missing.
     pub(super) if_papers_missing: Option<BookingId>,
 }
 
@@ -103,7 +104,7 @@ impl<'a> News<'a> {
     }
 }
 
-/// All that matters today, also what has been sent.
+/// All of today's news, including what has already been sent.
 pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     let mut all = Vec::new();
     for one in &state.to_send {
@@ -125,7 +126,7 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     all
 }
 
-/// The roles to which a follow-up goes.
+/// The roles to which a task goes.
 pub(super) fn roles_of(one: &Task) -> Vec<&str> {
     if one.kind == FollowUpKind::Notice {
         return one.responsible_role.iter().map(|role| role.as_str()).collect();
@@ -134,14 +135,14 @@ pub(super) fn roles_of(one: &Task) -> Vec<&str> {
     listed.filter_map(|role| role.as_str()).collect()
 }
 
-/// `None` if it does not matter today.
+/// The news for a notice or an invitation task. `None` if it needs no message today.
 fn of_follow_up<'a>(state: &'a State<'_>, one: &'a Task) -> Option<Vec<News<'a>>> {
     let (details, day) = (&one.details, state.day(one.sitting_id));
     let booking = day.and_then(|day| day.booking(one.booking_id));
     let place = Place { case: one.case_id, day, booking };
     let by_role: Vec<Vec<&Recipient>> =
         roles_of(one).into_iter().map(|role| readers(state, one, role, place)).collect();
-    // A role without people is left to the user who has the task.
+    // If a role has no known person, the email cannot complete the task, and a user has to.
     let completes = by_role.iter().all(|people| !people.is_empty()).then_some(one);
     let (mut people, due_on) = (by_role.concat(), one.due_on.unwrap_or(local_day(one.created_at)));
     let (topics, day, completes) = if one.kind == FollowUpKind::Action {
@@ -207,7 +208,7 @@ fn in_charge<'a>(state: &'a State<'_>, one: &Task, place: Place<'_>) -> Vec<&'a 
     if !assignees.is_empty() {
         return assignees;
     }
-    // A holder of such a post whom the case does not name could not open the task.
+    // Some posts give access only to cases that name their holder. Any other holder could not open the task.
     let can_open =
         |role: &&str| is_of_council(one) || !needs_naming(role) || state.names(place, role);
     let role = one.responsible_role.as_ref().map(Code::as_str).filter(can_open);
@@ -215,7 +216,7 @@ fn in_charge<'a>(state: &'a State<'_>, one: &Task, place: Place<'_>) -> Vec<&'a 
     if in_role.is_empty() { readers(state, one, PANEL_ADMINISTRATOR, place) } else { in_role }
 }
 
-/// What a message calls a task. A user can type the code of an action that the panel sets.
+/// The name of a task in an email. Actions that users set get a fixed name, because typed text could name a child.
 fn name_of(state: &State<'_>, task: &Task) -> String {
     match task.details.set_by_panel {
         Some(true) => "An action that the panel set".to_owned(),
@@ -313,7 +314,7 @@ fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
     all
 }
 
-/// The roles that had a notice about a removal learn that the case is on the list again.
+/// Tells the roles that were notified of a removal that the case is back on the agenda.
 fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
     let was_sent = |one: &&Task| {
         one.status == TaskState::Completed
@@ -345,7 +346,7 @@ fn of_minutes<'a>(
     let is_written = progress.with_chair_on().is_some();
     let changed_on =
         local_day(minutes.updated_at).max(progress.with_chair_on().unwrap_or_default());
-    // The message is what sends a draft to the chair, unless a user has taken it back.
+    // This email counts as sending the draft to the chair, and completes that task, unless a user has reopened it.
     let completes = progress
         .task(Step::Write)
         .filter(|it| it.status == TaskState::Open && it.details.reopened_on.is_none());
@@ -370,7 +371,8 @@ fn of_minutes<'a>(
     for place in items.chain(whole) {
         let hears = |entry: &Attendance| place.booking.is_none_or(|it| day.hears(entry, it));
         for role in roles.iter().copied() {
-            // Not all who hold another role have to do with these children.
+            // The case gives its social worker and manager.
+            // Holders of other roles get the minutes only if the case names them or they attended.
             let is_of_case = place.case.is_some() && [SOCIAL_WORKER, TEAM_MANAGER].contains(&role);
             let found = match is_of_case || means_the_chair(role) {
                 true => state.in_role(role, place),
@@ -388,7 +390,7 @@ fn of_minutes<'a>(
         let successors = state.approving(day).successors;
         people.extend(successors.iter().filter_map(|it| state.person(Some(it))));
     }
-    // A draft that comes back to its chair is news again.
+    // The key changes when a draft is sent back, so the chair is told again when it returns.
     let round = sent_back.map(|it| format!(":{}", it.on)).unwrap_or_default();
     let about = format!("{name}:{}{round}", minutes.id);
     people

@@ -1,4 +1,4 @@
-//! The administrator's task when the mail server has failed for a day.
+//! Gives the administrator a task when sending email has failed for a day, and completes it when sending works again.
 
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
@@ -15,12 +15,14 @@ use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::{NO_DAY, actions_with_code};
 use crate::tasks::store_job_runs::job_run_claim_in_txn;
 
-/// Code of the task, and name of the run that has the start of an outage until it becomes that task.
+/// Code of the task.
+/// It is also the name of the row in `job_runs` that stores the start of an outage until the task is created.
 pub const RESTORE_MAIL: &str = "restore_mail";
 
 const TASK_AFTER: TimeDelta = TimeDelta::days(1);
 
-/// Records the result of a round. One in which nothing was accepted does not end an outage: its messages may have lapsed.
+/// Records the result of one round of sending.
+/// Only an accepted message ends an outage, because a round can also be empty when its messages have expired.
 pub async fn settle(
     context: &CouncilContext,
     has_failed: bool,
@@ -54,7 +56,8 @@ pub async fn settle(
     .await
 }
 
-/// Forgets the start of the outage. Without a wanted task, mail works again.
+/// Deletes the stored start of the outage, and creates the `wanted` task.
+/// With `None`, mail works again and the open task is completed.
 async fn end_wait_in_txn(
     unit: &mut Unit<'_>,
     wanted: Option<WantedTask>,
@@ -73,6 +76,6 @@ fn wanted(since: NaiveDate, today: NaiveDate) -> Option<WantedTask> {
         since.format("%-d %B %Y")
     );
     let draft = Draft::own(RESTORE_MAIL, PANEL_ADMINISTRATOR, today)?;
-    // Each further day without mail is a new cause.
+    // If a user completes the task and mail still fails a day later, the task comes back.
     Some(draft.saying(description).wanted(Origin::default()).returning(ComesBack::AtOnce))
 }

@@ -1,4 +1,5 @@
-//! Resolves a role to recipients. Leaves out people who have left, and people from whom the case is hidden.
+//! Finds the people who should get an email that is addressed to a role, such as the child's social worker or the chair.
+//! People who have left, and people from whom the case is hidden, are left out.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -20,10 +21,10 @@ use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Holders, Setting, cover_for, holders};
 use crate::tasks::record::Task;
 
-/// A person whom a record names, also if the council keeps no record of them.
+/// A person whom a case, an appointment or an attendance list names. The council need not have a record of them.
 #[derive(Clone, Default)]
 pub(super) struct Recipient {
-    /// Their reference. Without one, the id of their record or of their appointment.
+    /// The person's reference, or else the id of their record or of their appointment.
     pub(super) key: String,
     pub(super) id: Option<PersonId>,
     pub(super) name: String,
@@ -59,7 +60,7 @@ impl Recipient {
 
 impl From<&Person> for Recipient {
     fn from(person: &Person) -> Self {
-        // Carers get letters, and no mail.
+        // Carers get letters and never email, so their record gives them no post here.
         let record = Some(person).filter(|it| it.kind != PersonKind::Carer).cloned();
         Self {
             key: person.reference.clone().unwrap_or_else(|| person.id.to_string()),
@@ -83,7 +84,7 @@ fn key_of(term: &PanelMember) -> String {
     term.person_ref.clone().unwrap_or_else(|| term.id.to_string())
 }
 
-/// What a role is wanted for.
+/// The case, sitting and booking for which the holders of a role are looked up.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Place<'a> {
     pub(super) case: Option<CaseId>,
@@ -143,7 +144,7 @@ impl State<'_> {
         self.file.terms.iter().any(|it| it.person_ref.is_none() && key_of(it) == person.key)
     }
 
-    /// Those whom the case or the attendance list names, or else the other holders of the post.
+    /// The people whom the case or the attendance list names in a role, or else the role's other holders.
     fn all_in_role(&self, role: &str, place: Place<'_>) -> Vec<&Recipient> {
         let found = self.holders(role, place);
         let named = self.named(role, &found);
@@ -152,7 +153,7 @@ impl State<'_> {
         }
         let all: Vec<&Recipient> =
             found.next().filter_map(|it| self.person(Some(&it.reference))).collect();
-        // Of several, none is known to have to do with this child.
+        // If several people hold the post and the case names none, it is not known which of them works with this child.
         if place.case.is_some() && needs_naming(role) && all.len() > 1 { Vec::new() } else { all }
     }
 
@@ -205,14 +206,14 @@ impl State<'_> {
         Chair::approving(self.policy, &self.file, &day.sitting, self.today)
     }
 
-    /// A case can name people outside the council, who get no mail.
+    /// The named holders of a role. Except for the social worker and the chair, people outside the council are left out.
     fn named(&self, role: &str, found: &Holders<'_>) -> Vec<&Recipient> {
         let is_any = role == SOCIAL_WORKER || means_the_chair(role);
         let named = found.named.iter().unique().filter_map(|it| self.person(Some(it)));
         named.filter(|it| is_any || !it.is_outside).collect()
     }
 
-    /// Whether the case of a place names a member of staff in a role.
+    /// Whether the case names a member of staff in a role.
     pub(super) fn names(&self, place: Place<'_>, role: &str) -> bool {
         let of_case = Place { case: place.case, ..Place::default() };
         !self.named(role, &self.holders(role, of_case)).is_empty()
@@ -232,7 +233,7 @@ impl State<'_> {
         all
     }
 
-    /// Those who attend and hold a post, by their records or by their seat at this sitting.
+    /// The attendees who hold a post, by their records or by their seat at this sitting.
     pub(super) fn attending_in_post(
         &self,
         day: &Day,

@@ -7,7 +7,8 @@ use permanence_store::ids::BookingId;
 use super::news::{News, Topic};
 use crate::bookings::item::Item;
 
-/// Leaves out the reminders for papers that have all arrived. A policy's notice is sent all the same, in other words.
+/// Leaves out the reminders for papers that have all arrived.
+/// A reminder that the policy requires is still sent, and says that nothing is missing.
 pub(super) async fn without_complete_papers<'a>(
     context: &CouncilContext,
     all: Vec<News<'a>>,

@@ -1,6 +1,7 @@
 //! Remembers what each person has been sent, and completes the notices that have reached all their recipients.
 //!
-//! Each piece of news is a job in `job_runs`, with one run for each person, and for each version of their calendar entry.
+//! The table `job_runs` is the memory.
+//! Each piece of news is a job there, with one row for each recipient and for each version of their calendar entry.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -35,14 +36,14 @@ impl From<&News<'_>> for Receipt {
     }
 }
 
-/// The details of a run.
+/// The details that a row of `job_runs` stores about one delivery.
 #[derive(Serialize, Deserialize)]
 struct Run {
     person: PersonId,
     offer: Option<Offer>,
-    /// The digest of the address to which it went.
+    /// The digest of the address to which the news was sent.
     address: Option<String>,
-    /// The day on which it went. Older versions did not note it.
+    /// The day on which the news was sent. Earlier releases did not store it.
     on: Option<NaiveDate>,
 }
 
@@ -54,7 +55,7 @@ fn job(about: &str) -> String {
     format!("mail:{about}")
 }
 
-/// The runs of some jobs.
+/// The past deliveries of some pieces of news, by the name of their job.
 pub(super) struct Memory(HashMap<String, Vec<Run>>);
 
 impl Memory {
@@ -90,7 +91,7 @@ impl Memory {
         self.last(about, person)?.offer.as_ref()
     }
 
-    /// Whether the last offer went to another address than the person has now.
+    /// Whether the last invitation went to another address than the person has now.
     pub(super) fn went_elsewhere(&self, about: &str, to: &Recipient) -> bool {
         let old = to.id.and_then(|id| self.last(about, id)?.address.as_ref());
         old.zip(to.email.as_deref()).is_some_and(|(old, new)| *old != digest(new))
@@ -102,12 +103,12 @@ impl Memory {
     }
 }
 
-/// A follow-up with all who have to get it.
+/// A task that email completes, with all the people who have to get that email.
 #[derive(Debug, Clone)]
 pub(super) struct Reach {
     pub(super) about: String,
     follow_up: TaskId,
-    /// `None` is a person of whom the council has no record.
+    /// The recipients. `None` stands for a person of whom the council has no record.
     people: Vec<Option<PersonId>>,
 }
 
@@ -145,7 +146,8 @@ impl Reach {
     }
 }
 
-/// Completes what needs no further message, for example because the last recipient has left.
+/// Completes the tasks whose recipients have all had their email.
+/// This can also happen without a message, when the last recipient leaves.
 pub(super) async fn complete_reached(
     context: &CouncilContext,
     reaches: &[Reach],
@@ -167,7 +169,7 @@ pub async fn accepted(context: &CouncilContext, message: &Message) -> Result<(),
     let (receipts, reaches) = (message.receipts.clone(), message.reaches.clone());
     let abouts: BTreeSet<String> = reaches.iter().map(|reach| reach.about.clone()).collect();
     let address = digest(&message.address);
-    // In a transaction of its own, so that a user who changes a notice at this moment cannot cause a second message.
+    // The delivery has its own transaction, so that a conflict with a user who changes the notice cannot cause a second message.
     let write = context.work().write(async move |unit| {
         for Receipt { about, offer } in receipts {
             let run = JobRun {

@@ -1,4 +1,4 @@
-//! Chooses the sittings and the notices from which messages follow.
+//! Loads all records from which one round of email is computed: coming and recent sittings, open notices, and the people who may get messages.
 
 use chrono::{DateTime, Days, NaiveDate, NaiveDateTime, Utc};
 use permanence_core::calendar::london;
@@ -31,11 +31,11 @@ const LOOK_BACK: Days = Days::new(90);
 /// A sitting with its records.
 pub(super) struct Day {
     pub(super) sitting: Sitting,
-    /// Whether it has not begun. It can be cancelled.
+    /// Whether the sitting has not begun yet. A cancelled sitting counts too.
     pub(super) is_upcoming: bool,
     pub(super) bookings: Vec<Booking>,
     pub(super) attendance: Vec<Attendance>,
-    /// The latest revision, with the tasks on it.
+    /// The latest revision of the minutes, with the tasks on them.
     pub(super) minutes: Option<(Minutes, Progress)>,
 }
 
@@ -67,7 +67,7 @@ pub(super) struct State<'a> {
     pub(super) context: &'a CouncilContext,
     pub(super) policy: &'a Policy,
     pub(super) today: NaiveDate,
-    /// It has the tasks only of the cases on upcoming sittings.
+    /// The cases, people and appointments. Tasks are loaded only for the cases on coming sittings.
     pub(super) file: PanelFile,
     pub(super) days: Vec<Day>,
     /// The open notices, and the open actions that a message carries out.
@@ -80,7 +80,7 @@ pub(super) struct State<'a> {
     pub(super) about_access: Vec<Task>,
     /// The recent decisions on recommendations.
     pub(super) decided: Vec<Decision>,
-    /// Without those who have left.
+    /// All possible recipients, without those who have left.
     pub(super) people: Vec<Recipient>,
 }
 
@@ -142,7 +142,7 @@ impl<'a> State<'a> {
     }
 }
 
-/// What is to be sent, and the tasks that it is about.
+/// Returns the open notices and invitation tasks, and the tasks that those notices are about.
 async fn notices(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -161,7 +161,8 @@ async fn notices(
     Ok((to_send, chased))
 }
 
-/// The upcoming sittings, and the recent ones that have minutes or are among `of_tasks`. A sitting says who has its chair's tasks.
+/// Loads the coming sittings, and the recent ones that have minutes or are among `of_tasks`.
+/// The latter show which chair a task belongs to.
 async fn days(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -53,7 +53,7 @@ pub(super) fn write(
     let mut tasks: Vec<(String, usize)> = Vec::new();
     let mut last: Option<&News<'_>> = None;
     for one in group.iter().filter(|one| one.day.is_none()) {
-        // A person with two roles has the same news twice.
+        // A person with two roles can have the same news twice, and gets it once.
         if last.replace(one).is_some_and(|last| last.about == one.about) {
             continue;
         }
@@ -95,7 +95,7 @@ fn task_list(tasks: &[(String, usize)]) -> String {
     lines.join("\n")
 }
 
-/// Which sitting it is, what the news is, and the link.
+/// The three paragraphs about one sitting: its name and time, the news, and the link.
 fn of_sitting(
     context: &CouncilContext,
     sender: &Sender,

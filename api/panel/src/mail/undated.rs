@@ -1,4 +1,5 @@
-//! A task without a date never becomes overdue, so a message mentions it once.
+//! Finds the open tasks without a due date that an email should mention.
+//! Such a task never becomes overdue, so its owners are reminded of it once instead.
 
 use chrono::{Days, NaiveDate};
 use permanence_core::rulebook::Policy;
@@ -11,20 +12,20 @@ use crate::tasks::siblings::once;
 use crate::tasks::stand_ins::{LetterActions, MinutesOf, letters_once, minutes_once, reviews_once};
 use crate::tasks::store::task_list_undated;
 
-/// After one owner has had the message, the others can get it for this time. One of them may have had today's message already.
+/// How long after the first owner the other owners can still get the reminder. Each person gets at most one such email a day.
 const FOR_OTHER_OWNERS: Days = Days::new(1);
 
-/// The name of the news about a task.
+/// The key under which the reminder of a task is remembered.
 pub(super) fn about(task: &Task) -> String {
     format!("undated:{}", task.id)
 }
 
-/// The name under which a person's one message of a day is remembered.
+/// The key that remembers that a person has had their one such email on this day.
 pub(super) fn of_day(today: NaiveDate) -> String {
     format!("undated:{today}")
 }
 
-/// The tasks that are to be mentioned now. Like a list of tasks, it has each piece of work once.
+/// The tasks that are to be mentioned now. As in a list of tasks, duplicates of the same work are left out.
 pub(super) async fn load(
     context: &CouncilContext,
     policy: &Policy,

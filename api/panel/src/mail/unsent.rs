@@ -1,4 +1,5 @@
-//! Messages about an item that are not sent: it is off the list, its case is hidden from their recipients, or these are not known.
+//! Handles the emails about an agenda item that cannot be sent. If the item is off the agenda, its notices are cancelled.
+//! If its case is hidden from the recipients, or they are not known, the administrator gets a task.
 
 use itertools::Itertools as _;
 use permanence_core::contract::code::task::INVITE_POST;
@@ -20,7 +21,7 @@ use crate::tasks::service::{Draft, Origin};
 /// Code of the task to give access to a case, or to pass on its messages.
 pub const CASE_HIDDEN: &str = "case_hidden_from_recipient";
 
-/// Member of its details: the role that gets no messages.
+/// The field of that task's details with the role that gets no messages.
 const ROLE: &str = "hiddenFrom";
 
 /// Cancels the notices of items that are off the list, and keeps one task for each role from which a listed case is hidden.
@@ -69,7 +70,7 @@ fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<WantedTa
         .then(|| draft.wanted(Origin::from(booking)))
 }
 
-/// Whether it is an open notice that is sent only while its item is listed.
+/// Whether a task is an open notice that is sent only while its item is on the agenda.
 fn waits(one: &Task) -> bool {
     one.kind == FollowUpKind::Notice
         && one.is_open()
@@ -77,7 +78,8 @@ fn waits(one: &Task) -> bool {
         && !one.is_about_removal()
 }
 
-/// The task belongs to the case, and is hidden with it. If no administrator can see it, it is assigned to a person who can.
+/// The task for a role from which a case is hidden.
+/// It is hidden along with the case, so if no administrator can see it, it is assigned to a person who can.
 fn wanted(state: &State<'_>, booking: &Booking, role: &str) -> Option<WantedTask> {
     let place = Place { case: Some(booking.case_id), ..Place::default() };
     let sees = |it: &&Recipient| it.id.is_some() && state.may_know(it, place.case);

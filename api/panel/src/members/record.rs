@@ -65,7 +65,7 @@ impl From<&PanelMember> for Term {
     }
 }
 
-/// Filter for a list of members; an empty member does not restrict the list.
+/// Filter for a list of members; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MemberFilter {
     pub panel: Option<Code>,

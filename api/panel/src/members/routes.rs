@@ -269,7 +269,8 @@ async fn appoint_member(
     };
     let is_own = new.person_ref.as_ref() == Some(&context.caller.actor.id);
     check_authority(&context, is_own.then_some("/personRef").as_slice())?;
-    // The response is stored with the appointment, so its findings are needed first. `appoint` reports what is invalid.
+    // The response is stored with the appointment for repeated requests, so its findings are computed first.
+    // Errors are ignored here, because `appoint` reports them.
     let planned: Vec<PanelMember> =
         service::plan(&context, new.clone(), context.work().now).into_iter().collect();
     let findings = on_members(&context, &planned).await?.concat();
@@ -343,7 +344,7 @@ async fn update_member(
     Ok(Tagged::new(MemberView::new(&member, findings).warning(warnings), member.version))
 }
 
-/// The field with which a change gives the caller an appointment, or makes theirs longer.
+/// The field by which a change would give the caller an appointment, or extend their own.
 fn own_appointment(member: &PanelMember, change: &MemberChange, me: &str) -> Option<&'static str> {
     let person = change.person_ref.as_ref().unwrap_or(&member.person_ref);
     let is_later =

@@ -49,7 +49,8 @@ pub struct MemberChange {
     pub qualified_on: Option<Option<NaiveDate>>,
 }
 
-/// Appoints a person to a post on a panel. `confirmed` is the refusal for its warnings, which comes after all others.
+/// Appoints a person to a post on a panel.
+/// `confirmed` is an error if the client asked to be stopped on warnings; it is returned only after all other checks pass.
 ///
 /// # Errors
 /// [`ServiceError::Invalid`] if the council's policy does not have the panel or the post, or if the term ends before it

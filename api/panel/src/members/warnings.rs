@@ -1,4 +1,5 @@
-//! What is unusual about giving a person a seat, but can be meant.
+//! Warnings about appointing a person to a panel or adding them to a sitting, such as an unknown user id or an odd term of office.
+//! They point out likely mistakes, and do not forbid the request.
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::views_warnings::RecordWarning;
@@ -20,14 +21,15 @@ pub(crate) const LISTED_TWICE: &str = "listed_twice";
 const UNUSUAL_TERM: &str = "unusual_term";
 const OMITS_SITTING: &str = "term_omits_sitting";
 
-/// A first day that is further ahead is more likely a slip in the year.
+/// A term that begins further ahead than this probably has a mistyped year.
 const USUAL_NOTICE: Months = Months::new(12);
 
-/// What the records show about a person who gets a seat. Only their token has their roles for certain.
+/// What the records show about a person who is given a seat on a panel.
+/// Their roles may be incomplete, because only their token has them for certain.
 pub(crate) struct Seated {
     record: Option<Person>,
     pub(crate) terms: Vec<PanelMember>,
-    /// Those on their record, and those with which they have worked.
+    /// The roles on the person's record, and those in which they have used this service.
     roles: Vec<Role>,
 }
 
@@ -47,7 +49,7 @@ impl Seated {
         Ok(Self { record, terms: panel_member_list_of_person(conn, council, person).await?, roles })
     }
 
-    /// For the beginning of a sentence.
+    /// The person's name, or a phrase in its place, for the beginning of a sentence.
     pub(crate) fn name(&self) -> &str {
         let recorded = self.record.as_ref().map(|it| &it.name);
         recorded.or(self.terms.last().map(|it| &it.name)).map_or("A person whom you name", |it| it)
@@ -72,7 +74,7 @@ impl Seated {
         Some(warning("has_left", &message, "Choose someone else, or correct their last day."))
     }
 
-    /// The same, or a warning if they may be unable to read the papers.
+    /// As [`Self::absence`], or else a warning if the person may lack a role that can read the papers.
     pub(crate) fn warning(&self, day: NaiveDate) -> Option<RecordWarning> {
         let reads = |role: &Role| {
             let reach = reach(*role, Right::PanelRead);
@@ -133,7 +135,7 @@ pub(super) async fn on_term(
     Ok(all)
 }
 
-/// Refuses a request that is not to be saved with warnings.
+/// Turns the warnings into an error if the client sent `refuseIfUnusual`.
 pub(crate) fn stop_on(warnings: &[RecordWarning], stops: bool) -> Result<(), ServiceError> {
     if !stops || warnings.is_empty() {
         return Ok(());
@@ -152,7 +154,8 @@ pub(crate) fn warning(code: &str, message: &str, next_step: &str) -> RecordWarni
     }
 }
 
-/// Without both user ids, two appointments with one name can be of two people.
+/// Warns if a member with the same name already has the post.
+/// Unless both appointments have a user id, they may be two people, so this is not an error.
 async fn namesake(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -172,7 +175,8 @@ async fn namesake(
     Ok(others.iter().any(is_new).then(|| warning(LISTED_TWICE, message, next_step)))
 }
 
-/// A term gives no papers before its first day, so its holder could not prepare for a sitting on that day.
+/// Warns of a term that begins on the day of a sitting.
+/// It gives no access to papers before that day, so the member could not prepare.
 async fn first_sitting(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -189,7 +193,7 @@ async fn first_sitting(
     Ok(sits.then(|| warning(UNUSUAL_TERM, message, next_step)))
 }
 
-/// A shorter term can take the quorum from a sitting that was held.
+/// Warns if a shortened term leaves out a sitting that the member attended, which may then lose its quorum.
 async fn omitted_sitting(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,4 @@
-//! The answers on a form of an item, in the words of its questions.
+//! Turns a form that was filled in for an agenda item into questions and answers, as the minutes print them.
 
 use permanence_core::code::{camel, snake};
 use permanence_core::contract::fact;
@@ -31,7 +31,7 @@ impl MinutesForm {
     }
 }
 
-/// An answer of several parts, such as yes with a comment, has the first without its name.
+/// The text of one answer. If it has several parts, such as "yes" with a comment, all parts but the first are labelled.
 fn answer(policy: &Policy, field: &Value, value: Option<&Value>) -> String {
     let Some(value) = value.filter(|it| !it.is_null()) else { return "Not answered".to_owned() };
     let names = field.get("properties").and_then(Value::as_object);

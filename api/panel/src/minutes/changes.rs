@@ -1,4 +1,5 @@
-//! What has changed since the chair read or approved minutes: in a corrected revision, or in the records that they copied.
+//! Detects changes that affect minutes after the chair has read or approved them.
+//! It compares a corrected revision with the approved one, and approved minutes with the attendance and forms as they are now.
 
 use itertools::Itertools as _;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
@@ -30,7 +31,7 @@ pub(crate) enum Change {
     Changed,
 }
 
-/// Compares what goes on each child's file.
+/// Says for each child whether their part of the minutes differs from the last approved revision.
 pub(crate) async fn of_children(
     context: &CouncilContext,
     minutes: &Minutes,
@@ -53,7 +54,7 @@ pub(crate) async fn of_children(
     Ok(cases.map(|id| (id, change(id))).collect())
 }
 
-/// A child's minute without what only says how it came about.
+/// One child's part of the minutes, without the ids and notes that would differ even if the text is the same.
 fn part(minutes: &Shown, id: CaseId) -> Option<MinutesContent> {
     let mut content = minutes.clone().only(Some(id)).ok()?.minutes.content;
     content.is_approved_by_successor = false;
@@ -66,8 +67,8 @@ fn part(minutes: &Shown, id: CaseId) -> Option<MinutesContent> {
     Some(content)
 }
 
-/// After a change of the attendance or of an item's form: asks for a correction while approved minutes say otherwise. The change
-/// itself is stored, so a fault here is only logged.
+/// Creates a task to correct approved minutes if they disagree with the attendance or an item's form.
+/// It is called after such a change is stored, so an error here is only logged.
 pub(crate) async fn follow_records(context: &CouncilContext, id: SittingId) {
     if let Err(fault) = Box::pin(compare_records(context, id)).await {
         let error = &fault as &dyn std::error::Error;
@@ -108,7 +109,8 @@ async fn compare_records(context: &CouncilContext, id: SittingId) -> Result<(), 
     write.await
 }
 
-/// Reads a task. That to approve minutes follows the version of their draft, so the draft is first stored as the records now give it.
+/// Reads a task.
+/// For a task to approve minutes, it first stores the draft as the records now give it, because the task's version follows the draft's.
 pub(crate) async fn task_with_text(
     context: &CouncilContext,
     id: TaskId,

@@ -41,7 +41,7 @@ use crate::sittings::service::get as sitting;
 use crate::tasks::record::{FollowUpKind, Task, TaskState};
 use crate::tasks::store::task_list_of_decision;
 
-/// A decision or recommendation with its follow-ups.
+/// A decision or recommendation with its tasks.
 type Made = (Decision, Vec<Task>);
 
 /// An item with what the panel decided and recommended on it.
@@ -65,7 +65,7 @@ struct Attended {
     without_quorum: Vec<BookingId>,
 }
 
-/// A draft with the attendance, the decisions and the actions as they are now. Approved minutes stay as they are.
+/// Updates a draft with the current attendance, decisions and actions. Approved minutes are returned unchanged.
 ///
 /// An item that has moved to another sitting stays in the draft if it was postponed here, or has typed text.
 pub(super) async fn up_to_date(
@@ -222,7 +222,8 @@ async fn load_made(
     Ok(decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups)))
 }
 
-/// The post that chaired a sitting with one session. The general role of a chair says less than the planned post.
+/// The post that chaired a sitting.
+/// With several sessions, or only the general role `panel_chair` on the list, the planned post is used.
 fn post_in_chair(policy: &Policy, attended: &Attended) -> Option<Code> {
     let Attended { sitting, attendance, names, .. } = attended;
     let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
@@ -317,7 +318,7 @@ pub(crate) fn made(
         responsible_role: one.responsible_role.clone(),
         due_on: one.due_on,
     };
-    // The policy takes it as a recommendation, although it was sent as the decision.
+    // A decision that requires another decision is minuted as a recommendation.
     let is_awaited = follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION);
     let details = &decision.details;
     let mut sent = details.facts.clone().unwrap_or_default();
@@ -351,7 +352,7 @@ fn decider(decision: &Decision, chair: Option<&MinutesPerson>) -> Option<Minutes
         true => on_behalf_of(decision),
         false => decision.details.name_in(role.as_str()),
     };
-    // The note on the page says who was named instead of a holder.
+    // If the request wrongly named the child's social worker, the page explains that in a note and prints no name here.
     let is_misnamed = decision.details.on_behalf.iter().any(|note| note.names_worker);
     let name = name.or_else(|| chair?.name.clone()).filter(|_| !is_misnamed);
     Some(MinutesPerson { role, name, booking_id: None, capacity: None })

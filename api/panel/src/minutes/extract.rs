@@ -1,4 +1,4 @@
-//! The parts of minutes that depend on the reader: the distributions that are left, and the extract for one child's record.
+//! Narrows minutes for one reader: the extract that goes on one child's file, and the tasks on the minutes that the caller may see.
 
 use permanence_core::Code;
 use permanence_core::contract::code::{MINUTES, is_about_carers};
@@ -11,7 +11,7 @@ use super::service::Shown;
 use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter};
 use crate::tasks::store::task_list;
 
-/// The follow-ups on minutes that the decisions of a sitting have, within the caller's scope.
+/// The tasks on minutes that the decisions of a sitting have, within the caller's scope.
 pub(super) async fn minutes_tasks(
     conn: &mut Conn,
     caller: &Caller,
@@ -27,7 +27,7 @@ pub(super) async fn minutes_tasks(
     };
     let page = (None, ALL_ROWS);
     let mut all = task_list(conn, &caller.council, &caller.scope, kind, &filter, page).await?;
-    // The sitting's own distribution follows from the others.
+    // The sitting's own distribution task is left out, because it only sums up those of the children.
     all.retain(|it| it.case_id.is_some() || kind == FollowUpKind::Record);
     Ok(all)
 }
@@ -60,7 +60,8 @@ impl Shown {
         Ok(self)
     }
 
-    /// The children whose text a reader gets with these: a minute also names those who came for a sibling who is not restricted.
+    /// The given cases with their unrestricted siblings.
+    /// An extract names the people who came for such a sibling, so the read is audited for the sibling too.
     pub(super) fn with_siblings(&self, cases: &[CaseId]) -> Vec<CaseId> {
         let items = &self.minutes.content.items;
         let own = items.iter().filter(|it| cases.contains(&it.case_id));

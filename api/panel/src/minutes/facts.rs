@@ -1,4 +1,4 @@
-//! The facts that were sent with a decision, in words.
+//! Turns the facts that were sent with a decision into readable text, for minutes and case notes.
 
 use itertools::Itertools as _;
 use permanence_core::code::snake;
@@ -28,7 +28,7 @@ pub(super) fn rows(policy: &Policy, facts: &Map<String, Value>) -> Vec<Vec<Text>
     facts.iter().map(row).collect()
 }
 
-/// The same as lines of plain text.
+/// A line of plain text for each fact, with its label and its value.
 pub(crate) fn lines(policy: &Policy, facts: &Map<String, Value>) -> Vec<String> {
     let line = |(name, value): (&String, &Value)| {
         format!("{}: {}", label(policy, &snake(name)), text(policy, value, "; "))
@@ -50,7 +50,8 @@ pub(crate) fn text(policy: &Policy, value: &Value, between: &str) -> String {
     }
 }
 
-/// A record that begins with a sentence has its other members in brackets, such as `Visit the child (by: Social worker)`.
+/// The text of a fact with several fields.
+/// If the first is a sentence, the others follow in brackets: `Visit the child (by: Social worker)`.
 fn record(policy: &Policy, members: &Map<String, Value>) -> String {
     let sentence = members.values().next().and_then(Value::as_str).filter(|it| it.contains(' '));
     let member = |(name, value): (&String, &Value)| {

@@ -1,4 +1,5 @@
-//! The filing that follows the approval of a revision of minutes: of each child's part that is new or has changed.
+//! Creates the tasks to put approved minutes on each child's file in the council's case system.
+//! After a correction, only the children whose part has changed get a new task.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -23,7 +24,7 @@ use crate::tasks::record::{Task, TaskState, Verdict};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::task_list_of_sittings;
 
-/// Why a task was cancelled whose text a later revision has changed.
+/// The reason for cancelling a filing task whose text a later revision has changed.
 const MINUTES_CORRECTED: &str = "minutes_corrected";
 
 #[derive(Clone)]
@@ -38,7 +39,8 @@ pub(super) struct MinutesToFile {
 }
 
 impl MinutesToFile {
-    /// For a draft that is approved on this day. It covers every child, whomever the chair may see.
+    /// Plans the filing of a draft that is approved on this day, for all its children, including those hidden from the chair.
+    /// `None` if the policy files no minutes.
     pub(super) async fn plan(
         context: &CouncilContext,
         minutes: &Minutes,
@@ -117,7 +119,7 @@ impl MinutesToFile {
         Ok(())
     }
 
-    /// `own` are a child's tasks with one code, oldest first.
+    /// Updates one child's filing for the new revision. `own` are the child's filing tasks with one code, oldest first.
     async fn follow_in_txn(
         &self,
         unit: &mut Unit<'_>,
@@ -139,7 +141,7 @@ impl MinutesToFile {
             }
             return Ok(());
         }
-        // A job may have stored the earlier text under the id of the open task, so the new text gets a new task.
+        // A client may have filed the earlier text under the id of the open task, so the new text gets a new task.
         apply_in_txn(unit, open.collect_vec(), Verdict::cancel(MINUTES_CORRECTED), None).await?;
         let filed = own.iter().rfind(|it| it.status == TaskState::Completed);
         let (origin, mut draft) = match (required, filed) {
@@ -147,7 +149,7 @@ impl MinutesToFile {
             (Some((origin, draft)), Some(_)) => {
                 (origin, Draft { due_on: Some(due_after(today)), ..draft })
             }
-            // The file has the earlier text, although the corrected outcome would not be filed.
+            // The policy would not file the corrected outcome, but the file has the earlier text, so the correction is filed too.
             (None, Some(filed)) => {
                 (Origin { decision_id: None, ..Origin::from(filed) }, again(filed, today))
             }

@@ -1,4 +1,5 @@
-//! Keeps the earlier wordings of privileged text during a hold. Those of all other texts are in the audit log.
+//! Keeps the earlier wordings of legally privileged text in minutes while a case is on hold, so that nothing is lost.
+//! Other text needs no such copy, because the audit log has its earlier versions.
 
 use permanence_cases::retention::is_on_hold;
 use permanence_core::calendar::london;

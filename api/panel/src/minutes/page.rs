@@ -116,7 +116,8 @@ pub(crate) fn minutes(
     Ok(document)
 }
 
-/// Whether the text is final. A later revision need not change the part of one child, so an extract keeps its approval.
+/// The line that says whether the minutes are a draft, approved or replaced.
+/// An extract keeps its approval, because a later revision need not change that child's part.
 fn standing(shown: &Shown, is_extract: bool) -> Text {
     let minutes = &shown.minutes;
     let is_for_chair = minutes.details.on_behalf.as_ref().is_some_and(|note| !note.permitted);
@@ -128,7 +129,7 @@ fn standing(shown: &Shown, is_extract: bool) -> Text {
             format!("Approved on behalf of the chair on {}", day_text(on))
         }
         (_, Some(on), Some(by)) => {
-            // Without a record of the person it is their user id, which is one word.
+            // If the approver has no record, this is their user id, which is not printed. An id has no spaces.
             let by = if by.contains(' ') { by } else { "the chair" };
             format!("Approved by {by} on {}", day_text(on))
         }
@@ -179,7 +180,7 @@ fn heard(
     lines.extend(first.starts_at.map(|time| format!("Time: {}", time.format("%H:%M"))));
     let chair = first.chair.as_ref().filter(|_| names_chair);
     lines.extend(chair.map(|chair| format!("Chair: {}", named(policy, chair))));
-    // A guest who does not present the case may still have spoken.
+    // Guests are not labelled as observers, because they may have spoken.
     let visitor = |it: &MinutesPerson| {
         let capacity = it.capacity.filter(|it| *it != Capacity::Observer);
         named(policy, &MinutesPerson { capacity, ..it.clone() })

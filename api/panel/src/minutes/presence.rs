@@ -1,5 +1,6 @@
-//! Who was there for the sitting, and who came for one item. The minutes store an entry for each booking that a person attended, unless
-//! they attended all.
+//! Summarises attendance for the minutes: who sat on the panel, who came for single cases, and who declared an interest.
+//!
+//! The minutes store one entry for a person who attended throughout, and otherwise one entry for each booking that they attended.
 
 use std::collections::HashMap;
 
@@ -28,7 +29,7 @@ fn is_alike(one: &MinutesPerson, other: &MinutesPerson) -> bool {
 }
 
 impl MinutesContent {
-    /// Those who came for the sitting and heard some of these cases, each once.
+    /// The people who came for the sitting as a whole and heard some of these cases, each once.
     pub(super) fn seats(&self, cases: &[MinutesItem]) -> Vec<Seat> {
         let mut people: Vec<Vec<MinutesPerson>> = Vec::new();
         for entry in self.present_for(cases).into_iter().filter(|it| !is_visitor(it)) {
@@ -72,7 +73,8 @@ impl MinutesContent {
     }
 }
 
-/// It names an item that the person missed, so it stays true for a reader who does not see every item.
+/// A note on when a person was away, given the numbers of all items and of those that they attended.
+/// It names a missed item, so it stays true for a reader who does not see every item.
 fn note(all: &[u32], own: &[u32]) -> Option<String> {
     let missed = all.iter().filter(|it| !own.contains(it)).collect_vec();
     let (first, last) = (missed.first()?, missed.last()?);
@@ -115,7 +117,7 @@ pub(super) fn interests(
     lines
 }
 
-/// Those of children who are heard together, with each standing down once.
+/// The interests in siblings who are heard together. A person who stood down for all of them is mentioned once.
 pub(super) fn joint_interests<'a>(together: &[&'a MinutesItem]) -> Vec<&'a str> {
     let all = together.iter().flat_map(|it| &it.interests).map(String::as_str).collect_vec();
     let is_repeated = |line: &str| {

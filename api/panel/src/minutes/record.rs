@@ -75,13 +75,13 @@ pub struct MinutesDetails {
     pub reason: Option<String>,
     /// Roles to which they were sent.
     pub sent_to: Vec<Code>,
-    /// What was obtained for recipients outside the panel.
+    /// The legal advice and consent that were obtained for recipients outside the panel.
     #[serde(flatten)]
     pub disclosure: Disclosure,
-    /// Only if another user recorded the approval for the chair.
+    /// Set if another user recorded the approval for the chair.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf: Option<OnBehalf>,
-    /// Only for a draft.
+    /// The chair's comment, if they have sent this draft back.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sent_back: Option<SentBack>,
 }
@@ -124,7 +124,7 @@ pub struct MinutesPerson {
     /// The booking for which the person attended, if it was only one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub booking_id: Option<BookingId>,
-    /// Only for those present. Minutes of earlier versions have none.
+    /// How the person attended. It is absent for apologies, and in minutes from earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub capacity: Option<Capacity>,
 }
@@ -132,7 +132,7 @@ pub struct MinutesPerson {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesItem {
-    /// Number of the item on the agenda. Minutes of earlier versions have none.
+    /// Number of the item on the agenda. Minutes from earlier releases have none.
     pub number: Option<u32>,
     pub chair: Option<MinutesPerson>,
     pub booking_id: BookingId,
@@ -151,7 +151,7 @@ pub struct MinutesItem {
     pub decision: Option<MinutesDecision>,
     /// The recommendation on which the decision was made.
     pub recommendation: Option<MinutesDecision>,
-    /// Reason why it was postponed without a decision.
+    /// The reason why the case was postponed without a decision.
     pub postponed: Option<String>,
     /// Legally privileged text.
     pub privileged: Option<String>,
@@ -167,10 +167,10 @@ pub struct MinutesItem {
     /// The decision on a recommendation, if it was made after these minutes were approved. It is looked up for each reader.
     #[serde(skip)]
     pub(crate) later_decision: Option<DecisionBrief>,
-    /// Whether too few members heard it.
+    /// Whether too few members heard the item.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) lacks_quorum: bool,
-    /// The forms that its request needs, as far as they are filled in.
+    /// The submitted forms that the policy requires for this request.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) forms: Vec<MinutesForm>,
     /// The privileged texts that were replaced during a hold, oldest first.
@@ -184,7 +184,7 @@ pub(crate) struct MinutesUrgentDecision {
     pub decision_id: DecisionId,
     #[serde(flatten)]
     pub brief: DecisionBrief,
-    /// Why it could not wait.
+    /// Why the decision could not wait for the panel.
     pub reason: Option<String>,
 }
 
@@ -205,13 +205,14 @@ pub(crate) struct EarlierWording {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesDecision {
-    /// Minutes of earlier versions have none.
+    /// The decision that was copied. Minutes from earlier releases do not name it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decision_id: Option<DecisionId>,
-    /// Looked up for each reader and never stored, because approved minutes do not change.
+    /// The day on which the decision was withdrawn.
+    /// It is looked up on each read and never stored, because approved minutes do not change.
     #[serde(skip)]
     pub withdrawn_on: Option<NaiveDate>,
-    /// The same for its last correction that kept the outcome.
+    /// The day of the last correction that kept the outcome. It is looked up on each read too.
     #[serde(skip)]
     pub corrected_on: Option<NaiveDate>,
     pub kind: DecisionKind,
@@ -227,7 +228,7 @@ pub struct MinutesDecision {
     pub decided_by: Option<MinutesPerson>,
     pub decided_on: Option<NaiveDate>,
     pub review_on: Option<NaiveDate>,
-    /// The facts that were sent with it, by their API names.
+    /// The facts that were sent with the decision, by their API names.
     #[serde(default)]
     pub facts: Map<String, Value>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -245,7 +246,7 @@ pub struct MinutesAction {
 }
 
 impl MinutesDecision {
-    /// `None` in the earliest minutes, which have neither the day nor the maker.
+    /// A summary of the decision. `None` for the oldest minutes, which have neither its day nor its maker.
     pub(super) fn brief(&self) -> Option<DecisionBrief> {
         let maker = self.decided_by.as_ref()?;
         Some(DecisionBrief {
@@ -304,7 +305,7 @@ pub(crate) struct Revision {
     pub approved_on: Option<NaiveDate>,
     pub distributed_on: Option<NaiveDate>,
     pub sent_to: Vec<Code>,
-    /// That with which the chair has sent it back.
+    /// The chair's comment, if they have sent this revision back.
     pub comment: Option<String>,
     pub version: i64,
     pub created_at: DateTime<Utc>,

@@ -292,7 +292,7 @@ async fn get_minutes_page(
     add_to_minutes(&context, privileged.as_ref(), &mut shown).await?;
     let sitting = sitting(&context, shown.minutes.sitting_id).await?;
     let part = if restricted { "-restricted" } else { "" };
-    // Each child's file has a name of its own, so that none goes on the wrong record.
+    // Each extract gets its own file name, so that it is not put on the wrong child's record.
     let extract = shown.minutes.content.items.first().filter(|_| is_extract).map(|item| {
         let number = item.number.map(|it| format!("-item-{it}")).unwrap_or_default();
         let revision = Some(shown.minutes.revision).filter(|it| *it > 1);

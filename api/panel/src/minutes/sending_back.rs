@@ -11,6 +11,8 @@ use crate::posts::approver::Approving;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::reopening::write_again_in_txn;
 
+/// Sends a draft back to its writer with the chair's comment.
+///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not a draft;
 /// [`ServiceError::Invalid`] if the caller is not the one who approves them.

@@ -37,7 +37,7 @@ use crate::tasks::minutes_steps::Progress;
 use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task};
 use crate::tasks::store::task_list_of_sittings;
 
-/// Minutes with the cases that the caller may see.
+/// Minutes, reduced to the cases that the caller may see.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Shown {
     /// The minutes, without the cases that the caller may not see.
@@ -48,14 +48,14 @@ pub struct Shown {
     pub unsent: Vec<Task>,
 }
 
-/// Those minutes with what responses say about the records that they leave out.
+/// The visible minutes, with the further information that a response gives about them.
 pub(crate) struct MinutesForCaller {
     pub(crate) shown: Shown,
-    /// Whether a revision of them is a draft.
+    /// Whether the sitting has a draft revision.
     pub(super) has_draft: bool,
     /// Whether none of their cases is hidden from the caller.
     pub(super) is_complete: bool,
-    /// Empty unless they are the latest revision.
+    /// The steps taken on the sitting's minutes. It is empty unless this is the latest revision.
     pub(super) progress: Progress,
     /// Whether a task asks to correct them.
     pub(super) is_out_of_date: bool,
@@ -119,7 +119,7 @@ pub(crate) async fn draft<T: From<MinutesForCaller> + Send + 'static>(
         };
         context.work().list(check).await?;
     }
-    // The work for the whole council does not look at an old sitting that has no task.
+    // The task is created here, because the council's due work skips old sittings that have no task.
     follow_change(context, About::Sitting(id)).await;
     Ok(made)
 }
@@ -259,7 +259,8 @@ pub(super) async fn shown(
     })
 }
 
-/// Of what follows from the records. The version covers the typed text, so readers who differ only in that get one digest.
+/// A digest of the content that is copied from other records.
+/// Typed text is left out, because the version already covers it, and readers may see different parts of it.
 fn digest(content: &MinutesContent) -> Result<String, StoreError> {
     let mut content = MinutesContent { opening: None, closing: None, ..content.clone() };
     content.items.iter_mut().for_each(MinutesItem::remove_privileged);
@@ -344,7 +345,7 @@ pub(crate) async fn update(
     .await
 }
 
-/// Loads minutes for a change, which stores a draft as it is now.
+/// Loads minutes in order to change them. A draft is first brought up to date with the records.
 pub(super) async fn load(
     context: &CouncilContext,
     id: MinutesId,
@@ -354,7 +355,8 @@ pub(super) async fn load(
     up_to_date(context, current(found, admits)?).await
 }
 
-/// Minutes of earlier versions do not say who attended for one booking only. They have the order of the attendance list.
+/// Works out for which booking each person attended, in minutes from earlier releases that do not store it.
+/// Those minutes list people in the order of the attendance list.
 fn link_to_bookings(present: &mut [MinutesPerson], attendance: &[Attendance]) {
     let mut rest: Vec<&Attendance> = attendance.iter().filter(|entry| !entry.is_absent()).collect();
     for person in present {

@@ -1,4 +1,5 @@
-//! What siblings who are heard as one item share in the minutes: those present, and the discussion.
+//! Shares the attendees and the discussion between siblings who are one item in the minutes.
+//! A shared discussion is withheld from a reader who may not see all of the children.
 
 use permanence_cases::store::case_get;
 use permanence_core::CouncilCode;
@@ -20,7 +21,7 @@ impl MinutesItem {
 }
 
 impl MinutesContent {
-    /// Those present for some of its cases. A person who attended for a sibling did so for these too.
+    /// The people present for some of the cases. A person who attended for a sibling counts as present for these cases too.
     pub(super) fn present_for(&self, cases: &[MinutesItem]) -> Vec<MinutesPerson> {
         let mut present: Vec<MinutesPerson> = Vec::new();
         for person in &self.present {
@@ -49,8 +50,10 @@ impl MinutesContent {
         });
     }
 
-    /// Sets the discussion of a case. It is stored once, and the siblings who have none of their own refer to it. With
-    /// `for_siblings` false none does; with true, so do those whose text the case has had.
+    /// Sets the discussion of a case. It is stored once, and siblings without their own discussion refer to it.
+    ///
+    /// If `for_siblings` is false, no sibling refers to it.
+    /// If it is true, the siblings whose discussion the case shared before do too.
     pub(super) fn discuss(
         &mut self,
         id: BookingId,
@@ -83,9 +86,11 @@ impl MinutesContent {
         }
     }
 
-    /// Gives each item the discussion to which it refers, if that is on an unrestricted case within the scope, or else a note. The item
-    /// that stores it gets the note if a sibling is hidden, or is restricted and has the text. The copies of version 1.0.0 follow the
-    /// same rule, and stay if the sibling's item is gone.
+    /// Copies each shared discussion into the items that refer to it, for a reader with this scope.
+    ///
+    /// An item gets `LEFT_OUT` instead if the discussion is stored on a restricted case or one outside the scope.
+    /// The item that stores the discussion gets `LEFT_OUT` if a sibling who shares it is hidden or restricted.
+    /// Version 1.0.0 stored copies instead of references. They follow the same rule, and stay if the sibling's item is gone.
     pub async fn share_discussions(
         &mut self,
         conn: &mut Conn,
@@ -125,7 +130,7 @@ impl MinutesContent {
 }
 
 impl Shown {
-    /// Whether what is typed for one booking is also for another. It never leaves a restricted case.
+    /// Whether a discussion typed for one booking may be shared with another. Text on a restricted case is never shared.
     pub(super) fn shares(&self, from: BookingId, to: BookingId) -> bool {
         let find = |id: BookingId| self.minutes.content.items.iter().find(|it| it.booking_id == id);
         find(from).zip(find(to)).is_some_and(|(from, to)| {

@@ -1,4 +1,4 @@
-//! The chair's approval of minutes, and their distribution. Both also apply to the follow-ups on minutes that the decisions of
+//! The chair's approval of minutes, and their distribution. Both also apply to the tasks on minutes that the decisions of
 //! the sitting have.
 
 use std::sync::Arc;
@@ -74,7 +74,8 @@ pub(crate) async fn approve(
         }
     };
     (minutes.approved_on, minutes.approved_by) = (Some(on), Some(by));
-    // Minutes are approved once, so an item for which the chair stood down must not wait. A restricted child's still does.
+    // Minutes are approved only once, so the approval also covers the items for which the chair stood down.
+    // A restricted child's task stays open.
     let mut whole = context.clone();
     whole.caller.scope.all = true;
     let records = of_sitting(&whole, minutes.sitting_id, FollowUpKind::Record).await?;
@@ -117,7 +118,8 @@ pub(crate) async fn distribute(
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &any_version()).await?;
-    // A client that completes each child's distribution first does not expect that to have changed the minutes.
+    // Completing the last child's distribution task changes the minutes.
+    // A client that did so does not know of that change, so the previous version is accepted too.
     let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
     let is_by_tasks = minutes.status == MinutesStatus::Distributed
         && open.iter().any(|it| it.details.marks.minutes_version == Some(minutes.version));
@@ -181,7 +183,7 @@ pub(crate) async fn take_step(
         let sent = (done.on, sent_to.to_vec(), Disclosure::of(done));
         distribute(context, id, any_version(), sent, None).await?;
     }
-    // The task keeps what the caller said about it.
+    // The caller's note and evidence are stored on the task.
     let (task, mut done, today) =
         (load_any(context, task.id).await?, done.clone(), context.services.today());
     if step == Step::Distribute {
@@ -251,7 +253,7 @@ async fn dated(
     Err(ServiceError::invalid(pointer, code, message))
 }
 
-/// The follow-ups on minutes that the decisions of a sitting have.
+/// The tasks on minutes that the decisions of a sitting have.
 pub(crate) async fn of_sitting(
     context: &CouncilContext,
     id: SittingId,
@@ -259,6 +261,6 @@ pub(crate) async fn of_sitting(
 ) -> Result<Vec<Task>, ServiceError> {
     let (work, status) =
         (context.work(), vec![FollowUpStanding::Open, FollowUpStanding::Completed]);
-    // No one approves or sends an item that is hidden from them.
+    // The tasks are limited to the caller's scope, so that no one approves or sends an item that is hidden from them.
     work.list(async move |conn, caller| minutes_tasks(conn, caller, id, kind, status).await).await
 }

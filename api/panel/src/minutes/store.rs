@@ -89,7 +89,8 @@ pub(crate) async fn revisions_of_sittings(
             dsl::created_at,
         ));
     let rows: Vec<Row> = load!(conn, all)?;
-    // Reading the minutes themselves reports damaged details. They must not stop the list of all tasks.
+    // Damaged details are ignored here, so that they do not break the list of all tasks.
+    // Reading the minutes themselves reports them.
     let read = |(
         id,
         sitting_id,

@@ -211,7 +211,7 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
 }
 
 impl MinutesForCaller {
-    /// The tag of a draft also covers its text.
+    /// Adds the digest of a draft's text to its `ETag`, because that text can change without a new version.
     pub(super) fn tag(&self, tag: ETag) -> ETag {
         self.text.iter().fold(tag, |tag, digest| tag.with_text(digest))
     }

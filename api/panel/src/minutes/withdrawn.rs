@@ -1,5 +1,5 @@
-//! Marks in minutes what has become of their decisions since the minutes copied them: corrections, withdrawals, and the decision on
-//! a recommendation.
+//! Adds notes to minutes about what has happened to their decisions since they were copied: a correction, a withdrawal, or the decision on a recommendation.
+//! The notes are computed on each read, because approved minutes never change.
 
 use permanence_service::Caller;
 use permanence_store::{ALL_ROWS, Conn, StoreError};
@@ -24,7 +24,7 @@ pub(super) async fn mark(
     let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
     let all = decision_list(conn, &caller.council, &caller.scope, &filter, page).await?;
     let drafted_at = minutes.created_at;
-    // Minutes of earlier versions do not name the decision that they copied.
+    // Minutes from earlier releases do not name the decision that they copied.
     let is_copy = |made: &MinutesDecision, of: &Decision| match made.decision_id {
         Some(id) => id == of.id,
         None => {

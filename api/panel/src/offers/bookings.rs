@@ -1,4 +1,5 @@
-//! Who may decide on a booking or keep it on the list, and whether the panel is quorate.
+//! Checks which operations a booking offers the caller: recording a decision or a recommendation, and putting it back on the agenda.
+//! They depend on the caller's posts and on the quorum.
 
 use std::collections::HashMap;
 
@@ -29,14 +30,14 @@ use crate::posts::record::check_posts;
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_get;
 
-/// The reason in a request that is only tried.
+/// A placeholder reason for a trial request, which only asks whether the policy would accept it.
 const ANY_REASON: &str = "Any reason.";
 
-/// The checks of some bookings.
+/// The results of those checks for some bookings.
 #[derive(Default)]
 pub struct BookingOffers(HashMap<BookingId, Heard>);
 
-/// What the caller can record for a booking.
+/// Whether the caller can record a recommendation or a decision on a booking.
 #[derive(Clone)]
 pub(super) struct Heard {
     recommends: Check,
@@ -48,7 +49,7 @@ pub(super) struct Deciding<'a> {
     context: &'a CouncilContext,
     hearing: Hearing<'a>,
     quorum: Answer,
-    /// `None` if no post is required of the caller.
+    /// The caller's posts. `None` if the caller records for others, and so needs no post.
     posts: Option<Posts<'a>>,
 }
 
@@ -60,7 +61,7 @@ impl BookingOffers {
         Self::of_agenda(context, all.iter().map(|it| (&it.booking, it.held_on))).await
     }
 
-    /// Takes each booking with the day of its sitting.
+    /// Runs the checks for an agenda. Each booking comes with the day of its sitting.
     pub(crate) async fn of_agenda(
         context: &CouncilContext,
         all: impl Iterator<Item = (&Booking, NaiveDate)>,
@@ -70,7 +71,7 @@ impl BookingOffers {
         Self::load(context, open.map(|(it, _)| (it.id, it.sitting_id)).collect()).await
     }
 
-    /// Reads no child's records, so the statements do not grow with the list.
+    /// Runs the checks without the children's records, so that the number of queries does not grow with the list.
     pub(super) async fn load(
         context: &CouncilContext,
         mut wanted: Vec<(BookingId, SittingId)>,
@@ -85,7 +86,7 @@ impl BookingOffers {
         Ok(all)
     }
 
-    /// With each child's facts, as if any decision on these bookings was withdrawn.
+    /// Runs the checks with each child's facts, as if any decision on these bookings had been withdrawn.
     pub(super) async fn of_items(context: &CouncilContext, ids: Vec<BookingId>) -> Self {
         let mut all = Self::default();
         for id in ids {
@@ -126,7 +127,8 @@ pub(crate) async fn checks(context: &CouncilContext, item: &Item) -> Checks {
     }
 }
 
-/// The same for a stored booking, before a paper or legal advice is added: that response is written in the transaction.
+/// The checks of a stored booking, run before a paper or legal advice is added.
+/// That response is built in the transaction, where the policy cannot be asked.
 pub(crate) async fn checks_of_stored(
     context: &CouncilContext,
     id: BookingId,
@@ -148,7 +150,7 @@ pub(crate) async fn checks_of_stored(
     }
 }
 
-/// The same for a booking that is about to be stored. Only a late one needs its sitting's attendance.
+/// The checks of a booking that is about to be stored. The attendance is loaded only if the day of the sitting has come.
 pub(crate) async fn checks_of_new(
     context: &CouncilContext,
     mut item: Item,
@@ -184,7 +186,7 @@ impl Heard {
                 None => outcomes_of_request(context, hearing.sitting, hearing.booking)?,
             };
             let mut recommends = deciding.can(false).and(deciding.speaks_for([PANEL]));
-            // One that was recorded can be corrected.
+            // A recommendation that is already recorded can be corrected, so this check applies only to the first.
             if recommendation_of(hearing.booking).is_none() {
                 let policy = context.policy(hearing.sitting.held_on)?;
                 recommends = is_for_other_post(policy, hearing.sitting, &outcomes).and(recommends);
@@ -245,7 +247,8 @@ impl<'a> Deciding<'a> {
         !outcome.recommendation_first && self.can(outcome.postpones).is_ok()
     }
 
-    /// A policy without a list of outcomes takes any from the panel.
+    /// Whether the caller can record at least one of the outcomes.
+    /// If the policy lists none, the caller must speak for the panel.
     fn gives_any(&self, outcomes: &[AllowedOutcome]) -> Check {
         let mut ready = outcomes.iter().filter(|it| self.is_ready(it)).peekable();
         if ready.peek().is_some() {

@@ -1,4 +1,5 @@
-//! Who may withdraw, correct or ratify a decision, and whether its booking allows that.
+//! Checks which operations a decision offers the caller: withdrawing, correcting or ratifying it.
+//! They depend on the caller's posts and on the state of its booking.
 
 use permanence_cases::record::Case;
 use permanence_core::Code;
@@ -25,12 +26,12 @@ pub(crate) const WITHDRAW: &str = "withdrawDecision";
 pub(crate) const CORRECT: &str = "correctDecision";
 pub(crate) const RATIFY: &str = "ratifyUrgentDecision";
 
-/// What the checks on some decisions need to know.
+/// The records that these checks need, loaded once for a list of decisions.
 pub struct DecisionOffers {
     context: CouncilContext,
     /// The cases that the caller can open.
     readable: CaseScope,
-    /// With the bookings of the cases that have a recommendation, or a decision to ratify.
+    /// The bookings of the cases that have a recommendation, or a decision to ratify.
     file: PanelFile,
     hearings: BookingOffers,
     authority: Authority,
@@ -63,7 +64,7 @@ impl DecisionOffers {
         Ok(offers)
     }
 
-    /// The same with the child's facts.
+    /// As [`Self::of_list`] for one decision, but also uses the child's facts.
     pub(crate) async fn of_one(
         context: &CouncilContext,
         readable: &CaseScope,
@@ -76,7 +77,8 @@ impl DecisionOffers {
         Ok(offers)
     }
 
-    /// For a decision that the caller is about to record, and for its tasks. Its response is written in the transaction.
+    /// Loads the checks for a decision that is about to be recorded, and for its tasks.
+    /// They are loaded first because the response is built in the transaction.
     pub(crate) async fn of_new(
         context: &CouncilContext,
         origin: Origin,
@@ -143,8 +145,8 @@ impl DecisionOffers {
         })
     }
 
-    /// The bookings on which the caller would correct or ratify a decision. What was decided once can be decided again, so
-    /// only a post can keep them from a correction.
+    /// The bookings on which the caller would correct or ratify a decision.
+    /// A correction is checked only if the caller needs a post, because nothing else can prevent it.
     fn bookings_for(&self, decision: &Decision) -> Vec<(BookingId, SittingId)> {
         let own = corrected_on(decision).zip(decision.sitting_id);
         let own = own.filter(|_| {

@@ -1,4 +1,4 @@
-//! Who may approve minutes, and whether the policy lets them go out today.
+//! Checks which operations minutes offer the caller: approving them, sending them back, and distributing them today.
 
 use permanence_service::CouncilContext;
 use permanence_service::rights::Right;
@@ -11,7 +11,8 @@ use crate::posts::approver::Approving;
 use crate::posts::service::Posts;
 use crate::tasks::record::{FollowUpKind, TaskState};
 
-/// A sitting has at most one draft and one revision in force, so this also serves the list of its revisions.
+/// The checks for one revision.
+/// Lists can call this too, because only a sitting's draft and its revision in force need queries.
 pub(crate) async fn checks(context: &CouncilContext, minutes: &Minutes) -> Checks {
     match minutes.status {
         _ if !context.caller.rights.has(Right::PanelRecord) => Vec::new(),

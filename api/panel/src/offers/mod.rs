@@ -1,7 +1,8 @@
-//! Runs the checks of operations before there is a request, so that a record offers only those that can work.
+//! Works out which operations a response offers the caller in its field `operations`, so that a client shows only those that can succeed.
 //!
-//! A view checks the state of its record. These modules add the checks that need the caller's posts, other records or the policy.
-//! They have no rules of their own: they load the panel's file once, and call the check of each operation on it.
+//! A record's view checks the state of the record.
+//! These modules add the checks that need the caller's posts, other records or the policy.
+//! They have no rules of their own: they load the records once, and call the same check that each operation uses.
 
 pub mod bookings;
 pub mod decisions;
@@ -19,7 +20,7 @@ pub(crate) type Check = Result<(), ServiceError>;
 /// Operations, each with the result of a check. The first error of an operation is its reason.
 pub(crate) type Checks = Vec<(&'static str, Check)>;
 
-/// Passes if one of several requests would, or there are none. Otherwise it has the error of the first.
+/// Passes if any of the checks passes, or if there are none. Otherwise returns the first error.
 pub fn any_of(checks: impl IntoIterator<Item = Check>) -> Check {
     checks
         .into_iter()

@@ -1,4 +1,4 @@
-//! The parts from which the forms of sittings, bookings and tasks are built.
+//! Small builders of JSON Schema, from which the forms of sittings, bookings and tasks are put together.
 
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;

@@ -1,4 +1,4 @@
-//! Who may close or change a task, and whether the policy allows its completion today.
+//! Checks which operations a task offers the caller: whether they may change or close it, and whether the policy allows its completion today.
 
 use std::collections::{HashMap, HashSet};
 use std::slice::from_ref;
@@ -26,19 +26,20 @@ use crate::tasks::requests::is_officers_request;
 
 pub(crate) const COMPLETE: &str = "completeTask";
 
-/// What the checks on some tasks need to know.
+/// The records that these checks need, loaded once for a list of tasks.
 pub struct TaskOffers {
-    /// With the caller as a change of a task would see them.
+    /// The context, with the caller's scope for changing tasks.
     context: CouncilContext,
-    /// With the caller's posts and the sittings of the minutes, if a post is required of them.
+    /// The caller's posts and the sittings of the minutes. They are loaded only if the caller needs a post.
     file: PanelFile,
     own: HashSet<TaskId>,
-    /// The policy's refusals. `None` for tasks that do not exist yet: their details will have its answer.
+    /// The tasks whose completion the policy refuses.
+    /// `None` for tasks that are not stored yet, whose details have the policy's answer.
     forbidden: Option<HashMap<TaskId, ServiceError>>,
 }
 
 impl TaskOffers {
-    /// The policy is asked once, and only about distributions.
+    /// Loads the checks for a list of tasks. The policy is asked once, and only about distributions.
     pub async fn of_list<'a>(
         context: &CouncilContext,
         tasks: &[Task],
@@ -47,7 +48,7 @@ impl TaskOffers {
         Box::pin(Self::with_owner(context, tasks, case, None)).await
     }
 
-    /// The same for a caller whose own tasks may be known already.
+    /// As [`Self::of_list`], but reuses `owner` if it is loaded already.
     pub(crate) async fn with_owner<'a>(
         context: &CouncilContext,
         tasks: &[Task],
@@ -85,7 +86,8 @@ impl TaskOffers {
         Ok(offers)
     }
 
-    /// Takes the sitting of each check of a post that will follow; `None` for a check without one.
+    /// Loads the caller's posts if any check needs them.
+    /// `wanted` has the sitting of each such check, or `None` for a check without a sitting.
     async fn with_posts(
         context: &CouncilContext,
         wanted: Vec<Option<SittingId>>,
@@ -99,7 +101,7 @@ impl TaskOffers {
         Ok(Self { file, ..Self::unread(context) })
     }
 
-    /// With all checks of the policy that do not depend on the request.
+    /// Loads the checks for one task, including all checks of the policy that do not depend on the request's body.
     pub(crate) async fn of_one(
         context: &CouncilContext,
         task: &Task,
@@ -124,7 +126,8 @@ impl TaskOffers {
         Ok(offers)
     }
 
-    /// For the tasks of a decision that is about to be recorded. Its response is written in the transaction, which asks no policy.
+    /// Loads the checks for the tasks of a decision that is about to be recorded.
+    /// The response is built in the transaction, where the policy cannot be asked.
     pub(crate) async fn of_new(
         context: &CouncilContext,
         sitting_id: Option<SittingId>,
@@ -132,7 +135,7 @@ impl TaskOffers {
         Self::with_posts(context, vec![sitting_id]).await
     }
 
-    /// With the checks that read nothing. They are enough for a new notice or action, which needs no post.
+    /// Only the checks that need no query. They are enough for a new notice or action, which needs no post.
     pub(crate) fn unread(context: &CouncilContext) -> Self {
         let mut context = context.clone();
         context.caller = acting_with(context.caller, Right::ActionsWrite);

@@ -18,7 +18,7 @@ use crate::bookings::carers::{self, Request};
 use crate::decisions::record::DecisionKind;
 use crate::wording::outcome_label;
 
-/// Those of a decision that is made today. `present` are the carers whom it names by default.
+/// The outcomes of an urgent decision that is made today. `present` are the carers whom its form names by default.
 pub(crate) fn outcomes(
     context: &CouncilContext,
     child: &Child,

@@ -1,4 +1,5 @@
-//! What a file contains.
+//! Defines [`PanelFile`], a snapshot in memory of the records for some cases or sittings, and the parts that can be loaded into it.
+//! `store.rs` loads them.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -20,7 +21,7 @@ use crate::people::record::Person;
 use crate::sittings::record::Sitting;
 use crate::tasks::record::Task;
 
-/// Records that take one query for any number of cases or sittings. A reader names the parts that it needs.
+/// A kind of record to load into a [`PanelFile`]. Each takes one query, for any number of cases or sittings.
 #[derive(Debug, Clone)]
 pub(crate) enum Part {
     Cases,
@@ -34,7 +35,7 @@ pub(crate) enum Part {
     Recommendations,
     /// Who may see the cases at this time.
     Guards(DateTime<Utc>),
-    /// The same for all cases of the council.
+    /// Who may see each case of the whole council at this time.
     AllGuards(DateTime<Utc>),
     /// The posts and seats that give access to the cases.
     Claims(NaiveDate),
@@ -56,11 +57,11 @@ pub(crate) enum Part {
     Terms,
     /// The appointments of the person with this reference.
     TermsOf(String),
-    /// The record of that person, and of those for whom they cover.
+    /// The record of the person with this reference, and of those for whom they cover.
     Person(String),
 }
 
-/// The parts that were loaded. Each list is oldest first.
+/// A snapshot of some cases and sittings. Only the parts that were loaded are filled, and each list is oldest first.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct PanelFile {
     pub(super) case_ids: Vec<CaseId>,
@@ -94,12 +95,12 @@ impl Part {
     /// The parts that give a caller their posts.
     pub(crate) fn of_caller(caller: &Caller) -> [Self; 2] {
         let me = || caller.actor.id.clone();
-        // Whether they are in the chair also depends on the term of the person whom the list has there.
+        // A caller who may chair needs everyone's terms, because the listed chair counts only while in office.
         let decides = caller.rights.has(Right::PanelDecide);
         [Self::Person(me()), if decides { Self::Terms } else { Self::TermsOf(me()) }]
     }
 
-    /// The same with those that say who approves the minutes of the sittings.
+    /// The parts that give a caller their posts, and those that say who approves the minutes of the sittings.
     pub(crate) fn of_approver(caller: &Caller) -> [Self; 5] {
         let me = Self::Person(caller.actor.id.clone());
         [me, Self::Terms, Self::Sittings, Self::Attendance, Self::Attendees]
@@ -120,7 +121,7 @@ impl PanelFile {
         Self { case_ids: distinct(ids), ..self }
     }
 
-    /// The same, and forgets the bookings of other cases, so that their sittings are not loaded.
+    /// As [`Self::for_cases`], but also drops the bookings of other cases, so that their sittings are not loaded.
     pub(crate) fn only_cases(self, ids: impl IntoIterator<Item = CaseId>) -> Self {
         let mut file = self.for_cases(ids);
         file.bookings.retain(|id, _| file.case_ids.binary_search(id).is_ok());

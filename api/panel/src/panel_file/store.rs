@@ -1,4 +1,4 @@
-//! Loads the parts of a file.
+//! The queries that load each part of a [`PanelFile`], the snapshot from which tasks, mail and permissions are decided.
 
 use std::collections::HashMap;
 
@@ -46,7 +46,7 @@ impl PanelFile {
         work.list(async move |conn, it| self.load(conn, &it.council, parts).await).await
     }
 
-    /// The same for a few rows, on the connection for short reads.
+    /// As [`Self::load`], on the connection for short reads. Use it for a few rows.
     pub(crate) async fn fetch(
         self,
         context: &CouncilContext,
@@ -59,7 +59,7 @@ impl PanelFile {
         context.read(async |conn, council| self.load(conn, council, parts).await).await
     }
 
-    /// Adds the parts in their order. Without a case or a sitting, their parts need no statement.
+    /// Loads the parts in the given order. A part of cases or sittings needs no query if the file has none.
     pub(crate) async fn load(
         mut self,
         conn: &mut Conn,

@@ -1,4 +1,5 @@
-//! A request that only adds approvals to a paper changes that paper, so that the agenda and the pack have it once.
+//! Handles a submission that only adds an approval to a paper.
+//! The existing paper is updated instead of storing a second one, so that the agenda and the pack list it once.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
@@ -12,11 +13,11 @@ use crate::bookings::item::Item;
 use crate::posts::record::notes_in;
 use crate::posts::record::set_notes;
 
-/// Adds the approvals of a request to the latest paper of its type. Returns the paper to store, and whether it is stored already;
-/// `None` if the request is a new paper.
+/// Adds the approvals of a request to the latest paper of its type.
+/// Returns the paper to store, and whether it replaces a stored one; `None` if the request is a new paper.
 ///
-/// A first approval after the deadline is a copy with the time of that approval, because the paper must not seem to have been
-/// complete in time. An approval that a changed text has ended is given again on the paper itself.
+/// A first approval after the deadline is stored as a copy with the time of the approval, so that the paper does not seem to have been complete in time.
+/// An approval that is repeated after the text changed goes on the paper itself.
 pub(super) async fn approve(
     context: &CouncilContext,
     item: &mut Item,
@@ -61,7 +62,7 @@ pub(super) async fn approve(
 }
 
 impl Paper {
-    /// Whether it only records a late approval of an earlier one among these papers. Pages have the two as one.
+    /// Whether this paper only records a late approval of an earlier paper in `all`. Pages show the two as one.
     #[must_use]
     pub fn is_approval_among(&self, all: &[Self]) -> bool {
         let is_original = |it: &Self| {

@@ -1,4 +1,5 @@
-//! An approval is for one text. A paper that gets another loses its approvals, also those that were stored as papers of their own.
+//! Removes the approvals of a paper when its text changes, because an approval is only for the text that was read.
+//! This includes late approvals, which are stored as separate papers.
 
 use std::slice::from_ref;
 
@@ -80,7 +81,7 @@ impl Paper {
         papers.iter().filter(|it| approves(it) && !is_for_other(it)).cloned().collect()
     }
 
-    /// Whether its type, or what it says about its text, has changed. A paper that had no text yet can get one.
+    /// Whether the paper's type, link, reference, date or contents have changed. Adding one that was missing is not a change.
     pub(super) fn is_changed_from(&self, before: &Self) -> bool {
         let place = |it: &Self| (it.link(), it.reference());
         let had_text = before.file().is_some() || place(before) != (None, None);
@@ -90,7 +91,7 @@ impl Paper {
             || (!before.contents.is_empty() && self.contents != before.contents)
     }
 
-    /// Removes its approvals, and notes whose they were.
+    /// Removes the paper's approvals, and keeps their posts in `former_approvals`.
     pub(super) fn clear_approvals(&mut self) -> Result<(), StoreError> {
         let cleared = std::mem::take(&mut self.approvals);
         if cleared.is_empty() {

@@ -1,5 +1,5 @@
-//! The content of files, on its way into the database and out of it. Each piece has its own transaction, so that a large file
-//! neither fills the memory nor makes other writers wait.
+//! Streams the content of a paper's file into the database and out of it, in pieces.
+//! Each piece has its own transaction, so that a large file neither fills the memory nor makes other writers wait.
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _, Write};
@@ -25,7 +25,7 @@ use super::store_files::{
 /// Size of a piece in bytes.
 const PIECE: u64 = 1 << 20;
 
-/// The time after which no server is still storing a file.
+/// An upload that is still open after this long was abandoned.
 const GIVEN_UP_AFTER: TimeDelta = TimeDelta::days(1);
 
 /// A complete file of a known type, in a temporary file without a name.
@@ -38,7 +38,7 @@ pub(super) struct Arrived {
 }
 
 impl Arrived {
-    /// Reads all of a file, and so blocks; `None` if no paper can have its type.
+    /// Reads a whole file to find its type and digest. It blocks. `None` if papers cannot have this type of file.
     pub(super) fn examine(mut file: File, scratch: &Path) -> io::Result<Option<Self>> {
         let Some(file_type) = FileType::of(&mut file)? else { return Ok(None) };
         file.rewind()?;
@@ -56,7 +56,7 @@ impl Arrived {
         Ok(self.unreadable == Some(Unreadable::Damaged) && is_cut_off(&self.file)?)
     }
 
-    /// Stores it as an open upload, which a paper has to take or [`discard`] has to remove.
+    /// Stores the file as an open upload. It must then be attached to a paper, or removed with [`discard`].
     pub(super) async fn store(
         &mut self,
         store: &Store,
@@ -69,7 +69,7 @@ impl Arrived {
         while let Some(piece) = next_piece(&self.file)? {
             let council = council.clone();
             let write = async move |tx: &mut Tx| {
-                // With each piece, because the upload is removed if its paper is.
+                // This is repeated for each piece, because removing the paper also removes the row of its upload.
                 file_upload_begin_in_txn(tx, &council, id, Some(paper)).await?;
                 file_chunk_add_in_txn(tx, &council, (id, seq), &piece).await
             };
@@ -117,7 +117,7 @@ pub async fn tidy(store: &Store, council: &CouncilCode) -> Result<(), StoreError
     Ok(())
 }
 
-/// The pieces of a file. If the content does not have its digest, an error comes in place of the last one.
+/// Streams the pieces of a file. If the content does not match the stored digest, an error takes the place of the last piece.
 pub(super) fn pieces(
     store: Store,
     council: CouncilCode,

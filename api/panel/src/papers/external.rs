@@ -1,4 +1,4 @@
-//! Papers by their ids in other systems.
+//! Reads, submits and updates a paper by the id that it has in another system, such as the council's case system.
 
 use permanence_cases::record::with_others;
 use permanence_service::external::record::{
@@ -26,7 +26,8 @@ pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judge
     get(context, paper.booking_id, None).await
 }
 
-/// Submits a paper with this id in another system for a booking, or updates the one that has it there.
+/// Submits a paper for a booking under an id from another system.
+/// If the booking already has a paper with that id, it is updated instead.
 ///
 /// # Errors
 /// As for [`submit`]; [`ServiceError::Stale`] if the request names another version of the booking, or another request changed the

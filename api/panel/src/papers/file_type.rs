@@ -55,7 +55,7 @@ impl FileType {
         }
     }
 
-    /// Whether a media type and the name of a file agree with it. A name without an ending says nothing.
+    /// Whether a declared media type and a file name agree with this type. A name without an ending always agrees.
     pub(super) fn fits(self, media_type: Option<&str>, name: Option<&str>) -> bool {
         let is_own = |declared: &str| {
             let essence = declared.split(';').next().unwrap_or_default().trim();
@@ -72,7 +72,7 @@ impl FileType {
         media_type.is_none_or(is_own) && ending.as_deref().is_none_or(is_usual)
     }
 
-    /// The type of a file; `None` if it has another one.
+    /// Recognises the type of a file from its content; `None` if papers cannot have that type.
     pub(super) fn of(file: &mut (impl Read + Seek)) -> io::Result<Option<Self>> {
         file.rewind()?;
         let mut head = Vec::new();
@@ -88,7 +88,7 @@ impl FileType {
                 is_old_word(file)?.then_some(Self::Doc)
             }
             _ if text.starts_with(b"%PDF-") => Some(Self::Pdf),
-            // Markup and scripts.
+            // Markup and scripts are refused, although they are text.
             _ if ["<", "{\\rtf", "#!"].iter().any(|start| text.starts_with(start.as_bytes())) => {
                 None
             }

@@ -1,4 +1,4 @@
-//! Giving a paper its file, and finding the file for a reader.
+//! Attaches an uploaded file to a paper as its next version, and checks who may read the file.
 
 use std::slice::from_ref;
 
@@ -50,7 +50,8 @@ pub async fn may_read(
     }
 }
 
-/// Adds a version to the file of a paper, unless the latest one has this content. A replaced file takes its approvals with it.
+/// Adds a version to the file of a paper, unless the latest one has this content.
+/// Replacing a file removes the paper's approvals.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the paper takes no more files.
@@ -111,7 +112,7 @@ async fn attach(
             return Err(ServiceError::Conflict("The upload took too long. Send it again.".into()));
         }
         let others = others_in_txn(unit, &paper, &sharing).await?;
-        // A paper that only approves another stands for that one's file.
+        // If this paper only records an approval of another paper, a different file invalidates that approval.
         let approves_other_file = others.iter().any(|other| {
             paper.is_approval_among(from_ref(other))
                 && other.file().is_some_and(|it| it.sha256 != file.sha256)

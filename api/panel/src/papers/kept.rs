@@ -1,4 +1,5 @@
-//! A seat that has ended keeps only the papers and files that it had.
+//! Limits what a panel member can read after their access to a case through a sitting has ended.
+//! They keep the papers and files that they had then, and get no later ones.
 
 use chrono::NaiveDate;
 use permanence_service::access::claims::SEAT_LASTS;
@@ -14,7 +15,7 @@ use crate::bookings::item::Item;
 pub struct Kept(Option<NaiveDate>);
 
 impl Kept {
-    /// `present` is the reader's scope without the seats that have ended.
+    /// The limit for one item. `present` is the reader's scope without the sittings whose access has ended.
     #[must_use]
     pub fn of(present: &CaseScope, item: &Item) -> Self {
         let case = &item.child.case;

@@ -1,7 +1,7 @@
-//! Papers submitted for bookings.
+//! The papers that are submitted for bookings, and their files.
 //!
-//! A paper lists the versions of its file, so scope, history and merges need no code for files. An upload is JSON for generated
-//! clients, or a form, which can be streamed.
+//! A paper's record lists the versions of its file, so scope, history and merges need no separate code for files.
+//! A file is uploaded as JSON, which suits generated clients, or as a multipart form, which can be streamed.
 
 mod approval;
 mod changed_text;

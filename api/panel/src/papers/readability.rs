@@ -1,4 +1,5 @@
-//! Whether the pack can print a PDF file, found out when it arrives and its sender can still replace it.
+//! Checks on upload whether a PDF file can be included in the pack, the single PDF of a sitting's papers.
+//! The sender can then still replace a bad file.
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _, SeekFrom};
@@ -14,9 +15,10 @@ const LOG_TARGET: &str = "permanence_api::papers";
 /// Number of bytes at the end of a PDF file in which readers look for its last line.
 const TAIL: u64 = 1024;
 
-/// Adds the file to a pack of its own, and so blocks. If this machine cannot try, the real pack finds out.
+/// Tries to add the file to an empty pack, and returns why that fails. It blocks.
+/// If the test itself cannot run, the file is accepted.
 pub(super) fn unreadable(file: &File, scratch: &Path) -> Option<Unreadable> {
-    // Each attempt can take much memory.
+    // Only one test runs at a time, because each can take much memory.
     static RUNNING: Mutex<()> = Mutex::new(());
     let _turn = RUNNING.lock().unwrap_or_else(PoisonError::into_inner);
     let tried = tempfile::tempfile_in(scratch)

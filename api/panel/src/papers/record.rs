@@ -16,13 +16,13 @@ use sha2::{Digest as _, Sha256};
 /// The type of document whose files are legally privileged.
 pub const PRIVILEGED_DOCUMENT: &str = "written_legal_advice";
 
-/// The members of the details that go with a paper to the right child.
+/// The fields of the details that move with a paper when it was submitted for the wrong child.
 const MOVING: [&str; 4] = ["files", "reference", "link", EXTERNAL_REFS];
 
-/// The member of the details of a paper that is not stored, with the kind of the record that counts as it.
+/// The field of the details that marks a paper as derived from another record, such as a form. It has that record's kind.
 pub(crate) const RECORD: &str = "record";
 
-/// The member of the details of a paper that was added after the decision.
+/// The field of the details that marks a paper as added after the decision.
 pub(crate) const AFTER_DECISION: &str = "afterDecision";
 
 /// A paper submitted for a booking. The audit log stores its JSON form.
@@ -75,7 +75,7 @@ pub struct PaperDetails {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PaperFile {
-    /// Its content, which never changes. The copies of a paper share it.
+    /// The id of the stored content, which never changes. The copies of a paper share it.
     pub id: FileId,
     pub version: u32,
     pub file_type: FileType,
@@ -129,8 +129,8 @@ impl Paper {
         self.read_details().ok()?.reference
     }
 
-    /// The approvals that count among the papers of its booking. After a later paper of its type with another text, these are
-    /// only the ones that the latest has too.
+    /// The approvals of this paper that still count.
+    /// If a later paper of its type has another text, only the approvals that the latest paper also has count.
     pub(crate) fn approvals_in_force(&self, all: &[Self]) -> Vec<Code> {
         let later = all.iter().filter(|it| it.document == self.document && it.id > self.id);
         let later =
@@ -166,7 +166,7 @@ impl Paper {
         details::edit(&mut self.details, change)
     }
 
-    /// Whether a move of its life cycle is possible.
+    /// Whether the paper's state allows a change, such as a withdrawal.
     #[must_use]
     pub fn allows(&self, wanted: PaperMove) -> bool {
         let state = match self.withdrawn_on {
@@ -177,7 +177,8 @@ impl Paper {
     }
 }
 
-/// A value that changes whenever the text of these papers does, and not with an approval. An approver sends the one that they saw.
+/// A digest of these papers that changes with their text, but not with an approval.
+/// An approver sends it back to show which text they read.
 pub(crate) fn text_version<'a>(papers: impl IntoIterator<Item = &'a Paper>) -> String {
     let parts = papers.into_iter().flat_map(|it| {
         let file = it.file().map(|file| file.sha256);

@@ -94,7 +94,7 @@ async fn upload_paper_file(
     body: JsonOrForm<PaperFileUpload>,
 ) -> Reply<About<Tagged<PaperView>>> {
     let (context, id) = (who.context()?, path.paper_id.into());
-    // Before a form is read, and again after it: the paper can get its first file in the meantime.
+    // The check runs before the upload is read and again after it, because the paper can get its first file in the meantime.
     check_upload(&who, id).await?;
     let file = tempfile::tempfile_in(&context.services.scratch).map_err(no_disk)?;
     let limit = state.config.server.file_limit;
@@ -110,7 +110,7 @@ async fn upload_paper_file(
     Ok(About::cases([paper.case_id], view))
 }
 
-/// Only a caller who may read a file may replace it.
+/// Refuses a caller who would replace a privileged file that they may not read.
 async fn check_upload(who: &Authz<scope::PanelBook>, id: PaperId) -> Reply<()> {
     let (paper, _) = files::load(&who.context()?, id).await?;
     if paper.is_privileged() && paper.file().is_some() {
@@ -151,7 +151,7 @@ impl Sent {
             file.write_all(&bytes).map_err(no_disk)?;
         }
         let sent = Self { file, pointer, media_type: part.media_type(), name: part.file_name() };
-        // The form has no next part while this one exists.
+        // The current part must be dropped before the form returns the next.
         drop(part);
         match form.next().await? {
             Some(_) => Err(invalid("", "unknown_member", only)),
@@ -228,7 +228,8 @@ async fn download_paper_file(
     let (name, media_type, size) = (paper.file_name(&file), file.file_type.media_type(), file.size);
     let (store, council) = (context.services.store.clone(), context.caller.council.clone());
     let mut rest = Box::pin(pieces(store, council, file));
-    // A fault that shows at once gets a status. A later one can only break the connection.
+    // The first piece is read before responding, so that an early error gets an HTTP status.
+    // A later error can only break the connection.
     let first = rest.try_next().await.map_err(ServiceError::from)?;
     let broken = |fault: StoreError| {
         let error = &fault as &dyn std::error::Error;
@@ -239,7 +240,7 @@ async fn download_paper_file(
     Ok(About::cases([paper.case_id], Attachment(Download::new(&name, media_type, size, all))))
 }
 
-/// 200 with the file of a paper.
+/// A 200 response with the file of a paper.
 struct Attachment(Download);
 
 impl Restrict for Attachment {}

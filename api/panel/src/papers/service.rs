@@ -44,7 +44,7 @@ use crate::refusal::{Member, refuse};
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::record::{Task, TaskState};
 
-/// The facts that members of a request to keep an item on the agenda set.
+/// The facts that the fields of a request to keep an item on the agenda set, so that a refusal can point at the right field.
 const MEMBERS: [Member; 3] = [
     (fact::REQUESTED_BY, "/requestedBy"),
     (fact::DECIDED_BY, "/decidedBy"),
@@ -62,7 +62,7 @@ pub struct NewPaper {
     pub contents: Vec<Code>,
     /// Reference of the document in the council's own system.
     pub reference: Option<String>,
-    /// Address of the document there.
+    /// Address of the document in the council's own system.
     pub link: Option<String>,
     pub external_refs: Vec<ExternalRef>,
 }
@@ -99,7 +99,7 @@ pub async fn submit(
     submit_seen(context, id, (new.into(), None), once).await
 }
 
-/// The same, unless the text of the booking's paper of this type no longer has the version that the caller has `seen`.
+/// As [`submit`], but refuses the request if the paper's text has changed from the version that the caller has `seen`.
 pub(crate) async fn submit_seen(
     context: &CouncilContext,
     id: BookingId,
@@ -109,7 +109,7 @@ pub(crate) async fn submit_seen(
     let (work, document) = (context.work(), new.0.document.clone());
     let planned = async {
         let planned = Box::pin(plan(context, id, new, work.now)).await?;
-        // This follows the plan, so that it also finds a change that the plan has read.
+        // The version is checked after planning, so that it also catches a change made during the planning.
         if let Some(seen) = seen {
             let item = Box::pin(load_as_stored(context, id)).await?;
             let judgement = Box::pin(item.judge(context, context.services.today())).await?;
@@ -126,8 +126,8 @@ pub(crate) async fn submit_seen(
     work.create(once, async move |unit| store_in_txn(unit, planned?).await).await
 }
 
-/// The approvals that completing a task to approve papers gives, once it is checked that the caller may give them. So a holder of
-/// the post needs no permission to submit papers.
+/// The approvals to submit when a user completes a task to approve papers.
+/// It checks that the caller may give them, so they need no permission to submit papers.
 pub(crate) async fn approvals_of(
     context: &CouncilContext,
     task: &Task,
@@ -164,7 +164,7 @@ pub(crate) async fn approvals_of(
 pub(super) struct Changed {
     judged: Judged,
     due: Due,
-    /// Whether the paper is a stored one that gets an approval.
+    /// Whether the change adds an approval to a stored paper, instead of creating a paper.
     is_approval: bool,
 }
 
@@ -276,7 +276,8 @@ pub(super) async fn note_approvals(
     let added = paper.approvals.iter().filter(|post| !before.contains(post));
     let mut added: Vec<OnBehalf> =
         added.filter_map(|post| posts.on_behalf(post, Some(&item.child.case))).collect();
-    // A second approver names the first too, because a rule may read only the latest paper.
+    // A second approver also lists the first approval, because a rule may read only the latest paper.
+    // An approval that is already confirmed needs no check.
     let approves =
         paper.approvals.iter().any(|post| posts.holds(post.as_str(), Some(&item.child.case)));
     if approves {
@@ -293,7 +294,7 @@ pub(super) async fn note_approvals(
     Ok(())
 }
 
-/// The time of receipt, if the paper was written before it and it has passed.
+/// Returns the time of receipt. Refuses one that is in the future, or before the paper was written.
 pub(super) fn in_order(
     written_on: Option<NaiveDate>,
     received_at: DateTime<Utc>,
@@ -317,7 +318,7 @@ pub(crate) fn open(booking: &Booking) -> Result<(), ServiceError> {
     }
 }
 
-/// The papers on which the panel decided stay as they were.
+/// Refuses a change to a paper on which the panel has decided, or whose booking is withdrawn.
 pub(super) fn changeable(paper: &Paper, booking: &Booking) -> Result<(), ServiceError> {
     if booking.status == BookingStatus::Decided && !paper.is_after_decision() {
         return Err(ServiceError::Conflict(

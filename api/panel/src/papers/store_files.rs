@@ -30,7 +30,7 @@ pub(super) async fn file_upload_begin_in_txn(
     Ok(())
 }
 
-/// Returns whether the upload was open.
+/// Ends an upload, and returns whether it was open.
 pub(super) async fn file_upload_end_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

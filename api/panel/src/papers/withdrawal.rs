@@ -84,7 +84,8 @@ fn copy_of(paper: &Paper) -> DatedPaper {
     DatedPaper(new, paper.written_on())
 }
 
-/// Empties the unchanged copies that postponements have made of another child's paper.
+/// Removes the content from the copies of a paper that was submitted for the wrong child.
+/// Booking a postponed request again makes such copies.
 async fn empty_copies(unit: &mut Unit<'_>, wrong: &Paper) -> Result<(), ServiceError> {
     // A copy keeps the type and the time of receipt.
     let content =

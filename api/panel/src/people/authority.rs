@@ -1,4 +1,5 @@
-//! The fields of a person's record that decide what a user may see and sign.
+//! Finds the fields of a request that would change what a user may see or sign, such as their roles or user id.
+//! Setting these needs more authority than other changes to a person.
 
 use permanence_core::contract::code::TEAM_MANAGER;
 use permanence_service::Caller;
@@ -6,7 +7,7 @@ use permanence_service::Caller;
 use super::record::Person;
 use super::service::{NewPerson, PersonChanges};
 
-/// The pointers to those that a new record has.
+/// The pointers to those fields that a new person has.
 pub(super) fn set_by(new: &NewPerson) -> Vec<&'static str> {
     pointers([
         ("/reference", new.reference.is_some()),
@@ -16,14 +17,15 @@ pub(super) fn set_by(new: &NewPerson) -> Vec<&'static str> {
     ])
 }
 
-/// The pointers to those that would change. A client may send back what it has read.
+/// The pointers to those fields that would change.
+/// Unchanged values do not count, because a client may send back what it has read.
 pub(super) fn changed_by(
     changes: &PersonChanges,
     before: &Person,
     caller: &Caller,
 ) -> Vec<&'static str> {
     let after = changes.clone().applied_to(before.clone());
-    // A team is part of a manager's post, and a manager arranges the cover of everyone in theirs.
+    // A team gives access if the person is a manager or the caller, or if the caller manages that team and could then arrange their cover.
     let is_team_a_post = before.roles.iter().any(|it| *it == *TEAM_MANAGER)
         || before.reference.as_ref() == Some(&caller.actor.id)
         || after.team.as_ref().is_some_and(|it| caller.scope.teams.contains(it));

@@ -43,7 +43,7 @@ impl LeaveCover {
     }
 }
 
-/// `None` keeps a field, and `Some(None)` clears it.
+/// Changes to a person's cover: `None` keeps a field, and `Some(None)` clears it.
 #[derive(Debug, Clone, Default)]
 pub(super) struct CoverChanges {
     /// The colleague who covers now.
@@ -59,7 +59,7 @@ impl CoverChanges {
         self.by.is_some() || self.until.is_some() || self.all.is_some()
     }
 
-    /// Whether it differs from the record. A client may send back what it has read.
+    /// Whether the request differs from the stored cover. A client may send back what it has read.
     pub(super) fn changes(&self, person: &Person, today: NaiveDate) -> bool {
         self.changes_present(person, today) || self.changed_list(person, today).is_some()
     }
@@ -93,7 +93,8 @@ impl CoverChanges {
         Ok(())
     }
 
-    /// The later covers, with the one that runs now. Clearing either field ends that one.
+    /// Applies `by` and `until` to the current cover, and returns it with the later covers.
+    /// Clearing either field ends the current cover.
     async fn with_present(
         &self,
         unit: &mut Unit<'_>,
@@ -121,7 +122,7 @@ impl CoverChanges {
     }
 }
 
-/// A stored cover stays as it is, even if it would be refused today.
+/// Checks a complete list of covers. A cover that is already stored is accepted, even if it would be refused today.
 async fn whole_list(
     unit: &mut Unit<'_>,
     person: &Person,
@@ -152,7 +153,7 @@ fn refuse_overlap(
     }
 }
 
-/// The period with the colleague's user id. `place` is its pointer in the request.
+/// Validates a period of cover, and resolves the colleague to a user id. `place` is the period's pointer in the request.
 async fn checked(
     unit: &mut Unit<'_>,
     absent: &Person,
@@ -203,7 +204,7 @@ async fn checked(
     Ok(CoverPeriod { by, ..period })
 }
 
-/// Whether a colleague has a role, on their record or in use, to which cover gives children, or which has them all anyway.
+/// Whether a colleague has a role that can take on children, either on their record or among those that they have `used`.
 pub(super) fn can_cover(colleague: Option<&Person>, used: &[Role]) -> bool {
     let recorded = colleague.into_iter().flat_map(|it| &it.roles);
     let roles = recorded.filter_map(|it| Role::parse(it.as_str())).chain(used.iter().copied());

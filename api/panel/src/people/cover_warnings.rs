@@ -1,4 +1,4 @@
-//! What a cover for leave does not achieve.
+//! Warns of the work that cover for leave does not pass on to the colleague, such as chairing or a seat on a panel.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;

@@ -1,4 +1,4 @@
-//! People by their ids in other systems.
+//! Reads, creates and updates a person by the id that they have in another system, such as the council's case system.
 
 use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
 use permanence_service::external::service::{find, update_or_create};
@@ -17,10 +17,10 @@ pub async fn get(context: &CouncilContext, key: &ExternalRef) -> Result<Person, 
     super::service::get(context, id.ok_or(ServiceError::NotFound)?).await
 }
 
-/// Creates a person with this id in another system, or updates the one who has it. Members that are `None` keep their value,
-/// unless `cleared` has their name in the API.
+/// Creates a person with this id in another system, or updates the person who has it.
+/// Fields that are `None` keep their value, unless `cleared` has their API name.
 ///
-/// A person without an id in that system gets it if they have the reference.
+/// A person who has the same reference, and no id in that system yet, gets the id.
 ///
 /// # Errors
 /// As for [`create`] and [`update`]; [`ServiceError::Stale`] if the request names a version of a person who does not exist.
@@ -44,7 +44,8 @@ pub(crate) async fn put(
     update_or_create(admits, existing, update, create).await
 }
 
-/// Cases and decisions link to a carer by their reference, so a carer who comes without one gets one from their id.
+/// A reference made from a carer's id in another system.
+/// A carer needs one, because cases and decisions link to carers by reference.
 fn reference_of_carer(new: &NewPerson, key: &ExternalRef) -> Option<String> {
     let reference = format!("{}:{}", key.system, key.id);
     (new.kind == PersonKind::Carer && reference.chars().count() <= 200).then_some(reference)

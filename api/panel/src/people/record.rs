@@ -42,7 +42,7 @@ pub struct Person {
     pub updated_at: DateTime<Utc>,
     #[serde(default)]
     pub external_refs: Vec<ExternalRef>,
-    /// Whether they get one message a day instead of each by itself.
+    /// Whether the person gets one summary email a day instead of separate messages.
     #[serde(default)]
     pub daily_summary: bool,
     /// The user id of the colleague in their last cover, which can be in the future.
@@ -51,10 +51,11 @@ pub struct Person {
     /// The last day of that cover.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub covered_until: Option<NaiveDate>,
-    /// Its first day, unless it began when it was arranged.
+    /// The first day of that cover, unless it began when it was arranged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub covered_from: Option<NaiveDate>,
-    /// The covers before it, in order. It is never an empty list, so that a query can find the few people who have any.
+    /// The covers before the last one, in order.
+    /// It is never an empty list, so that a query can find the few people who have any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub earlier_covers: Option<Vec<CoverPeriod>>,
 }
@@ -95,7 +96,7 @@ impl Person {
     }
 }
 
-/// Filter for a list of people; an empty member does not restrict the list.
+/// Filter for a list of people; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PersonFilter {
     pub reference: Option<String>,

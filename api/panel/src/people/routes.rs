@@ -257,7 +257,7 @@ async fn create_person(
     created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
 }
 
-/// Converts a request.
+/// Converts the body of a request into a new person, and validates its codes.
 pub(super) fn new_person(body: PersonCreate) -> Reply<NewPerson> {
     Ok(NewPerson {
         roles: codes("/roles", &body.roles)?,

@@ -1,4 +1,4 @@
-//! Names the person who already has a reference.
+//! When a request is refused because another person has the same reference, adds a link to that person to the error.
 
 use permanence_http::Reply;
 use permanence_http::outcome::naming_duplicate;

@@ -33,7 +33,7 @@ pub struct NewPerson {
     pub external_refs: Vec<ExternalRef>,
 }
 
-/// Changes to a person: `None` keeps a member, `Some(None)` clears it.
+/// Changes to a person: `None` keeps a field, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PersonChanges {
     /// Id of the person in the council's own systems.
@@ -180,7 +180,8 @@ pub(super) async fn update(
         let is_repeated = changes.reference.as_ref() == Some(&before.reference);
         let mut person = changes.applied_to(before.clone());
         cover.apply_in_txn(unit, &mut person).await?;
-        // An earlier release may have stored the reference with padding, and a second record without.
+        // An earlier release may have stored this reference with padding, and another person's without.
+        // The padding is then kept, or the two would collide.
         if let Some(read) = person.reference.as_ref().filter(|_| is_repeated)
             && person.reference != before.reference
             && person_find_by_reference(unit.tx, unit.council, read)
@@ -202,7 +203,7 @@ pub(super) async fn update(
 }
 
 impl PersonChanges {
-    /// The part that people may change in their own record; `None` if more would change.
+    /// The changes that people may make to their own record; `None` if the request would change more.
     pub(super) fn only_own(self, person: &Person) -> Option<Self> {
         let own = Self { daily_summary: self.daily_summary, ..Self::default() };
         (self.applied_to(person.clone()) == own.clone().applied_to(person.clone())).then_some(own)

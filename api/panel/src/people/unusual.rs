@@ -1,4 +1,4 @@
-//! What is unusual about a person's record, but can be meant: a new team, and a second record of one person.
+//! Warns of likely mistakes in a person's record: a team that no one else has, or a second record with the same name.
 
 use permanence_cases::store::folded;
 use permanence_cases::unusual::new_team;
@@ -18,7 +18,7 @@ pub(super) async fn of_new(
     if new.kind == PersonKind::Staff {
         let name = folded(Some(&new.name));
         let same = context.read(async |conn, council| staff_with_name(conn, council, &name).await);
-        // The same user id is refused, or is a repeated request.
+        // A record with the same user id needs no warning: the request is then refused, or is a repeat.
         if same.await?.iter().any(|it| it.reference.is_none() || it.reference != new.reference) {
             let (message, next_step) = (
                 "A member of staff has this name already.",

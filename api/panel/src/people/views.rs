@@ -96,7 +96,7 @@ pub(super) fn is_manager_of(context: &CouncilContext, person: &Person) -> bool {
     person.team.as_ref().is_some_and(|team| context.caller.scope.teams.contains(team))
 }
 
-/// A chair has the permission only while they are in office.
+/// Whether the caller may manage people. A chair may do so only while in office.
 pub(super) fn manages_people(context: &CouncilContext) -> bool {
     let rights = context.caller.rights;
     rights.has(Right::PanelManage)

@@ -25,7 +25,7 @@ pub(crate) struct Approving {
     is_declared: bool,
 }
 
-/// How the caller approves.
+/// In which capacity the caller approves minutes.
 #[derive(Debug, Clone)]
 pub(crate) struct Approver {
     /// The note on an approval that the chair did not record themselves.
@@ -42,7 +42,7 @@ impl Approving {
         Self { sitting: task.sitting_id, on, is_whole: task.case_id.is_none(), is_declared: false }
     }
 
-    /// Loads the file for [`Self::check_in`].
+    /// Loads the records that [`Self::check_in`] needs, and runs that check.
     pub(crate) async fn check(self, context: &CouncilContext) -> Result<Approver, ServiceError> {
         let parts = Part::of_approver(&context.caller);
         self.check_in(context, &PanelFile::of_sittings(self.sitting).fetch(context, parts).await?)

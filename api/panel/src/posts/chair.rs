@@ -17,13 +17,13 @@ use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::sittings::record::{Sitting, chair_role};
 
-/// The default is for a question that is about no sitting.
+/// Who is in the chair. The default value is for a check that is about no sitting.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Chair {
     pub(crate) panel: Option<Code>,
     /// The post that chairs.
     pub(crate) post: Option<Code>,
-    /// The references of those whom the attendance list has in the chair, and of their successors.
+    /// The references of the people whom the attendance list has in the chair, and of their successors.
     pub(crate) named: Vec<String>,
     /// The panel's present chairs, if they approve the minutes in place of those who chaired.
     pub(crate) successors: Vec<String>,
@@ -32,17 +32,18 @@ pub(crate) struct Chair {
 }
 
 impl Chair {
-    /// For any sitting of a panel that this post chairs.
+    /// The chair of any sitting of a panel, known only by their post.
     pub(crate) fn of_panel(panel: Option<Code>, post: Option<Code>) -> Self {
         Self { panel, post, ..Self::default() }
     }
 
-    /// For work that belongs to no sitting. It goes to the general role, and not to all who chair some panel.
+    /// The chair for work that belongs to no sitting.
+    /// This is the general role `panel_chair`, and not everyone who chairs some panel.
     pub(crate) fn general() -> Self {
         Self::of_panel(None, Code::new(PANEL_CHAIR).ok())
     }
 
-    /// For the item of a booking that these people attend.
+    /// The chair of one booking's item. `there` are the people who attend it.
     pub(crate) fn of_item(
         policy: &Policy,
         sitting: &Sitting,
@@ -57,7 +58,7 @@ impl Chair {
         Self { panel, post, is_known: !named.is_empty(), named, successors: Vec::new() }
     }
 
-    /// For a sitting as a whole, for which the chair of any session speaks.
+    /// The chair of a sitting as a whole. The chair of any of its sessions counts.
     pub(crate) fn of_sitting(
         policy: &Policy,
         sitting: &Sitting,
@@ -79,8 +80,8 @@ impl Chair {
         }
     }
 
-    /// For the approval of a sitting's minutes today. The approval, its task and its mail all ask here. The file needs the terms,
-    /// and the records of those who attended.
+    /// The chair who approves a sitting's minutes today. The approval, its task and its email all use this.
+    /// `file` must have the terms of office, and the records of those who attended.
     pub(crate) fn approving(
         policy: &Policy,
         file: &PanelFile,
@@ -103,7 +104,7 @@ impl Chair {
             return chair;
         }
         let is_over = Some(today) > sitting.held_on.checked_add_days(CHAIRING_LASTS);
-        // Here, a person who was appointed on that day is no longer in office.
+        // The present chairs take over if a person who chaired has left, has ended their term, or has lost access to the sitting with time.
         if chaired.iter().any(|it| is_over || has_left(it) || then.contains(it)) {
             if !chair.named.is_empty() {
                 chair.named.extend(present.iter().cloned());
@@ -113,7 +114,7 @@ impl Chair {
         chair
     }
 
-    /// For a booking on a sitting of the file, or without one for the sitting.
+    /// The chair of a booking's item, or of the whole sitting if there is no booking. The records come from `file`.
     pub(crate) fn in_file(
         policy: &Policy,
         file: &PanelFile,
@@ -161,7 +162,7 @@ pub(crate) fn chair_of(
     }
 }
 
-/// A list that was entered before a chair's term ended must not keep their successor out of the chair.
+/// Leaves out the attendees whose term has ended, so that an outdated list does not keep their successor out of the chair.
 fn in_office<'a>(
     entries: impl Iterator<Item = &'a Attendance>,
     sitting: &Sitting,
@@ -173,7 +174,8 @@ fn in_office<'a>(
         .collect()
 }
 
-/// Unless the list says which post chaired, it is the first of the panel's chairs who is there.
+/// The attendees who are in the chair.
+/// Unless the list says which post chaired, it is the first of the panel's chairing posts that is present.
 fn in_chair<'a>(
     policy: &Policy,
     sitting: &Sitting,
@@ -195,7 +197,7 @@ fn sits_as(entry: &Attendance, post: &str) -> bool {
         && (entry.role == *post || entry.substitute_for.as_ref().is_some_and(|it| *it == *post))
 }
 
-/// Empty if an entry names no one, because that could be any chair.
+/// The references of these attendees. The list is empty if any entry is anonymous, because that entry could be any chair.
 fn references(entries: &[&Attendance]) -> Vec<String> {
     entries.iter().map(|it| it.person_ref.clone()).collect::<Option<_>>().unwrap_or_default()
 }

@@ -1,4 +1,7 @@
-//! Who holds a post for a case, a sitting and a day. Permissions, tasks, mail and documents all ask here.
+//! Decides who holds a post, such as team manager or chair, for a given case, sitting and day.
+//!
+//! A person can hold a post through their token, their record, an appointment to a panel, being named on the case, or cover for a colleague's leave.
+//! Permissions, tasks, mail and documents all use this, so that they agree.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +25,7 @@ use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::Person;
 
-/// A person with all that can give them a post.
+/// A person who may hold a post, with all the records that could give them one.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Candidate {
     pub(crate) reference: String,
@@ -33,24 +36,26 @@ pub(crate) struct Candidate {
     pub(crate) teams: Vec<String>,
 }
 
-/// What a post is wanted for.
+/// The day, case and chair for which a post is looked up.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Setting<'a> {
     pub(crate) policy: &'a Policy,
     pub(crate) on: NaiveDate,
     pub(crate) case: Option<&'a Case>,
-    /// The claims on that case, if they were loaded. A post whose claim has ended names no one.
+    /// The claims on that case, if they were loaded: who has access to it through a post or a seat.
+    /// A person whose claim has ended does not count as named.
     pub(crate) claims: &'a [Claim],
     pub(crate) covers: &'a [Cover],
-    /// The loans of that case. With them, cover extends to a restricted case that the colleague has on loan for writing.
+    /// The access records of that case.
+    /// If they are given, cover extends to a restricted case that was lent to the colleague for writing.
     pub(crate) loans: Option<&'a Guard>,
     pub(crate) chair: &'a Chair,
 }
 
-/// The answer for one post.
+/// The people who hold one post.
 pub(crate) struct Holders<'a> {
-    /// Those whom the attendance list has in the chair, or whom the case names in the post, with their cover. Its work goes to
-    /// them first.
+    /// The people whom the attendance list has in the chair, or whom the case names in the post, with their cover.
+    /// They get the post's work first.
     pub(crate) named: Vec<String>,
     /// The candidates who have the post in any way.
     pub(crate) found: Vec<Holder<'a>>,
@@ -76,13 +81,13 @@ pub(crate) enum Fit {
     WithoutTeam,
 }
 
-/// A role by which the post is held.
+/// A role that gives the post, with the people who have that role on the case.
 struct Way<'a> {
     role: &'a str,
     rank: usize,
-    /// Those whom the case names in it, and their cover.
+    /// The people whom the case names in the role, and their cover.
     named: Vec<String>,
-    /// All who cover it, also for a manager whom only the case's team gives.
+    /// Everyone who covers the role. This includes cover for a manager whom the case does not name, but who manages its team.
     covering: Vec<&'a str>,
     is_of_chair: bool,
 }
@@ -193,7 +198,8 @@ impl<'a> Holders<'a> {
         self.found.iter().any(|it| it.fit <= Fit::Vacant)
     }
 
-    /// Those who get the post's work if no named person can. The post that is to chair comes before other chairs.
+    /// The people who get the post's work if no named person can do it.
+    /// The post that is planned to chair comes before other chairs.
     pub(crate) fn next(&self) -> impl Iterator<Item = &'a Candidate> + '_ {
         let known = || self.found.iter().filter(|it| matches!(it.fit, Fit::Holds | Fit::Displaced));
         let first = known().map(|it| it.rank).min();
@@ -202,7 +208,7 @@ impl<'a> Holders<'a> {
 }
 
 impl Candidate {
-    /// A person as the file has them.
+    /// Builds a candidate from a person's record and appointments in `file`.
     pub(crate) fn in_file(file: &PanelFile, reference: &str) -> Self {
         let terms = file.terms.iter().filter(|it| it.person_ref.as_deref() == Some(reference));
         Self {
@@ -213,7 +219,7 @@ impl Candidate {
         }
     }
 
-    /// The caller as the file and their token have them.
+    /// Builds the candidate for the caller, with the roles and teams of their token.
     pub(crate) fn calling(file: &PanelFile, caller: &Caller) -> Self {
         let roles = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
         Self { teams: caller.scope.teams.clone(), ..Self::in_file(file, &caller.actor.id) }
@@ -232,7 +238,8 @@ impl Candidate {
         held_by_others(at.policy).filter(holds).chain(own.clone()).map(str::to_owned).collect()
     }
 
-    /// A system writes the records of people, so it could give itself any post.
+    /// Whether the candidate is another computer system.
+    /// Its record gives it no post, because it can write such records itself.
     fn is_system(&self) -> bool {
         self.roles.contains(Role::IntegrationClient.as_str())
     }
@@ -241,7 +248,8 @@ impl Candidate {
         self.record.as_ref().filter(|it| !it.has_left(on) && !self.is_system())
     }
 
-    /// An appointment as a chair gives no post at the sittings of another panel.
+    /// The candidate's roles on a day, from their token, record and appointments.
+    /// An appointment as chair counts only for its own panel.
     pub(super) fn roles_on<'a>(
         &'a self,
         on: NaiveDate,

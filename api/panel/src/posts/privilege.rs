@@ -19,7 +19,8 @@ pub struct Privilege {
 }
 
 impl Privilege {
-    /// What the policy or the permission gives, without the cases from which the caller stood down for an interest.
+    /// Works out what the caller may read, by the policy or else by their permission.
+    /// Cases from which they stood down for an interest are excluded.
     pub async fn of(
         context: &CouncilContext,
         permitted: Option<CaseScope>,

@@ -1,4 +1,5 @@
-//! Checks and words the note that a user entered a record on behalf of a post that they do not hold.
+//! The `OnBehalf` note, which says that a user recorded something for a post that they do not hold, as an administrator does for the chair.
+//! This file stores such notes on papers, checks that they are allowed, and words them for pages.
 
 use permanence_core::contract::code::PANEL;
 pub use permanence_core::panel::OnBehalf;
@@ -11,7 +12,7 @@ use permanence_service::codes::{in_sentence, label};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
-/// The member of a paper's `details` that has these notes.
+/// The field of a paper's `details` that has these notes.
 const MEMBER: &str = "onBehalf";
 
 /// Code of the finding on a caller who acts for a post without holding it, and whose role does not record for others.
@@ -25,7 +26,7 @@ pub(crate) fn notes_in(details: &Value) -> Vec<OnBehalf> {
     details.get(MEMBER).and_then(|notes| Vec::deserialize(notes).ok()).unwrap_or_default()
 }
 
-/// Replaces them.
+/// Replaces the notes in the details of a paper.
 pub(crate) fn set_notes(details: &mut Value, notes: &[OnBehalf]) {
     if let Value::Object(members) = details {
         members.shift_remove(MEMBER);

@@ -1,4 +1,5 @@
-//! Whether a caller holds a post of the council's policy on a day.
+//! [`Posts`] answers which posts of the council's policy the caller holds on a day, and whether they may act for one that they do not hold.
+//! `holders.rs` has the rules on who holds a post.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +31,7 @@ pub struct Posts<'a> {
     policy: &'a Policy,
     me: Candidate,
     covers: Vec<Cover>,
-    /// Those of everyone, for a caller who could be in the chair.
+    /// Everyone's terms of office, if the caller could be in the chair.
     terms: Vec<PanelMember>,
     chair: Chair,
     recorder: Recorder,
@@ -58,7 +59,7 @@ impl<'a> Posts<'a> {
         Self::new(context, &Appointments::load(context).await?, on)
     }
 
-    /// The file needs the caller's record and terms.
+    /// As [`Self::of`], from a `file` that already has the caller's record and terms.
     pub(crate) fn in_file(
         context: &'a CouncilContext,
         file: &PanelFile,
@@ -124,7 +125,8 @@ impl<'a> Posts<'a> {
         check_posts(note.as_slice(), "")
     }
 
-    /// Whether the caller holds a post: for this child, if the case names them in it, or the post is its worker's or manager's.
+    /// Whether the caller holds a post.
+    /// With a case, the post must be theirs for that child, as when they are the child's social worker.
     #[must_use]
     pub fn holds(&self, post: &str, case: Option<&Case>) -> bool {
         holders(post, self.setting(case), [&self.me]).may_act()
@@ -142,8 +144,8 @@ impl<'a> Posts<'a> {
         (!self.holds(post.as_str(), case)).then(|| self.note(post, self.records_for_others))
     }
 
-    /// The note for a record whose request names the person who acted, as `panel.record` allows.
-    /// A name does not replace the post.
+    /// The note for a request that names the person who acted, as `panel.record` allows.
+    /// The caller must still hold the post, or record for others.
     #[must_use]
     pub fn declared(&self, post: &Code) -> OnBehalf {
         self.note(post, self.records_for_others || self.holds(post.as_str(), None))

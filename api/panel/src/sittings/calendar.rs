@@ -1,4 +1,4 @@
-//! The days of a panel: which of them have or had a sitting, and whether two sittings fit into one day.
+//! Checks a panel's calendar when sittings are created or moved: which days already have or had a sitting, and whether two sittings on one day overlap.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ pub(crate) async fn known_days(
             continue;
         }
         let Some(sitting) = sitting_get(unit.tx, unit.council, id).await? else { continue };
-        // A sitting that takes place on the day says more than one that was moved away or cancelled.
+        // A sitting that takes place on the day is preferred to one that was moved away or cancelled.
         let rank = |sitting: &Sitting| (!takes_place(sitting), sitting.held_on != day);
         if known.get(&day).is_none_or(|other| rank(&sitting) < rank(other)) {
             known.insert(day, sitting);
@@ -41,9 +41,9 @@ pub(crate) async fn known_days(
 /// How a sitting without a start time compares with another one on the same day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum WithoutStart {
-    /// It takes the whole day.
+    /// The sitting takes the whole day.
     Overlaps,
-    /// It does not count, so that the missing time can be added.
+    /// The sitting overlaps nothing, so that its missing time can be added later.
     Fits,
 }
 
@@ -59,7 +59,7 @@ pub(crate) async fn clash_in_txn(
     Ok(clash(unit.tx, unit.council, sitting, untimed).await?)
 }
 
-/// The same without the lock.
+/// As [`clash_in_txn`], without the lock.
 pub(super) async fn clash(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -23,7 +23,7 @@ use super::waiting::fill_places_in_txn;
 use super::warnings::of_day;
 use crate::unusual::{IfUnusual, Unusual};
 
-/// Changes to a sitting: `None` keeps a member, `Some(None)` clears it.
+/// Changes to a sitting: `None` keeps a field, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SittingChanges {
     pub held_on: Option<NaiveDate>,
@@ -44,7 +44,7 @@ pub struct SittingChanges {
 
 /// Updates, moves or cancels a sitting.
 ///
-/// What depends on the date or the times moves with the sitting: its deadlines, the due dates of open follow-ups, and the
+/// What depends on the date or the times moves with the sitting: its deadlines, the due dates of open tasks, and the
 /// slots of its bookings. The bookings of a cancelled sitting are deferred. Each change has its own audit event.
 ///
 /// # Errors

@@ -69,7 +69,7 @@ pub struct SittingsMade {
     pub warnings: Vec<Unusual>,
 }
 
-/// What a request is to create.
+/// The sittings that a request is going to create.
 #[derive(Debug, Clone)]
 struct Plan {
     panel: Code,
@@ -124,7 +124,7 @@ pub async fn create(
             sitting_day_add_in_txn(unit.tx, unit.council, &sitting).await?;
             outcome.made.push(returned);
         }
-        // Only the days that are new count, so a season can be sent again.
+        // Only the new sittings are checked for unusual dates, so that the same period can be sent again.
         let (from, to) = if by_hand { ("/heldOn", "/heldOn") } else { ("/from", "/to") };
         let first = outcome.made.first().filter(|it| it.held_on < today).map(|it| (from, it));
         let last = outcome.made.last().filter(|it| it.held_on > today).map(|it| (to, it));

@@ -76,7 +76,7 @@ pub(crate) async fn judge(
 ) -> Result<Vec<Deadlines>, ServiceError> {
     let (today, mut all) = (context.services.today(), Vec::new());
     for draft in drafts {
-        // The edition that will judge the last of its bookings.
+        // The deadlines come from the edition that will apply to the sitting's last bookings.
         let policy =
             edition_for(context, draft.held_on.max(today), (panel.code.as_str(), draft.held_on))?;
         let capabilities = [Capability::Sittings, Capability::Paperwork, Capability::FollowUp];
@@ -124,9 +124,10 @@ pub(crate) fn papers_due_on(policy: &Policy, panel: &str, held_on: NaiveDate) ->
     Some(policy.panel(Some(panel))?.papers_due(held_on)?.on)
 }
 
-/// The edition for what is booked on a day for a sitting: the one in force on that day. A new edition does not reach a sitting
-/// whose papers it would make due before it began. The sitting's own edition applies if it gives more time, so that the deadline
-/// which the sitting shows is never too late.
+/// The edition of the policy that applies to a booking made on `booked_on`. This is normally the edition in force on that day.
+///
+/// The previous edition applies if the new one would have made the papers due before it began.
+/// The sitting's own edition applies if it allows more time, so that papers sent by the deadline shown on the sitting are never late.
 pub(crate) fn edition_for<'a>(
     context: &'a CouncilContext,
     booked_on: NaiveDate,

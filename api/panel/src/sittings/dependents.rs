@@ -1,4 +1,4 @@
-//! What moves with a sitting: the due dates of open follow-ups, and the slots of its bookings.
+//! Updates the records that depend on a sitting when its date or time changes: the due dates of open tasks, the notices, and the slots of its bookings.
 
 use chrono::NaiveDate;
 use permanence_core::panel::Hours;
@@ -16,10 +16,10 @@ use crate::tasks::record::{FollowUpKind, Task, TaskState, Verdict};
 use crate::tasks::service::Origin;
 use crate::tasks::store::{task_get, task_list_of_booking};
 
-/// A follow-up with its new due date.
+/// A task with its new due date.
 pub(crate) type DueDay = (TaskId, Option<NaiveDate>);
 
-/// Asks the policy for the due dates of the open follow-ups that the bookings of a sitting created, on its new date.
+/// Asks the policy for the due dates of the open tasks that the bookings of a sitting created, on its new date.
 pub(crate) async fn due_days(
     context: &CouncilContext,
     moved: &Sitting,
@@ -69,7 +69,7 @@ pub(crate) async fn due_days(
     Ok(due)
 }
 
-/// Stores new due dates of follow-ups that are still open.
+/// Stores new due dates of tasks that are still open.
 pub(crate) async fn keep_due_days_in_txn(
     unit: &mut Unit<'_>,
     due: Vec<DueDay>,
@@ -141,7 +141,7 @@ pub(crate) async fn shift_slots_in_txn(
         );
         return Err(ServiceError::invalid(member, "slots_outside", message));
     }
-    // A slot moves only after the one in its new place.
+    // The slots are moved in an order in which each new time is already free, because a unique index forbids two with the same start.
     shifted.sort_by_key(|(booking, later)| {
         let from_noon = booking.slot_starts_at.map(|start| start - chrono::NaiveTime::MIN);
         from_noon.map(|since| if *later > chrono::TimeDelta::zero() { -since } else { since })
@@ -152,7 +152,8 @@ pub(crate) async fn shift_slots_in_txn(
     Ok(())
 }
 
-/// The due dates of follow-ups of a decision depend on the decision, not on the sitting.
+/// Whether an open task follows from a booking, so that its due date moves with the sitting.
+/// A decision's tasks depend on the decision's date instead.
 fn is_open_since_booking(follow_up: &Task) -> bool {
     follow_up.status == TaskState::Open
         && follow_up.decision_id.is_none()

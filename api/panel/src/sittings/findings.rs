@@ -1,4 +1,6 @@
-//! The findings on sittings that depend on the forms and duties of the council.
+//! Computes the policy's findings on a sitting that depend on other records: the council's forms, and its duty to meet in each period.
+//! A cancelled or moved sitting is checked for the period that it left.
+//! These findings are not stored, because a later record can clear them.
 
 use std::collections::BTreeSet;
 

@@ -21,7 +21,7 @@ const MAX_AHEAD: i64 = 50;
 
 const MAX_SLOTS: usize = 100;
 
-/// What is to be booked.
+/// The booking for which a free place is sought.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SittingSearch {
     pub request_type: Code,

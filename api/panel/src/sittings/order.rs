@@ -31,7 +31,7 @@ pub(crate) fn numbers(sitting: &Sitting, bookings: &[Booking]) -> BTreeMap<Booki
     numbers
 }
 
-/// Items without a time come last. The order of the sessions decides between items of the same time.
+/// The key by which items are sorted. Items without a time come last, and the order of the sessions breaks ties.
 fn place(
     sitting: &Sitting,
     booking: &Booking,

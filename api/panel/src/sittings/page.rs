@@ -1,4 +1,4 @@
-//! What the pages about a sitting share: the heading, and dates and times in words.
+//! Helpers for the printed pages about a sitting, such as its agenda and minutes: the heading, and dates and times in words.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use itertools::Itertools as _;

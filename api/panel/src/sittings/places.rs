@@ -1,4 +1,5 @@
-//! Loads and locks a sitting, so that `core` can give a booking its place there.
+//! Gives a booking its place, a session and a time slot, on a sitting. `core` chooses the place.
+//! This file loads what that needs, and makes sure under a lock that no other request took the place first.
 
 use std::borrow::Cow;
 
@@ -84,7 +85,7 @@ fn has_capacity(sitting: &Sitting) -> bool {
     sitting.capacity.is_some() || sitting.sessions.iter().any(|session| session.capacity.is_some())
 }
 
-/// Sets the session and the slot of a booking. If it joins a sibling among the others, that one gets the id of their item.
+/// Sets the session and the slot of a booking. If it joins a sibling among `others`, both get the same item id.
 pub(crate) fn place(
     context: &CouncilContext,
     booking: &mut Booking,
@@ -96,7 +97,8 @@ pub(crate) fn place(
         .map_err(|rejection| citing_hours(context, sitting, to, rejection))
 }
 
-/// Cites the panel's clauses for a slot outside the sitting, if the hour that it misses is the policy's.
+/// Converts the rejection of a slot into an error.
+/// It cites the panel's clauses if the slot is outside hours that the policy sets.
 fn citing_hours(
     context: &CouncilContext,
     sitting: &Sitting,
@@ -163,7 +165,7 @@ pub(crate) async fn retry_lost_place<T>(
     attempt().await
 }
 
-/// The unique index on slots refuses a second booking.
+/// Reports a violation of the unique index on slots as "slot taken".
 pub(crate) fn as_slot_taken(error: ServiceError) -> ServiceError {
     match error {
         ServiceError::AlreadyExists(_) => slot_taken().into(),

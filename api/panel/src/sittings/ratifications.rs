@@ -1,4 +1,5 @@
-//! An urgent decision is ratified at the panel's next sitting. If the sittings change, its due date follows.
+//! Keeps the due dates of ratifications in step with the calendar.
+//! An urgent decision is ratified at the panel's next sitting, so its due date changes when sittings are created, moved or cancelled.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -20,7 +21,7 @@ use crate::tasks::store::task_list;
 pub(crate) struct Changed<'a> {
     /// The panel's pattern, if the policy still has the panel.
     pub(crate) sits: Option<Pattern>,
-    /// As they were; empty if they are new.
+    /// The sittings before the change; empty if they are new.
     pub(crate) before: &'a [Sitting],
     pub(crate) after: &'a [Sitting],
 }
@@ -56,7 +57,8 @@ pub(crate) async fn follow_calendar_in_txn(
             continue;
         };
         let follows = match (action.due_on, next(changed.before)) {
-            // No sitting was ahead: the date is that of the pattern, or of a sitting that was cancelled.
+            // No sitting was scheduled before.
+            // The due date moves if it came from the panel's usual pattern, or from a cancelled sitting.
             (Some(old), None) => {
                 let is_usual = |sits: Pattern| sits != Pattern::AsCalled && sits.matches(old, None);
                 let known = known_days(unit, panel, &[old]).await?;

@@ -7,13 +7,13 @@ use permanence_store::ids::SittingId;
 
 pub use permanence_service::records::Sitting;
 
-/// Filter for a list of sittings; an empty member does not restrict the list.
+/// Filter for a list of sittings; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct SittingFilter {
     pub from: Option<NaiveDate>,
     pub to: Option<NaiveDate>,
     pub panel: Option<Code>,
-    /// Matches any of these values.
+    /// The statuses to list; all if empty.
     pub status: Vec<SittingStatus>,
 }
 

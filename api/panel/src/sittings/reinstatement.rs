@@ -96,7 +96,7 @@ async fn put_back(
     };
     let mut again =
         booking_list(unit.tx, council, &all, &again, None, permanence_store::ALL_ROWS).await?;
-    // A booking that it had beside this one before the cancellation does not replace it.
+    // Only a booking that was made after the cancellation replaces this one.
     again.retain(|it| it.id > booking.id && it.created_at >= booking.updated_at);
     if case.is_none_or(|case| case.status == CaseStatus::Closed) || !again.is_empty() {
         return Ok(None);

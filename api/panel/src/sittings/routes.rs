@@ -242,7 +242,7 @@ async fn create_sitting(
     created(made.map_err(|error| with_the_other(error, &context.caller))?)
 }
 
-/// Converts an error; a sitting at the same time is named as `Location`.
+/// Converts an error into a problem. If the panel already sits at that time, `Location` names that sitting.
 fn with_the_other(error: ServiceError, caller: &Caller) -> Problem {
     let ServiceError::AlreadyExists(Some(id)) = error else { return Problem::from(error) };
     let problem = Problem::new(

@@ -43,7 +43,7 @@ pub async fn sitting_lock_in_txn(
     Ok(())
 }
 
-/// Locks a sitting in the same way, and returns it.
+/// Locks a sitting until the end of the transaction, and returns it.
 pub(crate) async fn sitting_get_locked_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -61,7 +61,7 @@ pub(crate) async fn sitting_get_for_case(
     id: SittingId,
     case: CaseId,
 ) -> Result<Option<(Sitting, bool)>, StoreError> {
-    // Not `EXISTS`: without statistics, only the order makes PostgreSQL choose the index of the sitting.
+    // This is an ordered subquery and not `EXISTS`: without statistics, only the order makes PostgreSQL use the index on the sitting.
     let rival = bookings::table
         .filter(bookings::council.eq(council.as_str()))
         .filter(bookings::sitting_id.eq(id))

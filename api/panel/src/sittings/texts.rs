@@ -1,5 +1,8 @@
-//! Text that is typed about a whole sitting can name any child on it. It is only for callers whose scope is
-//! the council, for its chair, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
+//! Limits who reads free text about a whole sitting, such as the reason for moving it or the opening of its minutes.
+//!
+//! Such text can name any child on the agenda.
+//! So it is only for callers whose scope is the council, for the sitting's chair, and for people who attend the whole sitting.
+//! It is filtered when it is read, because audit events cannot be changed.
 
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
@@ -9,8 +12,8 @@ use super::record::Sitting;
 use crate::attendance::store::attendance_whole_sittings;
 use crate::minutes::record::Minutes;
 
-/// The operations whose reason is about a whole sitting, and is also in the events of its cases. Stored events have the second,
-/// although the API no longer has that operation.
+/// The operations whose reason is about a whole sitting, and is copied into the audit events of its cases.
+/// `recordAttendanceLists` is not in the API, but occurs in old events.
 pub const ON_WHOLE_SITTINGS: [&str; 4] =
     ["recordAttendance", "recordAttendanceLists", "updateSitting", "reinstateSitting"];
 
@@ -19,7 +22,7 @@ pub const ON_WHOLE_SITTINGS: [&str; 4] =
 pub struct SittingTexts(Option<Vec<SittingId>>);
 
 impl SittingTexts {
-    /// Those of the caller.
+    /// Loads the sittings whose texts the caller may read.
     pub async fn of(context: &CouncilContext) -> Result<Self, ServiceError> {
         let caller = &context.caller;
         if caller.scope.all {
@@ -45,7 +48,7 @@ impl SittingTexts {
         }
     }
 
-    /// The same for the opening and closing text of minutes, the reason for their revision and the chair's comment.
+    /// Removes the opening and closing text of minutes, the reason for their revision and the chair's comment, unless the caller may read them.
     pub(crate) fn limit_minutes(&self, minutes: &mut Minutes) {
         if self.hides(minutes.sitting_id) {
             (minutes.content.opening, minutes.content.closing) = (None, None);

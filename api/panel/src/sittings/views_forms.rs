@@ -94,7 +94,7 @@ pub(crate) fn booking(
     object(fields, &required)
 }
 
-/// The result replaces the list, so the form begins with all that is recorded.
+/// The form for the attendance list. Submitting it replaces the list, so its defaults are everything that is recorded.
 fn attendance(
     policy: &Policy,
     panel: &Panel,
@@ -116,7 +116,8 @@ fn attendance(
     let capacities = ["member", "substitute", "presenter", "observer"];
     let capacities = capacities.into_iter().filter_map(|it| Code::new(it).ok()).collect_vec();
     let is_named = |id| present.iter().any(|it| it.member_id == Some(id));
-    // A row names its person once. Otherwise a user could choose another member, and leave the first one's id.
+    // A row has a member id or a staff id, not both.
+    // Otherwise a user could choose another member, and leave the first one's id.
     let row = |entry: &&AttendanceView| {
         let is_theirs = |it: &&PanelMember| {
             let has_post =
@@ -189,7 +190,7 @@ fn attendance(
         if rows.is_empty() && ticks.is_some() { "Others who are present" } else { "Present" };
     let rows = rows.into_iter().map(sent).collect_vec();
     let present = json!({ "type": "array", "items": person, "default": rows });
-    // Otherwise the minutes would name no chair.
+    // If no chair is planned, the form requires one, or the minutes would name none.
     let needs_chair = panel.chair.is_empty()
         && sitting.chair_role.is_none()
         && sitting.sessions.iter().all(|it| it.chair_role.is_none());
@@ -231,7 +232,7 @@ fn roles(policy: &Policy, panel: &Panel) -> Vec<Code> {
     all.filter(|it| known_code(policy, "roles", "", it).is_ok()).collect()
 }
 
-/// The same, and the usual guests.
+/// The roles in which people can attend: those of [`roles`], and the usual guests.
 pub(crate) fn attending(policy: &Policy, panel: &Panel) -> Vec<Code> {
     let guests = GUESTS.into_iter().filter_map(|it| Code::new(it).ok());
     let guests = guests.filter(|it| known_code(policy, "roles", "", it).is_ok());

@@ -1,4 +1,4 @@
-//! What is unusual about the day of a sitting. A mistyped year is the usual cause.
+//! Warns of a sitting that is in the past or far ahead. A mistyped year is the usual cause.
 
 use chrono::{Months, NaiveDate};
 

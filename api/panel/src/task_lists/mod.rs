@@ -1,4 +1,5 @@
-//! Open follow-ups of all kinds as one to-do list.
+//! The to-do list: open tasks of all kinds, each with its title, its child and the form that completes it.
+//! The folder `tasks` has the tasks themselves.
 
 pub mod routes;
 pub mod routes_completion;

@@ -194,7 +194,7 @@ async fn list_tasks(
     )
     .await?;
     let (views, waiting) = TaskView::all(&context, &found, owner.as_ref(), grants_access).await?;
-    // A ratification that waits for its sitting is no one's work today.
+    // A ratification that only waits for its sitting is left off personal lists, because no one can act on it today.
     let shown = views.into_iter().filter(|it| !query.mine || !waiting.contains(&it.id.into()));
     listing.complete(who.sees_all()).page(shown, next)
 }

@@ -107,7 +107,7 @@ async fn complete_task(
 ) -> Reply<Tagged<FollowUpView>> {
     let (id, body, admits) = (path.follow_up_id.into(), body.0, admits(version));
     let (context, mut task) = permitted(&who, id).await?;
-    // The version of these tasks follows the text that is approved.
+    // These tasks are refreshed first, because their version must match the text that is being approved.
     if [APPROVE_PAPER, APPROVE_MINUTES].contains(&task.code.as_str()) {
         task = task_with_text(&context, id).await?;
     }
@@ -169,7 +169,7 @@ async fn complete_task(
 }
 
 impl TaskCompletion {
-    /// Refuses a member that this kind of task has no place for.
+    /// Refuses a field that this kind of task has no place for.
     fn fits(&self, kind: FollowUpKind) -> Result<(), ServiceError> {
         use FollowUpKind::{Action, Distribution, Letter, Notice, Record};
         let members: [(&str, bool, &[FollowUpKind]); 6] = [

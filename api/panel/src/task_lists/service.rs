@@ -1,4 +1,4 @@
-//! Lists follow-ups of all kinds, with the child of each.
+//! Builds the to-do list: reads tasks of all kinds in batches, removes duplicates of the same work, and adds the child of each.
 
 use std::collections::BTreeMap;
 
@@ -25,13 +25,13 @@ use crate::tasks::siblings::once;
 use crate::tasks::stand_ins::{LetterActions, MinutesOf, letters_once, minutes_once, reviews_once};
 use crate::tasks::store::{task_list, task_list_of_kinds, task_list_within};
 
-/// Number of follow-ups read at a time, at least.
+/// Number of tasks read at a time, at least.
 const MIN_READ: u16 = 200;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct ListedTask {
     pub follow_up: Task,
-    /// The child's case; `None` if the follow-up is about a sitting.
+    /// The child's case; `None` if the task is about a sitting.
     pub case: Option<Case>,
 }
 
@@ -65,7 +65,7 @@ impl Narrowing {
 /// Position of the last task of a page.
 pub type TaskCursor = (NaiveDate, TaskId);
 
-/// Lists the open follow-ups within the caller's scope, earliest due date first. Also returns the cursor of the next
+/// Lists the open tasks within the caller's scope, earliest due date first. Also returns the cursor of the next
 /// page, if there is one.
 pub async fn list(
     context: &CouncilContext,
@@ -77,7 +77,7 @@ pub async fn list(
     list_as_stored(context, filter, after, limit).await
 }
 
-/// The same for a request that has done their due work.
+/// As [`list`], for a caller that has already done the due work.
 pub async fn list_as_stored(
     context: &CouncilContext,
     filter: TaskFilter,
@@ -88,8 +88,7 @@ pub async fn list_as_stored(
     selected(context, None, &Selection::new(None, &[], filter), after, limit).await
 }
 
-/// As [`list`], with the council's tasks of the `holder`; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
-/// means all kinds, and no status means open.
+/// As [`list`], with all the options of the operation `listTasks`.
 pub(super) async fn list_of(
     context: &CouncilContext,
     (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
@@ -154,14 +153,14 @@ async fn selected(
     }
 }
 
-/// The follow-ups that a list reads.
+/// Which tasks a list reads.
 #[derive(Clone)]
 struct Selection {
     kinds: Vec<FollowUpKind>,
     filter: TaskFilter,
-    /// Further actions, in the cases to which the caller can give access.
+    /// The scope and the filter for tasks about access, which the caller gets even for cases that are hidden from them.
     managed: Option<(CaseScope, TaskFilter)>,
-    /// Whether a task is left out if another stands for it.
+    /// Whether to leave out a task if another listed task covers the same work.
     merges: bool,
     /// The caller, if they get the council's tasks only by their posts.
     holder: Option<PostHolder>,
@@ -170,7 +169,7 @@ struct Selection {
 
 impl Selection {
     fn new(managed: Option<CaseScope>, kinds: &[FollowUpKind], mut filter: TaskFilter) -> Self {
-        // With one of these filters, the letter that stands for an action may be missing from the list.
+        // A filtered list keeps duplicates, because the filter may exclude the task that would cover the other.
         let merges = kinds.is_empty() && filter.code.is_empty() && filter.status.is_empty();
         if filter.status.is_empty() {
             filter.status.push(FollowUpStanding::Open);
@@ -198,7 +197,7 @@ fn giving_access(filter: &TaskFilter) -> Option<TaskFilter> {
     is_wanted.then(|| TaskFilter { code, status, ..filter.clone() })
 }
 
-/// The next follow-ups. Each piece of work is there once.
+/// Reads the next batch of tasks, without duplicates of the same work.
 async fn next_batch(
     context: &CouncilContext,
     Selection { kinds, filter, managed, merges, holder, narrowing }: Selection,
@@ -240,7 +239,7 @@ async fn next_batch(
         all.sort_by_key(|one| (one.due_key, one.id));
         all.dedup_by_key(|one| one.id);
         let (all, next) = seal.page(all, limit, |one: &Task| (one.due_key, one.id));
-        // A case system files the minutes of each child.
+        // A case system gets the task of each child instead of the sitting's, because it files the minutes child by child.
         let is_by_child =
             filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
         let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };

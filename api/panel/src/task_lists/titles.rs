@@ -39,7 +39,7 @@ pub struct Titles<'a> {
     people: Names,
 }
 
-/// A record that is sealed for the caller is left out.
+/// The records that titles mention. A record that is sealed for the caller is left out.
 #[derive(Default)]
 struct Records {
     sittings: HashMap<SittingId, Sitting>,
@@ -96,7 +96,7 @@ impl<'a> Titles<'a> {
                 "Change the minutes of {day}, and send them to the chair again. The chair says: {comment}"
             );
         }
-        // A file can have an earlier text, which must not be taken for this one.
+        // The title marks a withdrawn or corrected text, so that it is not mistaken for the one that was filed earlier.
         if task.details.withdrawn_decision_id.is_some() && files_decision(&task.details) {
             notes.insert(0, "now withdrawn".to_owned());
         } else if task.case_id.is_some() && task.details.revision > Some(1) {
@@ -213,12 +213,14 @@ impl Records {
     }
 }
 
-/// Only those who may read text about a whole sitting see its tasks.
+/// Whether a task is to rewrite minutes that the chair sent back.
+/// Its title can quote the chair, because only people who may read that comment see the task.
 fn is_taken_back(task: &Task) -> bool {
     Step::of(task) == Some(Step::Write) && task.is_open() && task.details.reopened_on.is_some()
 }
 
-/// The words of the person who set a task, or of the rule that did. The server's own descriptions are longer explanations.
+/// The description that a person or a rule gave a task, for use as its title.
+/// The server's own descriptions are too long for that.
 fn typed(task: &Task) -> Option<String> {
     let details = &task.details;
     let is_of_rule = !task.clauses.is_empty()

@@ -84,7 +84,8 @@ pub struct TaskView {
 }
 
 impl TaskView {
-    /// Each task with the next step of this caller. Also returns the ratifications that wait for their sitting.
+    /// Builds the view of each task, with the next operation for this caller.
+    /// Also returns the ratifications that wait for their sitting.
     pub(super) async fn all(
         context: &CouncilContext,
         found: &[ListedTask],
@@ -113,7 +114,7 @@ impl TaskView {
             let mut view = Self::new(policy, task, today, &names, &offers, &titles);
             view.filing = filing.remove(&task.follow_up.id);
             if to_book.contains(&task.follow_up.id) {
-                // A ratification outlasts the time in care, and a closed case cannot be booked.
+                // A ratification is still needed after a case is closed, but the case must be reopened before it can be booked.
                 let is_closed =
                     task.case.as_ref().is_some_and(|it| it.status == CaseStatus::Closed);
                 let step = if is_closed { "reopenCase" } else { "createBooking" };
@@ -130,7 +131,7 @@ impl TaskView {
                 && offers.is_own(&task.follow_up)
                 && !(task.follow_up.code == *GIVE_ADVICE
                     && context.caller.rights.has(Right::LegalAdvice));
-            // A person who cannot give access arranges for another one to act.
+            // A caller who cannot give access only completes the task, after arranging for someone else to act.
             if only_completes || (task.follow_up.code == *CASE_HIDDEN && !grants_access) {
                 COMPLETE.clone_into(&mut view.next_operation);
             }

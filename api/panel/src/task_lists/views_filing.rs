@@ -1,4 +1,4 @@
-//! What a filing task files, and on whose file.
+//! Describes a filing task for the client that carries it out: which document to put into the council's case system, and on whose file.
 
 use std::collections::HashMap;
 
@@ -98,7 +98,7 @@ struct Records {
 }
 
 impl FilingView {
-    /// Those of the filing tasks among these.
+    /// The view of each filing task among `tasks`, by its id.
     pub(crate) async fn all(
         context: &CouncilContext,
         tasks: &[Task],
@@ -118,7 +118,7 @@ impl FilingView {
         Ok(filing.iter().filter_map(view).collect())
     }
 
-    /// `None` for a task that a person has given such a code.
+    /// Builds the view. `None` if the task has a filing code but no document, as when a person typed that code.
     fn new(
         context: &CouncilContext,
         task: &Task,
@@ -128,7 +128,8 @@ impl FilingView {
     ) -> Option<Self> {
         let (document, document_id, path, revision) = match entry.document {
             FiledDocument::Minutes => {
-                // A later revision cancels an open task, unless it has the same text for this child.
+                // An open task files the latest approved revision.
+                // If that had changed this child's text, the task would have been cancelled.
                 let (sitting_id, number) =
                     (task.sitting_id?, task.details.revision.filter(|_| !task.is_open()));
                 let revision = records.revisions.iter().rfind(|it| {
@@ -141,7 +142,7 @@ impl FilingView {
             }
             FiledDocument::Decision => {
                 let id = written_from(task).or(task.details.withdrawn_decision_id)?;
-                // The note of a withdrawn decision is another text than the one that was filed.
+                // The note of a withdrawn decision needs its own id, because it differs from the note that was filed before.
                 let version = written_from(task).map_or(task.id.into(), Uuid::from);
                 (FilingDocument::Decision, version, Some(format!("decisions/{id}/page")), None)
             }

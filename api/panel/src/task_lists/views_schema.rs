@@ -1,4 +1,4 @@
-//! The form with which a task is completed.
+//! Builds the JSON Schema of the form with which a task is completed. Its fields depend on the kind of task.
 
 use itertools::Itertools as _;
 use permanence_core::code::{camel, snake};
@@ -41,7 +41,7 @@ pub(super) fn schema(policy: &Policy, task: &Task) -> Value {
         }
     }
     if task.kind == FollowUpKind::Letter {
-        // The result replaces the draft, so the form begins with all that the draft has.
+        // Submitting the form replaces the letter's draft, so the draft's values are its defaults.
         let draft = task.details.draft.clone().unwrap_or_default();
         let further = with(text(20000), "title", "Further text");
         members.insert(
@@ -62,7 +62,7 @@ pub(super) fn schema(policy: &Policy, task: &Task) -> Value {
     json!({ "type": "object", "properties": members, "required": required })
 }
 
-/// The records may name no one, or someone else, whatever the policy demands.
+/// The field for a letter's addressees. Every letter has it, because the records may name no one or the wrong people.
 fn addressees() -> Value {
     json!({
         "title": "Addressed to", "description": "Only if the letter names no one, or the wrong people.",
@@ -70,7 +70,8 @@ fn addressees() -> Value {
     })
 }
 
-/// The policy's recipients are chosen already. A document can also go to the posts of the panels and those that rules name.
+/// The field for the recipients, with those that the policy names ticked.
+/// A distribution also offers the panels' posts and the roles that rules name.
 fn sent_to(policy: &Policy, kind: FollowUpKind, named: &[Code]) -> Value {
     let (rulebook, dictionary) = (&policy.rulebook, policy.dictionary());
     let mut roles: Vec<Code> = named.to_vec();

@@ -1,5 +1,6 @@
-//! The chair's approval of minutes. The council's policy may allow their distribution only then, and may require that they
-//! are filed afterwards.
+//! Records the chair's approval on a task to write minutes.
+//! The council's policy may allow their distribution only then, and may require that they are filed afterwards.
+//! `minutes::sign_off` uses this when it approves minutes that are kept on this server.
 
 use chrono::NaiveDate;
 use permanence_core::Capability;
@@ -19,7 +20,7 @@ use super::record::{FollowUpKind, Task, TaskState};
 use super::service::{Draft, Origin};
 use crate::posts::approver::Approving;
 
-/// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
+/// Records the chair's approval of minutes, and creates the tasks that the policy requires after it.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the record is not minutes, was
@@ -55,18 +56,18 @@ pub async fn approve(
     write.await
 }
 
-/// The approval of one record, with the follow-ups that the policy requires after it.
+/// The approval of one task to write minutes, with the tasks that the policy requires after it.
 #[derive(Debug, Clone)]
 pub(crate) struct Approval {
     minutes: Task,
     on: NaiveDate,
     new: Vec<Draft>,
-    /// For minutes that are kept in another system.
+    /// The tasks to file the minutes, if they are kept in another system.
     filing: Vec<Draft>,
 }
 
 impl Approval {
-    /// Asks the policy which follow-ups it requires with the approval of a record, but not without it.
+    /// Asks the policy which tasks it requires with the approval of a record, but not without it.
     pub(crate) async fn of(
         context: &CouncilContext,
         minutes: Task,
@@ -105,7 +106,7 @@ impl Approval {
         Ok(Self { minutes, on, new, filing })
     }
 
-    /// For a revision on this server, whose filing follows from its text.
+    /// Leaves out the filing tasks. For minutes on this server, `minutes::filing` creates them from the approved text.
     pub(crate) fn without_filing(self) -> Self {
         Self { filing: Vec::new(), ..self }
     }
@@ -114,7 +115,7 @@ impl Approval {
     pub(crate) async fn store_in_txn(mut self, unit: &mut Unit<'_>) -> Result<Task, ServiceError> {
         let on = self.on;
         self.minutes.details.approved_by_chair_on = Some(on);
-        // The due work completes the minutes on a child.
+        // Only the sitting's own task is completed here. The due work completes the task of each child.
         if self.minutes.case_id.is_none() && self.minutes.status == TaskState::Open {
             self.minutes.complete_by_record(RecordKind::MinutesApproval, on);
             end_notices_in_txn(unit, &self.minutes).await?;

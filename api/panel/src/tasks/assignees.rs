@@ -1,4 +1,5 @@
-//! To whom a task about a child can be given. Being given a task opens no case, so a person who cannot see the child never gets it.
+//! Lists the staff to whom a child's task can be assigned, and warns of an assignee who cannot see the child.
+//! Assigning a task gives no access to its case, so such a person would never see the task.
 
 use itertools::Itertools as _;
 use permanence_cases::record::Case;
@@ -16,7 +17,7 @@ use crate::panel_file::record::{PanelFile, Part};
 use crate::people::record::Person;
 use crate::people::store_users::roles_used;
 
-/// Maximum number of people whom a warning names as keeping a task.
+/// The maximum number of people whom a warning names as still having the task.
 const MAX_NAMED: usize = 3;
 
 /// A person who works on a case.
@@ -70,7 +71,7 @@ pub(super) async fn warnings(
         return Ok(Vec::new());
     }
     let name = &person.name;
-    // Only a token has a person's roles for certain.
+    // If no role is on record, the warning is cautious, because the person's token may still give them access.
     let cause = match roles.is_empty() && person.reference.is_some() {
         true => format!(
             "The records do not show that {name} can open this case, so they may never see the task."

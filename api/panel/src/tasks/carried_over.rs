@@ -13,7 +13,7 @@ use crate::decisions::record::REVIEW;
 pub(crate) struct CarriedOver {
     /// The tasks that pass to the corrected decision, with their changes.
     pub(crate) kept: Vec<Task>,
-    /// Those that it no longer has. One that is done stays done.
+    /// The tasks that the corrected decision does not have. A completed one stays completed.
     pub(crate) dropped: Vec<Task>,
     pub(crate) new: Vec<Draft>,
     /// Whether an action was added, dropped or changed.
@@ -21,8 +21,10 @@ pub(crate) struct CarriedOver {
 }
 
 impl CarriedOver {
-    /// `before` are the policy's tasks for the earlier decision. `after` are all of the corrected one, and `continued` has the
-    /// stored action that each of the panel's own among them continues.
+    /// Compares the tasks of two versions of a decision.
+    ///
+    /// `before` are the policy's tasks for the earlier version, and `after` are all tasks of the corrected one.
+    /// `continued` has, for each action in `after` that the panel set, the stored action that it continues.
     pub(crate) fn of(
         mut stored: Vec<Task>,
         before: Vec<Draft>,
@@ -79,7 +81,7 @@ impl CarriedOver {
             task.details.show_null("description");
             self.keep(&old, task);
         }
-        // The form of a correction leaves out the cancelled ones, which can still be opened again.
+        // The form for a correction does not list cancelled actions. They are kept, so that they can still be reopened.
         let (cancelled, removed): (Vec<Task>, Vec<Task>) =
             stored.into_iter().partition(|it| it.status == TaskState::Cancelled);
         self.kept.extend(cancelled);
@@ -92,7 +94,7 @@ impl CarriedOver {
         mut before: Vec<Draft>,
         mut after: Vec<Draft>,
     ) {
-        // A rule can ask for several with one code, so those that have not changed find their tasks first.
+        // A rule can require several tasks with one code, so the unchanged ones are matched first.
         after.retain(|draft| {
             let is_same = take(&mut before, |it| it == draft).is_some();
             self.kept.extend(is_same.then(|| take_task(stored, draft)).flatten());
@@ -130,12 +132,13 @@ impl CarriedOver {
     }
 }
 
-/// The review of a decision follows from its day, as the policy's tasks do.
+/// Whether the panel itself set an action.
+/// A review does not count: it follows from the review date, like a task of the policy.
 fn is_of_panel(code: &str, details: &TaskDetails) -> bool {
     details.is_typed_at_panel() && code != REVIEW
 }
 
-/// A task with all in which the policy's second answer differs from its first.
+/// Applies to a stored task each difference between the policy's `earlier` draft and its new one.
 fn changed(mut task: Task, earlier: &Draft, draft: &Draft) -> Task {
     if earlier.due_on != draft.due_on && (task.details.due_set_by.is_none() || task.code == *REVIEW)
     {
@@ -149,14 +152,14 @@ fn changed(mut task: Task, earlier: &Draft, draft: &Draft) -> Task {
     }
     let (before, mut members) = (earlier.details.members(), draft.details.members());
     members.retain(|name, value| before.get(name) != Some(&*value));
-    // What was sent stays as it was recorded.
+    // The details of a closed task stay as they were recorded.
     if task.is_open() {
         task.details.replace_with(&members.into());
     }
     task
 }
 
-/// An open task for another post is no longer its assignee's.
+/// Gives a task the responsible role of a draft. If the role changes, an open task loses its assignee and its reminder.
 fn hand_to(task: &mut Task, draft: &Draft) {
     if task.is_open() && task.responsible_role != draft.responsible_role {
         (task.assignee_id, task.remind_on, task.details.follows_worker) = (None, None, None);

@@ -1,6 +1,6 @@
-//! Completing follow-ups: actions, records, distribution, notices and letters.
+//! Completing tasks: actions, records, distribution, notices and letters.
 //!
-//! Each follow-up is completed once. Completion after the due date is accepted and counts as late.
+//! Each task is completed once. Completion after the due date is accepted and counts as late.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -27,7 +27,7 @@ pub struct Completion {
     /// Date of completion. Default: today.
     pub on: Option<NaiveDate>,
     pub note: Option<String>,
-    /// What it adds to the details of the task.
+    /// What the completion adds to the details of the task.
     pub details: TaskDetails,
 }
 
@@ -49,7 +49,7 @@ impl Completion {
         Ok(())
     }
 
-    /// Completes a follow-up if it has not changed since it was read.
+    /// Completes a task if it has not changed since it was read.
     ///
     /// # Errors
     /// [`ServiceError::Conflict`] if it is not open; [`ServiceError::Invalid`] for a date in the future.
@@ -114,7 +114,7 @@ pub async fn complete_distribution(
     let sitting = follow_up.sitting_id;
     let sending = Sending::of(context, follow_up, done, &sent_to).await?;
     let write = context.work().write(async move |unit| {
-        // Of two last distributions, one must see the other.
+        // The sitting is locked, so that of two concurrent distributions one knows that it is the last.
         if let Some(id) = sitting {
             sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         }
@@ -148,7 +148,7 @@ pub async fn complete_notice(
     complete(context, id, admits, done).await
 }
 
-/// Completes a follow-up if the council's policy allows it on this day.
+/// Completes a task if the council's policy allows it on this day.
 pub async fn complete_allowed(
     context: &CouncilContext,
     (kind, id): (FollowUpKind, TaskId),
@@ -167,10 +167,10 @@ pub async fn complete_allowed(
     complete(context, id, admits, done).await
 }
 
-/// Completes a follow-up that [`load`] has returned.
+/// Completes a task that [`load`] has returned.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the follow-up is not open;
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the task is not open;
 /// [`ServiceError::Invalid`] for a date in the future.
 async fn complete(
     context: &CouncilContext,
@@ -181,7 +181,8 @@ async fn complete(
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let found = match visible(unit.tx, unit.caller, id).await {
-            // The caller has it by their post.
+            // A task of the council is outside every scope.
+            // `load` has already checked that the caller has it through their post.
             Err(ServiceError::NotFound) => {
                 let found = task_get(unit.tx, unit.council, id).await?;
                 found.filter(is_of_council).ok_or(ServiceError::NotFound)?
@@ -194,7 +195,7 @@ async fn complete(
     .await
 }
 
-/// Loads a follow-up of any kind within the caller's scope.
+/// Loads a task of any kind within the caller's scope.
 pub(crate) async fn load_in_txn(
     unit: &mut Unit<'_>,
     id: TaskId,
@@ -204,20 +205,21 @@ pub(crate) async fn load_in_txn(
 }
 
 fn admitted(found: Task, admits: &Admits) -> Result<Task, ServiceError> {
-    // A client that completes each follow-up itself does not expect a record to have been faster.
+    // A record can complete a task just before a client does.
+    // The client does not know of that change, so the previous version is accepted too.
     if found.is_completed_by_record() && admits(found.version - 1) {
         return Ok(found);
     }
     current(Some(found), admits)
 }
 
-/// Gives a follow-up the status after a move of its life cycle. Other changes come after this.
+/// Changes the status of a task, as in completing or cancelling it. Call this before making other changes to the task.
 ///
 /// # Errors
 /// [`ServiceError::Conflict`] if the move is not possible.
 pub(crate) fn apply_move(follow_up: &mut Task, wanted: TaskMove) -> Result<(), ServiceError> {
-    // What a user says about a completion replaces what followed from a record.
-    // A client that drafts and issues a letter for each sibling does not expect the first one to have been for all.
+    // A user's completion replaces an automatic one.
+    // Likewise a client may draft each sibling's letter, although the first letter already completed them all.
     let is_redone = wanted == TaskMove::Edit
         && follow_up.kind == FollowUpKind::Letter
         && was_done_with_sibling(follow_up);
@@ -237,7 +239,7 @@ pub(super) fn status_after(follow_up: &Task, wanted: TaskMove) -> Result<TaskSta
     follow_up.status.after(wanted).ok_or_else(|| ServiceError::Conflict(reason.into()))
 }
 
-/// Stores a follow-up after [`apply_move`]. Closing it also ends its notices, and completing it completes those of siblings.
+/// Stores a task after [`apply_move`]. Closing it also ends its notices, and completing it completes those of siblings.
 pub(crate) async fn store_change_in_txn(
     unit: &mut Unit<'_>,
     follow_up: Task,

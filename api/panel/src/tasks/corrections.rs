@@ -26,7 +26,8 @@ pub(crate) fn due_after(today: NaiveDate) -> NaiveDate {
     today.checked_add_days(Days::new(7)).unwrap_or(today)
 }
 
-/// Gives the action of a corrected decision all that was done on the one that it continues. An open action for another post begins again.
+/// Copies the progress of an earlier action to the action of a corrected decision that continues it.
+/// An open action for another post starts afresh.
 pub(crate) async fn hand_over_in_txn(
     unit: &mut Unit<'_>,
     old: Task,
@@ -52,8 +53,8 @@ pub(crate) async fn hand_over_in_txn(
     if next == new { Ok(new) } else { unit.update(next, None).await }
 }
 
-/// Creates the tasks for a withdrawn decision with these follow-ups. They do not belong to the decision, which requires
-/// nothing any more.
+/// Creates the tasks that put right a withdrawn decision, whose own tasks are given.
+/// The new tasks are not linked to the decision, because a withdrawn decision requires nothing.
 pub(crate) async fn put_right_in_txn(
     unit: &mut Unit<'_>,
     decision: &Decision,
@@ -80,7 +81,7 @@ pub(crate) async fn put_right_in_txn(
             draft
         }));
     }
-    // What was filed is filed again.
+    // Filing tasks need no review: they get a new task to file the withdrawal, below.
     let is_filing = |one: &Task| files_decision(&one.details) || one.details.revision.is_some();
     let is_step = |one: &Task| {
         matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record) && !is_filing(one)
@@ -122,7 +123,7 @@ pub(crate) async fn unfile_for_carers_in_txn(
     add_in_txn(unit, origin, draft).await.map(drop)
 }
 
-/// Creates the task to correct approved minutes that have a decision with these tasks, unless it is open already.
+/// Creates the task to correct the minutes if a decision is in approved minutes, unless that task is open already.
 pub(crate) async fn correct_minutes_in_txn(
     unit: &mut Unit<'_>,
     decision: &Decision,
@@ -137,7 +138,7 @@ pub(crate) async fn correct_minutes_in_txn(
         Draft::own(task::CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
     let draft = match is_in_approved_minutes(decision, &revisions) {
         true => draft.map(|it| it.done_by("draftMinutes")),
-        // These minutes are kept in another system.
+        // An approval without a revision on this server means that the minutes are kept in another system.
         false => draft.filter(|_| follow_ups.iter().any(is_approved)),
     };
     let Some(mut draft) = draft else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! Creating the follow-ups that the answers of the council's policy list, after a decision or with a booking.
+//! Turns the policy's answers into drafts of tasks, for a new decision or a new booking. `engine.rs` stores them.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::RATIFY;
@@ -31,7 +31,7 @@ pub struct NewAction {
     pub due_on: Option<NaiveDate>,
 }
 
-/// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and
+/// Asks the policy for the tasks of a decision: those that it requires with the decision but not without it, and
 /// the actions set by the panel.
 pub async fn arising(
     context: &CouncilContext,
@@ -49,7 +49,7 @@ pub async fn arising(
     };
     let policy = context.policy(as_of)?;
     let mut drafts = with_decision(policy, drafts(&without, &with), request.as_ref(), as_of);
-    // The server keeps such a tracker itself.
+    // No task is needed to put the child on a tracker that the server fills itself.
     let followed = policy.rulebook.trackers.iter().filter(|it| it.follows_decisions);
     drafts.retain(|draft| followed.clone().all(|it| it.code != draft.code));
     drafts.extend(set.iter().map(|action| set_by_panel(action, policy, &with)));
@@ -57,7 +57,7 @@ pub async fn arising(
         drafts.iter_mut().filter(|it| it.kind == FollowUpKind::Action && it.due_on.is_none())
     {
         action.due_on = default_due_on(policy, &with, &action.code, &action.clauses);
-        // This is one of the server's own steps, also if a rule creates it.
+        // Obtaining the decision is one of the server's own steps, so it is due in a week even if a rule creates it.
         if action.due_on.is_none() && action.code == *OBTAIN_DECISION {
             action.due_on = as_of.checked_add_days(A_WEEK);
         }
@@ -65,8 +65,8 @@ pub async fn arising(
     Ok(marked(policy, drafts))
 }
 
-/// An action set by the panel. If it names no responsible role, it has the policy's general role for actions. Without that, one
-/// that a person typed is the social worker's.
+/// The task for an action that the panel set. Without a responsible role, it gets the policy's general role for actions.
+/// If the policy has none either, an action with a description goes to the social worker.
 fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
     let said = Output::Responsible.code(policy, answer).known();
     let clauses = said.iter().flat_map(|_| Output::Responsible.clauses(policy, answer)).collect();
@@ -98,7 +98,7 @@ fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
     }
 }
 
-/// The follow-ups of the answer with the decision, without the actions and notices that do not depend on the decision.
+/// The tasks of the answer with the decision, without the actions and notices that do not depend on the decision.
 fn drafts(without: &Answer, with: &Answer) -> Vec<Draft> {
     let mut drafts: Vec<Draft> = Vec::new();
     for one in &with.follow_ups {
@@ -115,14 +115,14 @@ fn drafts(without: &Answer, with: &Answer) -> Vec<Draft> {
     drafts
 }
 
-/// Whether an answer lists the same follow-up.
+/// Whether an answer lists the same task.
 fn lists(answer: &Answer, one: &FollowUp) -> bool {
     answer.follow_ups.iter().any(|other| {
         other.kind == one.kind && other.code == one.code && other.clauses == one.clauses
     })
 }
 
-/// Whether the follow-up is an action among the findings of an answer.
+/// Whether the task is an action among the findings of an answer.
 fn names(answer: &Answer, one: &FollowUp) -> bool {
     answer.findings.iter().any(|finding| {
         finding.effect == Effect::CreateAction
@@ -142,7 +142,7 @@ fn join(drafts: &mut Vec<Draft>, draft: Draft) {
     }
 }
 
-/// The follow-ups that a booking creates immediately. Notices are sent on their due date, and the ratification of an urgent
+/// The tasks that a booking creates immediately. Notices are sent on their due date, and the ratification of an urgent
 /// decision is created with that decision.
 pub(crate) fn asked_for(policy: &Policy, answer: &Answer) -> Vec<Draft> {
     let waits = |one: &&FollowUp| one.kind == PolicyKind::Notice || one.code == *RATIFY;
@@ -163,7 +163,7 @@ impl From<&FollowUp> for Draft {
 }
 
 impl Draft {
-    /// Merges another draft of the same follow-up into this one, whose own values take precedence.
+    /// Merges another draft of the same task into this one, whose own values take precedence.
     pub(crate) fn add(&mut self, other: Self) {
         self.due_on = self.due_on.or(other.due_on);
         self.responsible_role = self.responsible_role.take().or(other.responsible_role);

@@ -19,13 +19,13 @@ use crate::sittings::record::chair_role;
 use crate::sittings::service::get as sitting;
 
 impl Disclosure {
-    /// Reads it from the details of a completion.
+    /// Reads the disclosure from the details of a completion.
     pub(crate) fn of(done: &Completion) -> Self {
         let TaskDetails { legal_advice_taken, chair_consent, .. } = done.details;
         Self { legal_advice_taken, chair_consent }
     }
 
-    /// What was stated, as details of a completion.
+    /// The disclosure as details of a completion.
     pub(crate) fn details(self) -> TaskDetails {
         let Self { legal_advice_taken, chair_consent } = self;
         TaskDetails { legal_advice_taken, chair_consent, ..TaskDetails::default() }
@@ -82,14 +82,15 @@ fn confidentiality(policy: &Policy) -> Option<Capability> {
     clauses.filter(|clause| clause.topic == *"confidentiality").find_map(|it| it.capability())
 }
 
-/// The chair, the members and the staff of a panel are never outside it.
+/// Whether a role belongs to the panel: its chair, a member or its staff. Sending them the minutes is not a disclosure.
 fn is_of_panel(policy: &Policy, panel: Option<&Code>, role: &Code) -> bool {
     let panels = policy.rulebook.panels.iter().filter(|it| panel.is_none_or(|own| it.code == *own));
     let mut posts = panels.flat_map(|panel| &panel.members);
     *role == *PANEL_CHAIR || posts.any(|post| post.role == *role && post.part != PostKind::Invited)
 }
 
-/// One sending for a distribution. It completes the follow-up once all required recipients have the document.
+/// One occasion on which a document is sent.
+/// It completes the distribution task once all required recipients have the document.
 #[derive(Debug, Clone)]
 pub(crate) struct Sending {
     follow_up: Task,
@@ -115,7 +116,8 @@ impl Sending {
             .other
             .insert(Output::MissingRecipients.name().to_owned(), Value::Array(missing));
         done.details.other.insert("lastSentOn".to_owned(), json!(on));
-        // The policy's answer on the day of the decision was that they may not go out yet. It has now allowed this sending.
+        // The task still has the policy's refusal from the day of the decision.
+        // The policy has allowed this sending, so that refusal is cleared.
         if follow_up.details.other.get("accepted") == Some(&Value::Bool(false)) {
             done.details.other.insert("accepted".to_owned(), Value::Bool(true));
             done.details.other.insert("error".to_owned(), Value::Null);
@@ -124,7 +126,7 @@ impl Sending {
         Ok(Self { follow_up, done, sent_to: sent_to.to_vec(), is_complete })
     }
 
-    /// Stores it if the follow-up has not changed since.
+    /// Stores the sending if the task has not changed since it was read.
     pub(crate) async fn store_in_txn(
         self,
         unit: &mut Unit<'_>,
@@ -153,7 +155,7 @@ pub(crate) fn recipients(task: &Task) -> Vec<Code> {
     roles
 }
 
-/// The roles that a result of the policy lists in the details of a follow-up.
+/// The roles that a result of the policy lists in the details of a task.
 pub(crate) fn roles_in(details: &TaskDetails, output: Output) -> Vec<Code> {
     let listed = details.other.get(output.name()).and_then(Value::as_array).into_iter().flatten();
     listed.filter_map(|role| Code::new(role.as_str()?).ok()).collect()

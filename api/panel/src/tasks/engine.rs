@@ -1,7 +1,9 @@
-//! Writes the difference between the wanted tasks and the stored ones. Apart from users, nothing else creates or changes a task.
+//! Stores the tasks that the server creates, updates and closes by itself.
+//! Callers build a `Plan` of the tasks that should exist, and this module writes the difference from the stored ones.
+//! Apart from users, nothing else creates or changes a task.
 //!
-//! Due work calls [`settle`]. An operation whose change starts or ends tasks calls one of the other functions in its own
-//! transaction, so that its response has them.
+//! Due work calls [`settle`].
+//! An operation whose change starts or ends tasks calls one of the other functions in its own transaction, so that its response has them.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::case_lock_in_txn;
@@ -35,13 +37,13 @@ pub(crate) type Changes = permanence_core::tasks::Changes<RecordIds>;
 /// How two requests or servers are kept from creating one task twice.
 #[derive(Clone)]
 pub(crate) enum Lock {
-    /// The plan has all tasks of this case.
+    /// Locks this case, and checks that its tasks are still those in the plan.
     Case(CaseId),
-    /// The plan follows from this state of a sitting's minutes.
+    /// Locks the sitting, and checks that its minutes are still in this state.
     Minutes(SittingId, Progress),
-    /// Each new task is claimed in `job_runs`, for the work as of this day.
+    /// Claims each new task in `job_runs` for this day, and skips those that are claimed already.
     Claims(NaiveDate),
-    /// Only the server that sends the council's mail makes such a plan.
+    /// Needs no lock, because only the one server that sends the council's mail makes such a plan.
     Mail,
 }
 
@@ -104,7 +106,7 @@ pub(crate) async fn settle_in_txn(
     let new = write_in_txn(unit, changes, None).await?;
     for task in closed {
         match lock {
-            // A letter for both has completed each child's own action already.
+            // A task that a joint letter completed is not passed on to siblings, because the letter completed theirs too.
             Lock::Case(_) if task.closer() == Some(Closer::Record(RecordKind::FollowUp)) => {}
             Lock::Case(_) => complete_twins_in_txn(unit, &task).await?,
             _ => end_notices_in_txn(unit, &task).await?,
@@ -175,7 +177,7 @@ pub(crate) async fn apply_in_txn(
     Ok(())
 }
 
-/// Writes a plan that has the notices about its tasks, and returns the new tasks.
+/// Stores a plan, and returns the new tasks. The plan must include the notices about its tasks, or they would stay open.
 pub(crate) async fn store_in_txn(
     unit: &mut Unit<'_>,
     plan: Plan,
@@ -231,7 +233,8 @@ fn closed_by(changes: &Changes) -> Vec<Task> {
     closed.map(|(task, _)| task.clone()).collect()
 }
 
-/// Stored claims have this job, subject and day. With other keys, notices would repeat after an upgrade.
+/// The row in `job_runs` that claims a task.
+/// Its key must stay as in the stored claims, or notices would repeat after an upgrade.
 fn claim(task: &Task, as_of: NaiveDate, ran_at: DateTime<Utc>) -> JobRun {
     let (code, about) = (task.code.to_string(), &task.details);
     let run = |job: &str, subject: String, due_on: NaiveDate| {

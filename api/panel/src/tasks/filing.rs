@@ -1,4 +1,4 @@
-//! The filing that a policy requires of one document.
+//! Drafts the filing tasks that a policy requires: putting a decision or minutes on the file of a child or their carers, in the council's case system.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -10,7 +10,7 @@ use super::record::{FollowUpKind, Task, TaskDetails, TaskState};
 use super::service::Draft;
 use crate::bookings::record::is_about_carers;
 
-/// What the task with a code files.
+/// The rulebook's filing entry for a task's code, if it has one.
 pub(crate) fn entry<'a>(policy: &'a Policy, code: &Code) -> Option<&'a Filing> {
     policy.rulebook.filing.iter().find(|it| *code == *it.code())
 }
@@ -42,7 +42,8 @@ pub(crate) fn required(
     policy.rulebook.filing.iter().filter(|it| it.document == document).filter_map(draft).collect()
 }
 
-/// Gives the tasks of a new decision their filing. Its minutes are not final yet, so their filing waits.
+/// Adds the tasks to file a new decision to its other tasks.
+/// Tasks to file the minutes are removed, because they wait for the approval.
 pub(crate) fn with_decision(
     policy: &Policy,
     mut drafts: Vec<Draft>,
@@ -65,7 +66,7 @@ pub(crate) fn files_decision(details: &TaskDetails) -> bool {
     details.marks.files_decision == Some(true)
 }
 
-/// The task to file a document again that has changed since this task filed it.
+/// The task to file a document again, because it has changed since the task `filed` was completed.
 pub(crate) fn again(filed: &Task, today: NaiveDate) -> Draft {
     let mut details = TaskDetails::default();
     details.marks.files_decision = filed.details.marks.files_decision;
@@ -79,7 +80,8 @@ pub(crate) fn again(filed: &Task, today: NaiveDate) -> Draft {
     }
 }
 
-/// The tasks to file the note of a decision with these tasks again, where no open one would do that.
+/// The tasks to file the note of a changed decision again.
+/// `tasks` are the decision's tasks; a filing that is still open needs no second task.
 pub(crate) fn of_changed_decision(tasks: &[Task], today: NaiveDate) -> Vec<Draft> {
     let mut drafts: Vec<Draft> = Vec::new();
     let own = || tasks.iter().filter(|it| files_decision(&it.details));

@@ -1,4 +1,7 @@
-//! Who may close or change a task: it needs what its work needs. Other work can be recorded on behalf of the responsible post.
+//! Checks who may change or close a task.
+//!
+//! Closing a task needs the same permission as the work that it asks for, and a signature needs the signing post.
+//! Other tasks can be completed on behalf of the responsible post, which is then noted.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
@@ -62,7 +65,7 @@ pub(crate) async fn check_change(
     check(context, task, |case, is_own| may_change(context, task, case, is_own)).await
 }
 
-/// The same for completing or cancelling it on a day.
+/// Checks that the caller may complete or cancel a task on a day.
 pub(super) async fn check_closing(
     context: &CouncilContext,
     task: &Task,
@@ -71,7 +74,8 @@ pub(super) async fn check_closing(
     closing(context, task, on, signing_post(context, task).is_some()).await.map(drop)
 }
 
-/// Returns the case, and with `for_posts` a file with the caller's posts.
+/// Checks that the caller may close a task.
+/// Returns its case and, with `for_posts`, the records that give the caller their posts.
 async fn closing(
     context: &CouncilContext,
     task: &Task,
@@ -85,7 +89,8 @@ async fn closing(
     Ok((case.await?, file))
 }
 
-/// Loads the case for a rule, and the owner of the task only if the rule refuses others.
+/// Applies a permission rule to a task, and returns its case.
+/// Whether the caller owns the task is loaded only if the rule would otherwise refuse them.
 async fn check(
     context: &CouncilContext,
     task: &Task,
@@ -111,7 +116,7 @@ pub(crate) fn may_change(
     if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
         return Err(lacks(Right::AccessManage));
     }
-    // Agreeing gives a substitute the papers.
+    // Agreeing apologies gives a substitute the papers, so it needs the right to record attendance.
     let records_attendance = caller.rights.has(Right::PanelManage)
         && (!caller.rights.manages_only_as_chair() || caller.access.chairs(task.sitting_id));
     if apologies_of(task).is_some() && !records_attendance {
@@ -129,7 +134,7 @@ pub(crate) fn may_change(
     Ok(())
 }
 
-/// For a signature, the file needs the caller's posts.
+/// Refuses a caller who may not complete or cancel a task. If the task is a signature, `file` must have the caller's posts.
 pub(crate) fn may_close(
     context: &CouncilContext,
     (file, on): (&PanelFile, NaiveDate),
@@ -139,7 +144,7 @@ pub(crate) fn may_close(
 ) -> Result<(), ServiceError> {
     may_change(context, task, case, is_own)?;
     let rights = context.caller.rights;
-    // The case system passes on what people did there.
+    // A case system needs no further permission, because it only reports work that people did there.
     let needed =
         right_for_work(task).filter(|_| !is_own && !rights.has_role(Role::IntegrationClient));
     if let Some(right) = needed.filter(|it| !rights.has(*it)) {

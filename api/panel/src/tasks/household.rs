@@ -16,7 +16,7 @@ use uuid::Uuid;
 
 use crate::bookings::record::Booking;
 
-/// What records have in place of a carer's name, without spaces and punctuation.
+/// Placeholders that records have instead of a carer's name, in lower case and without spaces or punctuation.
 const NO_NAMES: &[&str] = &[
     "",
     "unknown",
@@ -43,8 +43,11 @@ pub(crate) enum Household {
     Unknown,
 }
 
-/// Compares the carers whom the bookings name. Without them, it compares those of the cases, and what the bookings say. One sign
-/// of different carers is enough. A move ends the evidence, but a booking's statement stays if both children moved on the same day.
+/// Decides whether two booked siblings have the same carers.
+///
+/// It compares the carers whom the bookings name.
+/// Without those, it uses the carers of the cases, and what staff stated when booking. One sign of different carers is enough.
+/// Evidence from before a move does not count, except a statement about children who moved on the same day.
 pub(crate) async fn household(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -58,12 +61,12 @@ pub(crate) async fn household(
     if has_names && (!are_same_carers(own, theirs) || said == Some(false)) {
         return Ok(Household::Different);
     }
-    // Names alone may be a note that both bookings took from their cases.
+    // Equal names are not enough, because they may be the same placeholder text on both cases.
     let has_ids = [own, theirs].iter().all(|all| all.iter().any(|it| it.person_ref.is_some()));
     if has_names && (has_ids || is_next || said == Some(true)) {
         return Ok(Household::Same);
     }
-    // The cases have only the present carers.
+    // A request about future carers cannot use the cases, which name only the present carers.
     if is_next {
         return Ok(match said {
             Some(true) => Household::Same,
@@ -104,7 +107,7 @@ pub(crate) async fn household(
     })
 }
 
-/// What one booking says about another.
+/// Whether a booking states that its child has the same carers as the child of another; `None` if it says nothing.
 fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
     let own = booking.details.sibling_carers.as_ref()?;
     let theirs = other.details.sibling_carers.as_ref();
@@ -117,7 +120,8 @@ fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
     }
 }
 
-/// Notes in a new booking whether it has the carers of a sibling, and so of those who have that sibling's.
+/// Stores in a new booking whether its child has the same carers as a sibling.
+/// The answer also applies to the children who share that sibling's carers.
 pub(crate) fn note_household(booking: &mut Booking, sibling: &Booking, is_same: bool) {
     let none = || SiblingCarers { same_as_ids: Vec::new(), other_than_ids: Vec::new() };
     let mut own = sibling.details.sibling_carers.clone().unwrap_or_else(none);

@@ -1,4 +1,5 @@
-//! What a task asks for, in the words of the server or the rulebook. These name no child, so mail can use them too.
+//! Words the instruction of a task, such as "Send the decision letter".
+//! It uses only texts of the server or the rulebook, which name no child, so emails can use it too.
 
 use permanence_core::contract::code::{MINUTES, REMOVED_FROM_LIST};
 use permanence_core::rulebook::Policy;
@@ -33,7 +34,8 @@ const VERBS: [&str; 22] = [
     "write",
 ];
 
-/// These codes also name a status, a paper or an assessment, so their label cannot be an instruction.
+/// Instructions for the codes that also name a status, a paper or an assessment.
+/// Their usual label is a noun, and would not read as an instruction.
 const OF_SHARED_CODES: [(&str, &str); 6] = [
     (REMOVED_FROM_LIST, "Say that the case is off the agenda, because its papers are late"),
     ("connected_carer_viability", "Assess whether a relative or friend could care for the child"),
@@ -64,7 +66,7 @@ pub(crate) fn instruction(policy: &Policy, task: &Task) -> String {
     }
     let name = label(policy, task.code.as_str());
     let first = name.split(' ').next().unwrap_or_default().to_lowercase();
-    // The label of a letter is the heading of its page.
+    // A letter's label is the heading of its page, so it is never used as an instruction.
     let is_labelled = task.kind != FollowUpKind::Letter && has_label(policy, task);
     match first.as_str() {
         word if is_labelled || VERBS.contains(&word) => name,

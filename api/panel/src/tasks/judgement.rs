@@ -1,4 +1,4 @@
-//! Checking follow-ups of a decision against the council's policy: whether one may be completed now, and which others arise
+//! Checking tasks of a decision against the council's policy: whether one may be completed now, and which others arise
 //! from it.
 
 use chrono::NaiveDate;
@@ -18,16 +18,16 @@ use super::store::{task_list_of_decision, task_list_of_decisions};
 use crate::decisions::record::Decision;
 use crate::decisions::store::{decision_get, decision_list_by_ids};
 
-/// The decision that requires a follow-up, with what is known about it.
+/// The decision that requires a task, with what is known about it.
 pub(crate) struct Known {
     pub(crate) decision: Decision,
-    /// All follow-ups of the decision.
+    /// All tasks of the decision.
     pub(crate) follow_ups: Vec<Task>,
-    /// The facts of the decision, with those that its follow-ups record.
+    /// The facts of the decision, with those that its tasks record.
     pub(crate) facts: Facts,
 }
 
-/// Loads a follow-up of any kind within the caller's scope, or one of the council's for their post.
+/// Loads a task of any kind that is within the caller's scope, or is a task of the council for one of their posts.
 pub(crate) async fn load_any(context: &CouncilContext, id: TaskId) -> Result<Task, ServiceError> {
     let read = async |conn: &mut Conn| visible(conn, &context.caller, id).await;
     or_by_post(context, id, context.services.store.read(read).await).await
@@ -41,7 +41,7 @@ pub(crate) async fn load(
     if found.kind == kind { Ok(found) } else { Err(ServiceError::NotFound) }
 }
 
-/// Returns what is known about the decision that requires a follow-up; `None` if it belongs to no decision.
+/// Returns what is known about the decision that requires a task; `None` if it belongs to no decision.
 pub(crate) async fn known(
     context: &CouncilContext,
     follow_up: &Task,
@@ -89,13 +89,13 @@ pub(crate) fn insert(facts: &mut Facts, name: &str, value: FactValue) {
     }
 }
 
-/// Keeps only the findings of the clauses that require a follow-up: the answer also covers all others.
+/// Keeps only the findings of the clauses that require a task: the answer also covers all others.
 pub(crate) fn only_about(follow_up: &Task, answer: &mut Answer) {
     let own = &follow_up.clauses;
     answer.findings.retain(|finding| finding.clauses.iter().any(|id| own.contains(id)));
 }
 
-/// Returns an error with the clauses if the policy does not allow that a follow-up is completed on this day.
+/// Returns an error with the clauses if the policy does not allow that a task is completed on this day.
 pub(crate) async fn refuse_forbidden(
     context: &CouncilContext,
     follow_up: &Task,
@@ -104,7 +104,7 @@ pub(crate) async fn refuse_forbidden(
     forbidden(context, &[follow_up], on).await?.pop().map_or(Ok(()), |(_, error)| Err(error))
 }
 
-/// The same for several, with one question to the policy. Returns those that it does not allow.
+/// Asks the policy about several tasks at once. Returns those that may not be completed on this day, each with its error.
 pub(crate) async fn forbidden(
     context: &CouncilContext,
     tasks: &[&Task],
@@ -140,7 +140,7 @@ pub(crate) async fn forbidden(
     Ok(tasks.into_iter().zip(answers).filter_map(refusal).collect())
 }
 
-/// Whether the chair has approved a record.
+/// Whether the chair has approved the minutes of this task.
 pub(crate) fn is_approved(record: &Task) -> bool {
     record.details.approved_by_chair_on.is_some()
 }

@@ -1,4 +1,4 @@
-//! Giving a follow-up to a person, reminding them of it, escalating it, and cancelling it.
+//! Giving a task to a person, reminding them of it, escalating it, and cancelling it.
 
 use chrono::NaiveDate;
 use permanence_cases::store::case_get;
@@ -27,18 +27,18 @@ use super::stand_ins::LetterActions;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
 
-/// Changes to an open follow-up: `None` keeps a member, `Some(None)` clears it.
+/// Changes to an open task: `None` keeps a field, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct TaskChanges {
-    /// The person who does it.
+    /// The person who is to do the task.
     pub assignee: Option<Option<Named>>,
     /// Date on which they are reminded.
     pub remind_on: Option<Option<NaiveDate>>,
     /// Due date, where the policy gives none.
     pub due_on: Option<Option<NaiveDate>>,
-    /// What is to be done, for an action on its own.
+    /// What is to be done. It can be changed only for a task that staff added.
     pub description: Option<String>,
-    /// Responsible role, for an action on its own.
+    /// The responsible role. It can be changed only for a task that staff added.
     pub responsible_role: Option<Code>,
     pub reason: Option<String>,
 }
@@ -59,7 +59,7 @@ fn only_own(one: &Task, pointer: &str) -> Result<(), ServiceError> {
     if is_own(one) { Ok(()) } else { Err(ServiceError::invalid(pointer, "not_allowed", message)) }
 }
 
-/// Finds the person to whom a request assigns a follow-up. Also returns the member that names them.
+/// Finds the person to whom a request assigns a task. Also returns the field that names them.
 pub(super) async fn assignee(
     context: &CouncilContext,
     named: Named,
@@ -71,7 +71,7 @@ pub(super) async fn assignee(
     Ok((find(context, named, pointer).await?, pointer))
 }
 
-/// Changes who does a follow-up, and when.
+/// Changes who does a task, and when.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open;
@@ -139,7 +139,7 @@ pub async fn update(
     .await
 }
 
-/// Cancels a follow-up that is no longer needed.
+/// Cancels a task that is no longer needed.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open, or this caller
@@ -174,7 +174,7 @@ pub async fn cancel(
     .await
 }
 
-/// Escalates an open follow-up: a notice asks a role to see to it. The default is the role to which the policy reports it.
+/// Escalates an open task: a notice asks a role to see to it. The default is the role to which the policy reports it.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open, or is a notice;
@@ -219,14 +219,14 @@ pub async fn escalate(
     .await
 }
 
-/// The role to which the policy reports a follow-up.
+/// The role to which the policy reports a task.
 fn reported_to(follow_up: &Task) -> Option<Code> {
     let said = follow_up.details.reported_to.as_ref()?;
     let text = said.as_str().or_else(|| said.as_array()?.first()?.as_str())?;
     Code::new(text).ok()
 }
 
-/// A panel's own records are always needed.
+/// Refuses to cancel a ratification or a task on minutes, which a panel always needs.
 pub(super) fn cancellable(follow_up: &Task) -> Result<(), ServiceError> {
     let reason = match follow_up.kind {
         _ if follow_up.code == *RATIFY => {
@@ -242,7 +242,7 @@ pub(super) fn cancellable(follow_up: &Task) -> Result<(), ServiceError> {
     Err(ServiceError::Conflict(reason.into()))
 }
 
-/// What the policy wants sent or filed can be dropped only by the head of service.
+/// Refuses anyone but the head of service who cancels a letter, record or distribution.
 pub(crate) fn may_cancel(caller: &Caller, follow_up: &Task) -> Result<(), ServiceError> {
     if matches!(follow_up.kind, FollowUpKind::Action | FollowUpKind::Notice)
         || caller.rights.has_role(Role::HeadOfService)

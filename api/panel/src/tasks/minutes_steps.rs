@@ -1,7 +1,8 @@
-//! The life cycle of a sitting's minutes as steps: write them for the chair, approve them, distribute them.
+//! Tracks a sitting's minutes through three steps: write them for the chair, approve them, distribute them.
 //!
-//! The sitting has one task for the next step. Each decision keeps a record and a distribution, which clauses read and which
-//! a case system completes for each child. Completing either side completes the other.
+//! The sitting has one task for the next step.
+//! Each decision also has its own tasks to write and distribute the minutes, which the policy's rules read and a case system completes for each child.
+//! Completing the sitting's task completes the children's, and the other way round.
 
 use chrono::NaiveDate;
 use permanence_core::contract::Output;
@@ -68,7 +69,7 @@ impl Progress {
         Self { revisions: file.revisions(id).to_vec(), tasks: tasks.cloned().collect() }
     }
 
-    /// The next step, if the sitting needs minutes. Those that are kept in another system have only the first.
+    /// The next step, if there is one. Minutes that are kept in another system have only the step `Write`.
     pub(crate) fn next(&self) -> Option<Step> {
         let is_written = self.with_chair_on().is_some();
         match self.revisions.last().map(|it| it.status) {
@@ -93,7 +94,7 @@ impl Progress {
             .rfind(|it| Step::of(it) == Some(step) && revision_of(it) == self.revision())
     }
 
-    /// The tasks of the single decisions for a step.
+    /// The children's own tasks for a step, one for each decision.
     pub(crate) fn of_children(&self, step: Step) -> impl Iterator<Item = &Task> + Clone {
         self.tasks.iter().filter(move |it| it.case_id.is_some() && it.kind == step.kind())
     }
@@ -135,12 +136,13 @@ impl Progress {
         let mut roles = begun.fold(self.missing_again(), |all, it| {
             joined(all, &roles_in(&it.details, Output::MissingRecipients))
         });
-        // A child who was hidden from the sender keeps their own task.
+        // A role that has the latest revision is not missing, even if a hidden child's task still lists it.
         roles.retain(|role| self.revisions.last().is_some_and(|it| !it.sent_to.contains(role)));
         roles
     }
 
-    /// Those of them who have an earlier one. Others need not get the correction, because they may have had it by mistake.
+    /// The required recipients who had an earlier revision and lack the latest.
+    /// Other earlier recipients need not get the correction, because they may have had the minutes by mistake.
     pub(crate) fn missing_again(&self) -> Vec<Code> {
         let required: Vec<Code> = self.of_children(Step::Distribute).flat_map(recipients).collect();
         let mut roles = self.earlier_recipients();

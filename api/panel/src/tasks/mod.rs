@@ -1,4 +1,8 @@
-//! Follow-ups: actions, letters, records, distribution and notices.
+//! Tasks: the actions, letters, records, distributions and notices that staff have to do.
+//! The API and the database also call them tasks.
+//!
+//! This folder creates, changes and completes single tasks.
+//! `due_work` decides which tasks should exist, and `task_lists` builds the to-do list.
 
 pub mod approval;
 mod assignees;

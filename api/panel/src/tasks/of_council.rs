@@ -1,4 +1,5 @@
-//! The tasks that are about no child and no sitting, such as a monthly report. No scope covers them, so they follow the post.
+//! Decides who gets the tasks that are about no child and no sitting, such as a monthly report.
+//! A scope of cases cannot cover them, so they go to the holders of the responsible post.
 
 use std::collections::BTreeSet;
 
@@ -27,7 +28,7 @@ impl PostHolder {
     }
 
     pub(super) fn new(context: &CouncilContext, mut me: Candidate) -> Result<Self, ServiceError> {
-        // What this role of a token covers is the business of a chair.
+        // The role `panel_chair` covers only a chair's own sittings and cases, so it gives none of these tasks.
         me.roles.remove(PANEL_CHAIR);
         let on = context.services.today();
         let chair = Chair::general();
@@ -47,7 +48,7 @@ impl PostHolder {
         self.posts.contains(post.as_str())
     }
 
-    /// Whether it is such a task, and is assigned to the caller, or is unassigned and for one of their posts.
+    /// Whether a task of the council is assigned to the caller, or is unassigned and for one of their posts.
     pub(crate) fn has(&self, task: &Task) -> bool {
         is_of_council(task)
             && match task.assignee_id {
@@ -57,7 +58,8 @@ impl PostHolder {
     }
 }
 
-/// The task about restored protections has the ids of restricted cases, so it is not one of these.
+/// Whether a task is about no child and no sitting.
+/// The task after a restore does not count, because it has the ids of restricted cases.
 pub(crate) fn is_of_council(task: &Task) -> bool {
     let is_about = |code: &Code| *code == *CHECK_RESTORED;
     task.case_id.is_none()

@@ -1,4 +1,5 @@
-//! Standalone actions. No booking, decision or rule requires them, so only a user or an import ends them.
+//! Creates the standalone tasks that staff add by hand or import.
+//! No booking, decision or rule requires them, so only a user or an import ends them.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::closure::refuse_closed_in_txn;
@@ -24,13 +25,13 @@ use super::store::task_create_in_txn;
 use crate::bookings::store::booking_get;
 use crate::people::record::Person;
 
-/// The member of an imported action's details with the values of its row. Views leave it out.
+/// The field of an imported action's details with the values of its row. Views leave it out.
 pub const IMPORTED_ROW: &str = "importedRow";
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct OwnAction {
     pub description: String,
-    /// Default: the social worker for a case, otherwise the panel administrator.
+    /// The responsible role. Default: the social worker for a case, otherwise the panel administrator.
     pub responsible_role: Option<Code>,
     pub assignee: Option<Person>,
     pub due_on: Option<NaiveDate>,
@@ -49,7 +50,7 @@ pub fn is_own(one: &Task) -> bool {
     one.code == *OTHER_ACTION && one.booking_id.is_none() && one.decision_id.is_none()
 }
 
-/// Gives a follow-up to a person. What is given to the child's social worker passes to the next one.
+/// Gives a task to a person. What is given to the child's social worker passes to the next one.
 pub fn assign(one: &mut Task, person: Option<&Person>, case: Option<&Case>) {
     let worker = case.and_then(|case| case.social_worker.as_ref());
     let is_worker = worker.is_some() && person.is_some_and(|it| it.reference.as_ref() == worker);
@@ -57,7 +58,7 @@ pub fn assign(one: &mut Task, person: Option<&Person>, case: Option<&Case>) {
     one.details.follows_worker = Some(is_worker);
 }
 
-/// Notes for the person who asked for a task that another user gives it a later due date, or none.
+/// Records that another user has postponed or removed the due date of a task, so that the person who asked for it is told.
 pub(super) fn note_delay(
     task: &mut Task,
     due_on: Option<NaiveDate>,
@@ -72,7 +73,7 @@ pub(super) fn note_delay(
     details.put_off_because = details.put_off_from.and(why);
 }
 
-/// Rejects a person who has left. `pointer` is the member that names them.
+/// Rejects a person who has left. `pointer` is the field that names them.
 pub(super) fn at_work(
     person: &Person,
     today: NaiveDate,
@@ -84,13 +85,13 @@ pub(super) fn at_work(
     Ok(())
 }
 
-/// Rejects a description of spaces.
+/// Refuses a blank description.
 pub(super) fn described(text: &str) -> Result<(), ServiceError> {
     refuse_blank(text, "/description", "Say what is to be done.")
 }
 
 impl OwnAction {
-    /// The record, for a case or for the council.
+    /// Builds the task, for a case or for the council.
     pub fn into_task(self, case: Option<&Case>, now: DateTime<Utc>) -> Result<Task, StoreError> {
         let usual = if case.is_some() { SOCIAL_WORKER } else { PANEL_ADMINISTRATOR };
         let draft = Draft {
@@ -158,7 +159,8 @@ pub async fn create(
                 return Err(ServiceError::invalid("/aboutBookingId", "not_found", message));
             }
         }
-        // A repeated request finds its own task in the same words, and must still get its first response.
+        // Warnings are checked only after the idempotency key.
+        // A repeated request would be warned of its own first task, but must get its first response.
         confirmed?;
         let mut action = new.into_task(case.as_ref(), unit.now)?;
         note_mention(&mut action);

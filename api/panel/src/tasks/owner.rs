@@ -1,4 +1,8 @@
-//! Decides whether a person owns a task. Listing one's own tasks, completing a task and the task to give access all ask here.
+//! Decides whether a task is on a person's own to-do list.
+//! Listing one's own tasks, completing a task, and the task to give access all use this.
+//!
+//! A task belongs to its assignee and their cover, or else to the holders of its post.
+//! If none of them can do it, it falls to the panel administrator.
 
 use chrono::NaiveDate;
 use permanence_cases::record::{Case, CaseStatus};
@@ -27,7 +31,7 @@ use crate::people::store_users::{people_without_account, roles_used};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Fit, Holders, Setting, cover_for, holders};
 
-/// The caller, with the records that decide on their tasks.
+/// The caller, with the records that decide which tasks are theirs.
 pub(crate) struct Owner<'a> {
     policy: &'a Policy,
     today: NaiveDate,
@@ -44,14 +48,14 @@ pub(crate) struct List<'a> {
 }
 
 impl<'a> Owner<'a> {
-    /// For all open tasks of the council.
+    /// Loads the records for all open tasks of the council.
     pub(crate) async fn of(context: &'a CouncilContext) -> Result<Self, ServiceError> {
         let ids = context.read(cases_with_personal_tasks).await?;
         let guards = Part::AllGuards(context.services.now());
         Self::load(context, PanelFile::of_cases(ids), guards, None).await
     }
 
-    /// Loads only what decides on these tasks.
+    /// Loads only the records that these tasks need.
     pub(crate) async fn for_tasks(
         context: &'a CouncilContext,
         tasks: &[&Task],
@@ -63,7 +67,7 @@ impl<'a> Owner<'a> {
         Self::load(context, file, Part::Guards(context.services.now()), Some(sittings)).await
     }
 
-    /// Loads what decides on every recorded person's tasks about a case.
+    /// Loads the records that decide, for every recorded person, which tasks about a case are theirs.
     pub(super) async fn for_all_staff(
         context: &'a CouncilContext,
         case: &Case,
@@ -109,7 +113,8 @@ impl<'a> Owner<'a> {
         Ok(Self { policy, today, me, file, accounts: Accounts::default() })
     }
 
-    /// `sittings` are those of the chair's tasks; `None` for all that have an open one.
+    /// Loads the records.
+    /// `sittings` are the sittings whose chair has one of the tasks; `None` for all whose chair has an open task.
     async fn load(
         context: &'a CouncilContext,
         file: PanelFile,
@@ -126,7 +131,7 @@ impl<'a> Owner<'a> {
         }
     }
 
-    /// Adds who chaired, and for an administrator who can sign in.
+    /// Adds who chaired the sittings. For an administrator, it also adds who has an account.
     async fn with_accounts(
         self,
         context: &CouncilContext,
@@ -206,8 +211,8 @@ impl List<'_> {
             || self.replaces_administrator(task)
     }
 
-    /// The head of service has the administrator's tasks about a child from whom an administrator is excluded. No record shows
-    /// whether another one works today.
+    /// Whether the person gets an administrator's task as the head of service, because an administrator is excluded from the child.
+    /// No record shows whether another administrator is at work.
     fn replaces_administrator(&self, task: &Task) -> bool {
         let is_to_send =
             task.kind == FollowUpKind::Notice && !ABOUT_TASKS.contains(&task.code.as_str());
@@ -224,15 +229,17 @@ impl List<'_> {
         if covers || (task.assignee_id.is_some() && task.assignee_id == me) {
             return true;
         }
-        // Anyone can be given an action on its own, and only their token says whether they see its case.
+        // A standalone task stays with its post too, because its assignee may be unable to see the case.
+        // Any other assigned task belongs only to the assignee.
         if task.assignee_id.is_some() && !is_own(task) && !self.has_lost_assignee(task, case) {
             return false;
         }
-        // The role of a notice receives it, and the administrator sends it, unless it is about another task.
+        // The administrator sends a notice; its role is only the recipient.
+        // A notice about another task belongs to that role itself.
         if task.kind == FollowUpKind::Notice && !ABOUT_TASKS.contains(&task.code.as_str()) {
             return self.is_administrator();
         }
-        // Every member of a panel may have lost the case with their seat.
+        // A task for a panel member falls to the administrator once no member has access to the case through a sitting.
         let claims = case.map_or(&[][..], |it| self.staff.file.claims(it.id));
         let seats = claims.iter().filter(|it| it.sitting_id.is_some());
         let has_no_seat = seats.map(|it| it.holds_on(self.staff.today)).max() == Some(false);
@@ -243,8 +250,11 @@ impl List<'_> {
             || posts_of(task).any(|post| self.acts_as(&post, task, case))
     }
 
-    /// The people whom a case names in a post, or who chaired the item, have its tasks. Without any who can see it, all holders do, and the
-    /// administrator if no token has the post and no holder is known to see the task.
+    /// Whether the person does a task for one of its posts.
+    ///
+    /// The people whom the case names in the post, or who chaired the item, come first.
+    /// If none of them can see the task, all holders of the post get it.
+    /// The administrator gets it if the post is not a role of a token, and no known holder can see it.
     fn acts_as(&self, post: &Code, task: &Task, case: Option<&Case>) -> bool {
         let Holders { named, found } = self.holders(post, task, case, [self.me]);
         let can = |person: &String| match means_the_chair(post.as_str()) {
@@ -252,7 +262,7 @@ impl List<'_> {
             false => self.staff.can_work(person, case),
         };
         let is_named = named.contains(&self.me.reference);
-        // No one but the administrator can approve minutes for the chair, so that task does not pass to other holders.
+        // The task to approve minutes does not pass to other chairs, because only the administrator can record an approval for the chair.
         let approves = Step::of(task) == Some(Step::Approve) && means_the_chair(post.as_str());
         let is_head = self.me.roles.contains(Role::HeadOfService.as_str());
         if approves && !is_head && self.staff.lacks_closed_case(task) {
@@ -306,7 +316,8 @@ impl List<'_> {
                 (true, true) if !staff.is_business(None, task) => true,
                 (false, true) => !named.iter().any(|it| staff.can_chair(it, task, case)),
                 (false, false) => !named.iter().any(can),
-                // Only tokens may have the post. That is enough, unless a restriction or the lack of a team keeps them out.
+                // No recorded person holds the post, but a user's token may.
+                // That is assumed, unless the case is restricted or has no team for a manager.
                 _ if known.peek().is_none() => {
                     let lacks_team = |it: &Case| post == *TEAM_MANAGER && it.team.is_none();
                     !found.is_empty() || case.is_some_and(|it| it.restricted || lacks_team(it))

@@ -1,4 +1,4 @@
-//! What cannot be true of a task is refused. What is only unusual gets a warning.
+//! Checks the dates and texts that users enter for a task. An impossible value is refused, and an unusual one gets a warning.
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::record::Case;
@@ -28,7 +28,7 @@ pub fn refuse_before_child(case: &Case, on: NaiveDate, pointer: &str) -> Result<
     Ok(())
 }
 
-/// Refuses a text of spaces. `message` says what to write.
+/// Refuses a blank text. `message` tells the user what to write.
 pub fn refuse_blank(text: &str, pointer: &str, message: &str) -> Result<(), ServiceError> {
     if text.trim().is_empty() {
         return Err(ServiceError::invalid(pointer, "required", message));

@@ -1,4 +1,5 @@
-//! The follow-up record: an action, a letter, a record, a distribution or a notice.
+//! The task record, its filter, and the codes of the tasks that the server itself creates.
+//! A task is an action, a letter, a record, a distribution or a notice.
 
 use chrono::{DateTime, Days, NaiveDate, Utc};
 use permanence_api_macros::dto;
@@ -21,50 +22,51 @@ pub(crate) type Verdict = permanence_core::tasks::Verdict<RecordIds>;
 pub(crate) type Plan = permanence_core::tasks::Plan<RecordIds>;
 pub type TaskDetails = permanence_core::panel::TaskDetails<RecordIds>;
 
-/// The kinds of follow-up that a person has to do, and that can be overdue.
+/// The kinds of task that can be overdue: all except notices.
 pub(crate) const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
 
 /// A task without a date is mentioned in a message this long after it arose.
 const MENTION_AFTER: Days = Days::new(14);
 
-/// Code of the notice about an escalated follow-up.
+/// Code of the notice about an escalated task.
 pub(crate) const ESCALATED: &str = "escalated";
 
-/// The codes of the notices that a follow-up is overdue, has a reminder or was escalated.
+/// The codes of the notices that a task is overdue, has a reminder or was escalated.
 pub(crate) const ABOUT_TASKS: [&str; 3] = [OVERDUE, REMINDER, ESCALATED];
 
 /// The codes of the tasks to write, approve and distribute minutes.
 pub(crate) const ON_MINUTES: [&str; 2] = [MINUTES, APPROVE_MINUTES];
 
-/// The member of a task's details with the exception report that is to be signed or corrected.
+/// The field of a task's details with the exception report that is to be signed or corrected.
 pub const REPORT_ID: &str = "exceptionReportId";
 
-/// The member of a request's details with the booking that it is about. Unlike a task of that booking, it does not end with it.
+/// The field of a standalone task's details with the booking that it is about.
+/// Unlike the booking's own tasks, this task does not end with the booking.
 pub const ABOUT_BOOKING: &str = "aboutBookingId";
 
-/// A restricted case has a new reader.
+/// Code of the task to check a new reader of a restricted case.
 pub(crate) const CHECK_ACCESS: &str = "check_case_access";
 
-/// A restricted child is overdue, and no one above their social worker can see that.
+/// Code of the task for a restricted child who is overdue, where no one above their social worker can see that.
 pub(crate) const OVERSEE_CHILD: &str = "oversee_restricted_child";
 
-/// The records of a sealed case no longer show an adoption.
+/// Code of the task to check a sealed case whose records do not show an adoption any more.
 pub(crate) const CHECK_SEAL: &str = "check_seal";
 
-/// New cases stay restricted, because no good list of restricted records has cleared them.
+/// Code of the task for new cases that stay restricted, because the case system's list of restricted records has not cleared them.
 pub(crate) const CHECK_WAITING: &str = "check_waiting_cases";
 
-/// An import has restricted cases that staff could open before.
+/// Code of the task to check the cases that an import has restricted.
 pub(crate) const CHECK_IMPORTED: &str = "check_imported_restrictions";
 
 /// The head of service's tasks about the restrictions of several cases. Reports do not count them.
 pub const ABOUT_RESTRICTIONS: [&str; 2] = [CHECK_WAITING, CHECK_IMPORTED];
 
-/// The code of the task to mend a sync that has gone quiet.
+/// Code of the task to repair a regular import that has stopped.
 pub const RESTORE_SYNC: &str = "restore_sync";
 
-/// The head of service checks the protections that the destruction log has put back.
+/// Code of the head of service's task to check restrictions and holds after the database was restored.
 pub const CHECK_RESTORED: &str = "check_restored_protections";
 
 /// The tasks about access that can be completed without access to the case.
@@ -91,7 +93,7 @@ pub enum FollowUpStanding {
     Cancelled,
 }
 
-/// Follow-ups for a person: those assigned to them, and unassigned ones for one of their roles.
+/// Tasks for a person: those assigned to them, and unassigned ones for one of their roles.
 /// The panel administrator also has the notices to send, and the tasks whose role no user can have.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Whose {
@@ -101,7 +103,7 @@ pub struct Whose {
     pub roles: Vec<Code>,
 }
 
-/// Filter for a list of follow-ups; an empty member does not restrict the list.
+/// Filter for a list of tasks; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct TaskFilter {
     pub case_id: Option<CaseId>,
@@ -111,23 +113,24 @@ pub struct TaskFilter {
     pub status: Vec<FollowUpStanding>,
     /// Date as of which the status applies.
     pub today: NaiveDate,
-    /// Follow-ups assigned to this person.
+    /// Tasks assigned to this person.
     pub assignee: Option<PersonId>,
-    /// Follow-ups for a person, by assignment or by role.
+    /// Tasks for a person, by assignment or by role.
     pub whose: Option<Whose>,
     pub role: Vec<Code>,
     pub code: Vec<Code>,
-    /// Open follow-ups due before this date.
+    /// Open tasks due before this date.
     pub overdue_on: Option<NaiveDate>,
 }
 
 impl TaskFilter {
-    /// Whether it names a record of one child, so that a sibling's follow-up cannot stand for theirs.
+    /// Whether the filter selects the tasks of one child. A sibling's task then cannot be listed in place of that child's.
     pub(crate) fn is_of_one_child(&self) -> bool {
         self.case_id.is_some() || self.booking_id.is_some() || self.decision_id.is_some()
     }
 
-    /// The kinds for each statement. An index sorts only those of one kind, but a child has few follow-ups.
+    /// Splits the kinds into one group for each query.
+    /// An index sorts only the tasks of one kind, so each kind is read separately, except for the few tasks of one child.
     pub(crate) fn read_together<'a>(
         &self,
         kinds: &'a [FollowUpKind],
@@ -136,7 +139,7 @@ impl TaskFilter {
     }
 }
 
-/// A run of a job, which claims each subject once.
+/// A row of `job_runs`. It claims one subject for a job, so that the work is done only once.
 #[derive(Debug, Clone, PartialEq)]
 pub struct JobRun {
     /// Name of the job, or the code of the notice that it sends.
@@ -151,7 +154,7 @@ pub struct JobRun {
     pub details: serde_json::Value,
 }
 
-/// What was obtained before minutes went to a recipient outside the panel.
+/// Whether legal advice and the chair's consent were obtained before minutes went to a recipient outside the panel.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Disclosure {
@@ -175,7 +178,8 @@ pub(crate) fn is_for_worker(task: &Task) -> bool {
     task.responsible_role.as_ref().is_some_and(|role| *role == *SOCIAL_WORKER)
 }
 
-/// The apologies that a task answers. A policy can give its own tasks details of that name.
+/// The apologies that a task asks to agree.
+/// The code is checked because a policy's own tasks may have a detail with the same name.
 pub(crate) fn apologies_of(task: &Task) -> Option<&SentApologies> {
     task.details.apologies.as_ref().filter(|_| task.code == *AGREE_APOLOGIES)
 }
@@ -185,7 +189,7 @@ pub(crate) fn is_apology_of(task: &Task, person: &str) -> bool {
     apologies_of(task).is_some() && task.details.asked_by.as_deref() == Some(person)
 }
 
-/// Notes on a new task without a date when a message mentions it.
+/// Sets the day on which an email reminds of a new task that has no due date.
 pub(super) fn note_mention(task: &mut Task) {
     if task.due_on.is_none() && TASKS.contains(&task.kind) {
         task.details.marks.mention_on = local_day(task.created_at).checked_add_days(MENTION_AFTER);

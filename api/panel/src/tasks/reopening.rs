@@ -1,4 +1,4 @@
-//! Opening a follow-up again that was completed or dropped by mistake. The mistake stays in the history, with the reason.
+//! Reopens a task that was completed or cancelled by mistake. The mistake stays in the history, with the reason.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, RATIFY};
@@ -19,7 +19,7 @@ use super::service::{Draft, Origin};
 use super::stand_ins::LetterActions;
 use crate::decisions::store::decision_get;
 
-/// Opens a follow-up of any kind again that is completed, or that a person has cancelled.
+/// Opens a task of any kind again that is completed, or that a person has cancelled.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is open, if the server cancelled it,
@@ -60,7 +60,8 @@ pub(crate) fn open_again(
     Ok(())
 }
 
-/// The withdrawal of a decision cancels only its open tasks, so one that was dropped before would come back.
+/// Refuses to reopen a cancelled task of a withdrawn decision.
+/// The withdrawal marks only open tasks, so one that a user cancelled earlier needs this check.
 pub(crate) async fn refuse_if_withdrawn(
     context: &CouncilContext,
     task: &Task,

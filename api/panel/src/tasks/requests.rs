@@ -1,4 +1,5 @@
-//! A task as one person's request to another: asking along with another change, and what the asker hears back.
+//! Tasks that one person asks another to do.
+//! This file creates and completes them as part of other changes, and counts those that others have lately answered.
 
 use chrono::TimeDelta;
 use permanence_cases::record::Case;
@@ -13,10 +14,10 @@ use super::own::{OwnAction, is_own, store_asked_in_txn};
 use super::record::{Task, TaskDetails, TaskState};
 use super::store::{asked_or_cancelled_since, task_get};
 
-/// How long an answer is news. It outlasts a usual leave.
+/// How long an answered request is counted as news. It is longer than a usual leave.
 const NEWS_FOR: TimeDelta = TimeDelta::days(14);
 
-/// Creates the caller's request about a case. `details` adds to its details.
+/// Creates a task about a case on the caller's request. `details` are added to the task's details.
 pub async fn ask_in_txn(
     unit: &mut Unit<'_>,
     new: OwnAction,
@@ -29,7 +30,7 @@ pub async fn ask_in_txn(
     Ok(action.id)
 }
 
-/// Completes a request that the caller has just met, if it is still open.
+/// Completes a requested task whose work the caller has just done, if it is still open.
 pub async fn answer_in_txn(
     unit: &mut Unit<'_>,
     id: TaskId,
@@ -43,7 +44,7 @@ pub async fn answer_in_txn(
     done.store_in_txn(unit, task, today).await.map(drop)
 }
 
-/// Whether a reviewing officer asked for it, who can take it back without the permission for actions.
+/// Whether the caller is a reviewing officer who asked for this task. They can cancel it without `actions.write`.
 pub(crate) fn is_officers_request(caller: &Caller, task: &Task) -> bool {
     caller.rights.has_role(Role::IndependentReviewingOfficer)
         && !caller.rights.has(Right::ActionsWrite)
@@ -73,7 +74,8 @@ pub async fn count_news(context: &CouncilContext) -> Result<News, ServiceError> 
     read.await
 }
 
-/// A request that its asker takes back is not dropped.
+/// Whether someone other than `user` cancelled a child's task.
+/// It does not count if the person who asked for the task took it back.
 fn is_dropped_by_other(task: &Task, user: &str) -> bool {
     let TaskDetails { cancelled_by, asked_by, .. } = &task.details;
     task.status == TaskState::Cancelled

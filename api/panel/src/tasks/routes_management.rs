@@ -1,4 +1,5 @@
-//! Actions on their own; who does a follow-up, reminders, escalation and cancellation. Permission: `actions.write`, within the caller's scope.
+//! Creating a standalone task, and assigning, escalating or cancelling any task.
+//! Permission: `actions.write`, within the caller's scope.
 
 use std::sync::Arc;
 
@@ -133,7 +134,7 @@ pub struct Escalation {
     pub reason: String,
 }
 
-/// The one of `assigneeId` and `assigneeRef` that a request has.
+/// Returns whichever of `assigneeId` and `assigneeRef` a request has, and refuses a request with both.
 fn either<T>(by_id: Option<T>, by_reference: Option<T>) -> Reply<Option<T>> {
     if by_id.is_some() && by_reference.is_some() {
         let message = "Send either assigneeId or assigneeRef.";

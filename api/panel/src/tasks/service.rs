@@ -1,4 +1,4 @@
-//! Follow-ups: required actions, letters, records and distribution, with responsible roles and due dates, and notices.
+//! The basics that other files about tasks use: [`Draft`], a task that is not stored yet; [`Origin`], the records that it belongs to; and reading one task within the caller's scope.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
@@ -61,7 +61,7 @@ impl From<&Booking> for Origin {
     }
 }
 
-/// A follow-up that is not stored yet.
+/// A task that is not stored yet.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Draft {
     pub kind: FollowUpKind,
@@ -75,7 +75,7 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// A task of the server's own, with a code of [`task`](permanence_core::contract::code::task).
+    /// One of the server's built-in tasks, with a code from [`task`](permanence_core::contract::code::task).
     pub(crate) fn own(code: &str, role: &str, due_on: NaiveDate) -> Option<Self> {
         Some(Self {
             kind: FollowUpKind::Action,
@@ -99,7 +99,7 @@ impl Draft {
         self.with(|details| details.description = Some(description.into()))
     }
 
-    /// Changes its details.
+    /// Changes the draft's details.
     #[must_use]
     pub(crate) fn with(mut self, set: impl FnOnce(&mut TaskDetails)) -> Self {
         set(&mut self.details);
@@ -111,7 +111,7 @@ impl Draft {
         self.wanted(origin).into_task(TaskId::generate(), now)
     }
 
-    /// As a task that never comes back.
+    /// Converts the draft for a plan. Once the task is closed, it is not created again.
     pub(crate) fn wanted(self, origin: Origin) -> WantedTask {
         let mut it = WantedTask::new(self.kind, self.code);
         (it.case_id, it.booking_id) = (origin.case_id, origin.booking_id);
@@ -121,7 +121,8 @@ impl Draft {
         it
     }
 
-    /// As a task that lasts as long as a state of the child's records, which began on this day. A date of the policy follows the facts.
+    /// Converts the draft for a plan, as a task that is wanted while a state of the child's records lasts.
+    /// The state began `on` this day. A due date from the policy is kept up to date with the facts.
     pub(crate) fn since(self, on: NaiveDate, origin: Origin, returns: ComesBack) -> WantedTask {
         let mut it = self.wanted(origin).returning(returns);
         (it.occasion_on, it.updates_details) = (Some(on), returns != ComesBack::Never);
@@ -130,7 +131,7 @@ impl Draft {
     }
 }
 
-/// A follow-up within the scope, after the due work.
+/// Reads a task within the caller's scope, after doing its due work.
 pub(crate) async fn get(context: &CouncilContext, id: TaskId) -> Result<Task, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let read = async |conn: &mut Conn| match task_get_within(conn, council, scope, id).await? {
@@ -167,7 +168,7 @@ pub(super) async fn or_by_post(
     }
 }
 
-/// Loads a follow-up if its case is within the caller's scope. One without a case is for the whole council, and for a chair.
+/// Loads a task if its case is within the caller's scope. One without a case is for the whole council, and for a chair.
 pub(super) async fn visible(
     conn: &mut Conn,
     caller: &Caller,
@@ -181,7 +182,7 @@ pub(super) async fn visible(
     if seen { Ok(found) } else { Err(ServiceError::NotFound) }
 }
 
-/// Builds the notices for a follow-up of that kind, one for each role that receives it.
+/// Builds the notices that the policy requires, one for each role that receives it.
 #[must_use]
 pub(crate) fn notices(one: &evaluation::FollowUp, due_on: Option<NaiveDate>) -> Vec<Draft> {
     Notice::all(one, due_on).into_iter().map(Draft::from).collect()

@@ -1,5 +1,7 @@
-//! Letters and tasks about carers, for siblings who are heard as one item. Each child's file has its own, so that it follows that
-//! child's decision. As long as they are alike, lists show one of them, and completing one completes all.
+//! Joins the letters and tasks about carers of siblings who are heard as one item.
+//!
+//! Each child has their own task, so that it follows that child's decision.
+//! While the siblings have the same carers and outcome, these tasks are "twins": lists show one of them, and completing one completes all.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
@@ -42,7 +44,7 @@ pub(crate) fn written_from(task: &Task) -> Option<DecisionId> {
     sent_for.or(task.decision_id)
 }
 
-/// The same follow-up for a sibling.
+/// The same task for a sibling.
 #[derive(Clone)]
 pub(crate) struct Twin {
     pub(crate) follow_up: Task,
@@ -50,7 +52,8 @@ pub(crate) struct Twin {
     pub(crate) decision: Option<Decision>,
 }
 
-/// Those of the siblings in the caller's scope who have the same carers and the same outcome. A restricted case shares nothing.
+/// The twins of a task: the same task of each sibling in the caller's scope who has the same carers and the same outcome.
+/// A restricted case has no twins.
 pub(crate) async fn twins(
     conn: &mut Conn,
     caller: &Caller,
@@ -93,7 +96,7 @@ pub(crate) async fn twins(
             }
         }
     }
-    // One child may seem to live with each of two who live apart.
+    // A child can seem to share carers with each of two siblings who live apart. Nothing is shared then.
     for (at, (first, booking, was_joint)) in found.iter().enumerate() {
         for (second, sibling, _) in found.iter().take(at).filter(|_| !was_joint) {
             let both = [(&first.case, *booking), (&second.case, *sibling)];
@@ -125,7 +128,7 @@ async fn twin(
     Ok(case.map(|case| Twin { follow_up, case, decision }))
 }
 
-/// Leaves out each follow-up for which a sibling's stands.
+/// Leaves out each task whose twin is listed in its place.
 pub(crate) async fn once(
     conn: &mut Conn,
     caller: &Caller,
@@ -144,7 +147,7 @@ pub(crate) async fn once(
     Ok(kept)
 }
 
-/// Completes the open twins of a follow-up that was completed.
+/// Completes the open twins of a task that was completed.
 pub(crate) async fn complete_twins_in_txn(
     unit: &mut Unit<'_>,
     done: &Task,
@@ -158,7 +161,8 @@ pub(crate) async fn complete_twins_in_txn(
     Ok(())
 }
 
-/// The note and the evidence stay with the child for whom they were typed.
+/// Completes a sibling's task along with its twin.
+/// The note and the evidence are not copied, because they were typed for the other child.
 pub(crate) async fn complete_twin_in_txn(
     unit: &mut Unit<'_>,
     mut twin: Task,

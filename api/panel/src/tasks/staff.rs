@@ -19,13 +19,13 @@ use crate::posts::holders::Candidate;
 /// What the audit log shows about users. It is read only for a caller whose tasks can depend on it.
 #[derive(Debug, Default)]
 pub(crate) struct Accounts {
-    /// Those in the chair of a sitting who work in a role that can do a chair's tasks.
+    /// The people in the chair of a sitting who have worked in a role that can do a chair's tasks.
     pub(super) chairs: BTreeSet<String>,
-    /// Those of them who are a head of service, and so see every case.
+    /// The chairs who are a head of service, and so see every case.
     pub(super) heads: BTreeSet<String>,
-    /// What the role `panel_chair` covers; nothing if it was not read.
+    /// The sittings and cases that the role `panel_chair` gives each chair. It is empty if it was not loaded.
     pub(super) business: Chairs,
-    /// The recorded people and the social workers who have never worked here.
+    /// The recorded people and the social workers who have never used this service.
     pub(super) missing: BTreeSet<String>,
     /// The cases from which a panel administrator is excluded. They are read only for a head of service.
     pub(super) without_administrator: BTreeSet<CaseId>,
@@ -33,7 +33,7 @@ pub(crate) struct Accounts {
     pub(super) people: Vec<Candidate>,
 }
 
-/// The file needs the staff, their terms, and the guards and claims of the cases.
+/// Answers questions about staff. `file` must have the staff, their terms of office, and who has access to the cases.
 #[derive(Clone, Copy)]
 pub(crate) struct Staff<'a> {
     pub(crate) file: &'a PanelFile,
@@ -50,7 +50,7 @@ impl Staff<'_> {
             return false;
         };
         let roles = || person.roles.iter().filter_map(|it| Role::parse(it.as_str()));
-        // Their token may have the team that their record lacks.
+        // A person whose record has no team may still have the case's team in their token.
         let has_team = case.team.is_some() && (person.team.is_none() || person.team == case.team);
         let is_lent = self.file.guards.get(&case.id).is_some_and(|it| it.loan(reference).is_some());
         let is_covered = is_lent
@@ -85,7 +85,8 @@ impl Staff<'_> {
             || claims.any(|it| it.person == person && it.holds_on(self.today))
     }
 
-    /// An independent chair is not staff, and needs no record.
+    /// Whether a person has not left, and is not barred from the case.
+    /// They need no record, because an independent chair is not staff.
     pub(super) fn is_available(&self, chair: &str, case: Option<&Case>) -> bool {
         self.file.person(chair).is_none_or(|it| !it.has_left(self.today))
             && self.is_admitted(chair, case)
@@ -97,7 +98,7 @@ impl Staff<'_> {
             && (self.accounts.heads.contains(person) || self.is_business(Some(person), task))
     }
 
-    /// Whether the role `panel_chair` shows a task to this person; without one, to anyone.
+    /// Whether the role `panel_chair` shows a task to this person. With `None`, whether it shows it to any chair.
     pub(super) fn is_business(&self, person: Option<&str>, task: &Task) -> bool {
         self.accounts.business.has(person, task.case_id, task.sitting_id)
             && !self.lacks_closed_case(task)
@@ -117,7 +118,7 @@ impl Staff<'_> {
             || roles.any(|it| !reach(it, Right::PanelRead).is_none())
     }
 
-    /// Whether a task is among the records up to an adoption that a person may not read.
+    /// Whether a task is sealed for a person: it dates from before the child's adoption, and they may not read those records.
     pub(crate) fn is_sealed_for(&self, person: &str, task: &Task) -> bool {
         let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
         let access = guard.map(|it| it.access(person, Ways::LASTING));

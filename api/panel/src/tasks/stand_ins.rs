@@ -1,4 +1,5 @@
-//! Keeps one piece of work from being listed or chased twice.
+//! Removes duplicates from lists of tasks and from reminders, where two tasks cover the same work.
+//! For example, a sitting's task to write the minutes stands in for the same task of each child, and a letter stands in for the action that it completes.
 
 use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
@@ -105,7 +106,8 @@ pub(crate) async fn reviews_once(
     Ok(kept)
 }
 
-/// The actions that another follow-up completes, each with the code of that one. An open letter stands for such an action.
+/// The actions that the rulebook lets another task complete, each with the code of that task.
+/// An open letter is listed in place of such an action.
 #[derive(Clone, Default)]
 pub(crate) struct LetterActions(Vec<(Code, Value)>);
 
@@ -119,7 +121,8 @@ impl LetterActions {
         Self(all)
     }
 
-    /// After a letter was dropped or reopened: does the same to the actions for which it stands, or they would take its place.
+    /// Cancels or reopens the actions that a letter completes, when the letter itself is cancelled or reopened.
+    /// Otherwise they would appear on lists in its place.
     pub(super) async fn follow_in_txn(
         &self,
         unit: &mut Unit<'_>,
@@ -143,10 +146,10 @@ impl LetterActions {
     }
 }
 
-/// Why an action was cancelled whose letter a person has dropped.
+/// The reason for cancelling an action whose letter a person has cancelled.
 const LETTER_DROPPED: &str = "letter_dropped";
 
-/// Leaves out each action for which a letter of its decision stands.
+/// Leaves out each action that an open letter of the same decision will complete.
 pub(crate) async fn letters_once(
     conn: &mut Conn,
     caller: &Caller,

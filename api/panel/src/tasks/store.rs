@@ -1,6 +1,6 @@
-//! Stores follow-ups: actions, letters, records, distribution and notices, with responsible roles and due dates.
+//! Stores tasks: actions, letters, records, distribution and notices, with responsible roles and due dates.
 //!
-//! Table `follow_ups`. Lists are sorted by due date; follow-ups without one come last.
+//! Table `follow_ups`. Lists are sorted by due date; tasks without one come last.
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use diesel::dsl::not;
@@ -39,7 +39,7 @@ row! {
     of_cases task_list_of_cases(by id);
 }
 
-/// The follow-up with this id, if [`task_list`] has it for this scope.
+/// The task with this id, if [`task_list`] has it for this scope.
 pub(super) async fn task_get_within(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -59,7 +59,7 @@ pub(super) async fn task_get_within(
     Ok(TaskRow::records(rows).pop())
 }
 
-/// Lists the follow-ups with these codes that belong to these sittings.
+/// Lists the tasks with these codes that belong to these sittings.
 pub(crate) async fn task_list_of_sittings(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -92,7 +92,7 @@ pub async fn task_create_in_txn(
     Ok(())
 }
 
-/// Lists follow-ups of one kind within the scope, earliest due date first. Those without a case are only for callers
+/// Lists tasks of one kind within the scope, earliest due date first. Those without a case are only for callers
 /// who may see all cases or attend the sitting.
 pub async fn task_list(
     conn: &mut Conn,
@@ -116,7 +116,7 @@ pub(crate) async fn task_list_of_kinds(
     task_list_within(conn, council, Some(scope), kinds, filter, page).await
 }
 
-/// Without a scope, it lists the follow-ups that have no case.
+/// Lists tasks of these kinds within a scope. Without a scope, it lists the tasks that have no case.
 pub(crate) async fn task_list_within(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -175,13 +175,14 @@ pub(crate) async fn task_list_within(
         if let Some(whose) = &filter.whose {
             let roles: Vec<&str> = whose.roles.iter().map(Code::as_str).collect();
             let own = dsl::assignee_id.eq(whose.person);
-            // Anyone can be given an action on its own, and only their token says whether they see its case.
+            // A standalone task stays with its role even if it is assigned, because the assignee may be unable to see its case.
             let alone = dsl::code
                 .eq(OTHER_ACTION)
                 .and(dsl::booking_id.is_null())
                 .and(dsl::decision_id.is_null());
             let free = dsl::assignee_id.is_null().or(alone);
-            // The role of a notice receives it, and the administrator sends it, unless it is about another task.
+            // The administrator sends a notice; its role is only the recipient.
+            // A notice about another task belongs to that role itself.
             let to_send =
                 dsl::kind.eq(FollowUpKind::Notice.as_str()).and(dsl::code.ne_all(ABOUT_TASKS));
             if roles.contains(&PANEL_ADMINISTRATOR) {
@@ -278,7 +279,7 @@ pub(crate) async fn actions_with_code(
     task_list(conn, council, &all, FollowUpKind::Action, &filter, (None, ALL_ROWS)).await
 }
 
-/// Lists open follow-ups whose reminder is due, to which the case, booking, sitting and decision of a filter apply.
+/// Lists the open tasks whose reminder is due. Only the filter's case, booking, sitting and decision are used.
 pub async fn task_list_to_remind(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -300,7 +301,7 @@ pub async fn task_list_to_remind(
     Ok(TaskRow::records(rows))
 }
 
-/// Lists follow-ups with this note that are still in their first version.
+/// Lists tasks with this note that are still in their first version.
 pub(crate) async fn task_list_first_versions(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -322,8 +323,8 @@ pub(crate) async fn task_list_first_versions(
     Ok(TaskRow::records(rows))
 }
 
-/// The cases with an open task that can depend on one person's access: it is assigned, or for another post than the two that
-/// always have a holder.
+/// The cases with an open task whose owner depends on who has access.
+/// Such a task is assigned to a person, or is for a post other than social worker and administrator.
 pub(crate) async fn cases_with_personal_tasks(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,7 +1,7 @@
-//! Runs of jobs. A job claims its subject first, so that each task is performed only once.
+//! Claims a piece of background work, so that it is done only once even with several servers.
 //!
-//! Table `job_runs`. The claim and the effect are in one transaction; a concurrent process waits for it and then finds the
-//! subject claimed.
+//! Table `job_runs`.
+//! The claim and the work are in one transaction; a concurrent process waits for it and then finds the subject claimed.
 
 use diesel::ExpressionMethods as _;
 use permanence_core::CouncilCode;

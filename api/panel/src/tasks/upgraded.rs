@@ -1,6 +1,7 @@
-//! Notices from the first format of the database, which stored them as completed although no one had sent them.
+//! Finishes the migration of old notices. The first database format stored notices as completed although no one had sent them.
 //!
-//! A migration opens or cancels them. It cannot extend a hash chain, so their new versions and audit events are written here.
+//! A SQL migration reopens or cancels them, but it cannot extend the audit log's hash chain.
+//! So their new versions and audit events are written here.
 
 use chrono::{DateTime, Utc};
 use permanence_core::contract::code::REMOVED_FROM_LIST;

@@ -1,4 +1,4 @@
-//! Follow-ups as the API returns them.
+//! Tasks as the API returns them.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
@@ -152,14 +152,14 @@ impl FollowUpView {
             self.operations.add(COMPLETE, Right::PanelRead);
         }
         if offers.is_officers_request(follow_up) {
-            // The officer's only permission to write, so access in an emergency does not get the offer.
+            // This uses `forms.write`, a reviewing officer's only permission to write, so that read-only emergency access is not offered the operation.
             self.operations.add("cancelFollowUp", Right::FormsWrite);
         }
         self.operations.require(offers.checks(follow_up, case));
         self
     }
 
-    /// A follow-up in a list, with its names and the caller's operations.
+    /// A task in a list, with its names and the caller's operations.
     #[must_use]
     pub fn listed(follow_up: &Task, today: NaiveDate, names: &Names, offers: &TaskOffers) -> Self {
         let case = follow_up.case_id.and_then(|id| names.case(id));

@@ -1,4 +1,5 @@
-//! A decision puts the child on each tracker that follows decisions.
+//! Adds a child to the trackers that follow decisions, when a decision on them is recorded.
+//! A tracker is a list of children that a meeting monitors.
 
 use permanence_cases::store::case_lock_in_txn;
 use permanence_core::Code;
@@ -34,7 +35,7 @@ impl Following {
         if self.trackers.is_empty() {
             return Ok(());
         }
-        // No index prevents a second entry on a tracker without sections.
+        // The case is locked because no unique index prevents a second entry on a tracker without sections.
         case_lock_in_txn(unit.tx, unit.council, decision.case_id).await?;
         let (case_id, all) = (decision.case_id, CaseScope::all());
         let filter = EntryFilter { case_id: Some(case_id), left: true, ..EntryFilter::default() };

@@ -1,4 +1,5 @@
-//! The entries of children on trackers, and the trackers that follow decisions. `drift` has their routes.
+//! The entries of children on trackers: lists of children that a meeting monitors, divided into sections.
+//! They are in this crate because decisions and due work create entries. The crate `drift` has their routes.
 
 pub(crate) mod joining;
 pub mod record;

@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 
 use crate::posts::record::OnBehalf;
 
-/// In `added_by`: the server added the child, who met a condition of the rulebook.
+/// The value of `added_by` if the server added the child because they met a condition of the rulebook.
 pub const BY_SERVER: &str = "server";
 
 /// A child's entry on a tracker. The audit log stores its JSON form.
@@ -95,7 +95,7 @@ impl TrackerEntry {
         self.left_on.and(last)
     }
 
-    /// Whether it says only that the child is on the tracker, as one does that a decision has created.
+    /// Whether the entry has no content at all, like one that a decision has just created.
     #[must_use]
     pub fn is_blank(&self) -> bool {
         self.content.is_empty()
@@ -111,7 +111,7 @@ pub struct Feedback {
     pub given_on: NaiveDate,
     pub given_by: Code,
     pub text: String,
-    /// Only if the user who recorded it does not hold the post.
+    /// Set if the user who recorded the feedback does not hold the post that gave it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_behalf: Option<OnBehalf>,
 }
@@ -138,7 +138,7 @@ pub struct Move {
     pub edition: String,
 }
 
-/// Filter for a list of entries; an empty member does not restrict the list.
+/// Filter for a list of entries; an empty field does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EntryFilter {
     pub tracker: Option<Code>,

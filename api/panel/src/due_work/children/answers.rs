@@ -1,4 +1,5 @@
-//! Asks the council's policy all that a child's tasks depend on, so that the kinds of task need no IO.
+//! Asks the council's policy every question on which a child's tasks depend.
+//! The answers are collected first, so that the functions in `kinds/` need no IO.
 
 use std::collections::BTreeMap;
 
@@ -40,8 +41,8 @@ use crate::tasks::service::{Draft, Origin};
 
 const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
-/// For a synced or typed child without `steps_tracked_from`, an occasion is history if it was longer than this before the case
-/// was entered.
+/// An event that starts a task (its "occasion") is ignored if it was longer than this before the case was entered.
+/// The fact `steps_tracked_from` overrides this limit.
 pub(super) const HISTORY: Days = Days::new(60);
 
 #[derive(Default)]
@@ -49,7 +50,7 @@ pub(super) struct Answers {
     /// False if the child's facts cannot be read. Only the tasks about access are then planned.
     pub(super) has_facts: bool,
     pub(super) timeline: Timeline,
-    /// What the rules with an occasion ask for.
+    /// The tasks that rules require because of an event in the child's records.
     pub(super) occasions: Vec<WantedTask>,
     pub(super) papers: Vec<MissingPapers>,
     /// The bookings on a coming sitting whose request has been decided outside panel, with that day.
@@ -60,7 +61,7 @@ pub(super) struct Answers {
     pub(super) done_by_sibling: Vec<(Code, NaiveDate)>,
     /// The post that decides on the recommendation of a booking.
     pub(super) deciders: Vec<(BookingId, Code)>,
-    /// Asked only for a restricted case.
+    /// Whether the child is overdue on the weekly list. It is computed only for a restricted case.
     pub(super) is_overdue: bool,
 }
 
@@ -73,7 +74,7 @@ pub(super) struct MissingPapers {
     pub(super) authors: BTreeMap<Code, Vec<Code>>,
     /// Each paper that awaits an approval, with the post that has to give it.
     pub(super) approvals: Vec<(Code, Code)>,
-    /// The version of the text of those that await each post.
+    /// For each post that has to approve papers, the version of their text.
     pub(super) text_versions: Vec<(Code, String)>,
     pub(super) due_on: Option<NaiveDate>,
     /// The lawyer's post, if the item has a finding for it.
@@ -94,7 +95,7 @@ impl Answers {
         };
         if file.case.restricted {
             answers.is_overdue = match is_overdue(context, file).await {
-                // The child cannot be checked, which also needs a second person.
+                // An open case that cannot be checked counts as overdue, so that a second person looks at it.
                 Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => file.is_open(),
                 other => other?,
             };
@@ -149,7 +150,7 @@ impl Answers {
         let advice_from = open
             .filter_map(|it| it.responsible_role.clone())
             .find(|it| is_same_post(it.as_str(), Role::LegalAdviser.as_str()));
-        // Papers do not bring back an item that was removed. It has the task to find another sitting.
+        // A booking that was taken off the agenda gets no tasks for its papers, because they would not bring it back.
         if item.booking.status != BookingStatus::RemovedFromList {
             self.papers.push(MissingPapers {
                 booking_id,
@@ -201,7 +202,7 @@ pub(super) fn rules_with_occasion(policy: &Policy) -> impl Iterator<Item = (&Rul
     stated.filter(|(_, creates)| creates.occasion.is_some())
 }
 
-/// Asks the rules whose occasion has come for this child.
+/// The tasks of the rules whose occasion has come for this child. An occasion is the event from which a rule's task is due.
 async fn occasions(
     context: &CouncilContext,
     file: &ChildFile<'_>,
@@ -225,7 +226,7 @@ async fn occasions(
             Some(context.council.ask(today, child.open_work(policy.dictionary(), today)?.facts()));
     }
     for (rule, creates) in rules_with_occasion(policy) {
-        // A decision that is history can show that an occasion is old, but is never an occasion itself.
+        // An imported past decision can show that an occasion is old, but never starts a task itself.
         let days = std::iter::once(&asked).chain(&without_history).map(|asked| {
             let name = creates.occasion.as_ref()?;
             policy.with_derived([rule], &asked.question).facts.date(name.as_str())

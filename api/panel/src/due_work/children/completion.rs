@@ -1,4 +1,5 @@
-//! Completes follow-ups by the records that a rulebook names under `completes`, and opens them again when the record is gone.
+//! Completes a task automatically when the child gets a record that shows it as done, and reopens the task if that record is removed.
+//! A rulebook links records to tasks with `completes`.
 
 use chrono::{Days, NaiveDate};
 use permanence_cases::facts::child::Child;
@@ -19,7 +20,7 @@ use crate::due_work::postponed::is_postponed;
 use crate::tasks::record::{FollowUpKind, Plan, Task, Verdict};
 use crate::tasks::siblings::was_done_with_sibling;
 
-/// How long before its day a review can be heard.
+/// A hearing counts as the review of a decision if it is at most this long before the review is due.
 const EARLY_REVIEW: Days = Days::new(42);
 
 /// The records of a child, each with its booking.
@@ -38,11 +39,11 @@ fn verdict(file: &ChildFile<'_>, records: &Records, task: &Task) -> Option<Verdi
     };
     let entries = file.policy.rulebook.recorded.iter();
     let entries = entries.filter(|entry| entry.completes.contains(&task.code));
-    // The one entry of a tracker is used again for the next decision, so a day that is cleared there undoes nothing.
+    // A child's tracker entry is reused for their next decision, so clearing a date in it must not reopen an earlier task.
     let is_named = task.code == *REVIEW
         || entries.clone().any(|it| it.from != RecordKind::TrackerEntry || it.dated_by.is_none());
     match done_by {
-        // Minutes count from the day on which the chair got them.
+        // These minutes were completed when the sitting's minutes went to the chair, and keep that day.
         Some(RecordKind::FollowUp) if task.code == *MINUTES => return None,
         Some(RecordKind::TrackerEntry) if !is_named => return None,
         _ => {}
@@ -59,12 +60,12 @@ fn verdict(file: &ChildFile<'_>, records: &Records, task: &Task) -> Option<Verdi
         Some((on, kind)) => {
             (task.completed_on.zip(done_by) != first).then_some(Verdict::DoneBy(kind, on))
         }
-        // What followed from a withdrawn decision is not wanted again, and neither is the work on a closed case.
+        // A task is not reopened if its decision was withdrawn or its case is closed.
         None => (is_named && file.is_open() && file.is_in_force(task)).then_some(Verdict::Reopen),
     }
 }
 
-/// The day and the kind of each record by which an entry of the rulebook completes a task.
+/// The day and the kind of each record that completes a task under one entry of the rulebook.
 fn selected(
     file: &ChildFile<'_>,
     records: &Records,
@@ -92,7 +93,8 @@ fn selected(
     found
 }
 
-/// The day on which the panel heard the request of a review again. If it was not postponed, a much earlier hearing is no review.
+/// For a task to review a decision, the day on which the panel decided the same request again.
+/// A much earlier hearing does not count, unless the request was postponed.
 fn reviewed_on(task: &Task, file: &ChildFile<'_>) -> Option<NaiveDate> {
     let booking = file.booking(task.booking_id).filter(|_| task.code == *REVIEW)?;
     let own = file.panel.held_on(booking.sitting_id)?;
@@ -107,7 +109,7 @@ fn reviewed_on(task: &Task, file: &ChildFile<'_>) -> Option<NaiveDate> {
     days.filter(|on| *on > own && Some(*on) >= from).min()
 }
 
-/// Whether a record says that it is about another of the child's decisions than the one of this day.
+/// Whether a record names another of the child's decisions than the one made on `decided_on`.
 fn names_other_decision(record: &Record, decided_on: NaiveDate, all: &Records) -> bool {
     let named = record.members.get(&camel(DECIDED_ON)).and_then(day).filter(|on| *on != decided_on);
     all.iter().any(|(_, it)| it.kind == RecordKind::Decision && Some(it.date) == named)
@@ -119,7 +121,7 @@ fn reads_facts(entry: &Recorded) -> bool {
     entry.from == RecordKind::Decision && entry.only.keys().chain(entry.unless.keys()).any(is_fact)
 }
 
-/// The date of the decision, the booking or the occasion that required a follow-up.
+/// The date of the decision, the booking or the occasion that required a task.
 fn required_on(task: &Task, file: &ChildFile<'_>) -> NaiveDate {
     let decided_on = file.decided_on(task);
     let booked_on = file.booking(task.booking_id).map(|booking| booking.booked_on);
@@ -128,7 +130,7 @@ fn required_on(task: &Task, file: &ChildFile<'_>) -> NaiveDate {
     on.map_or(created_on, |on| on.min(created_on))
 }
 
-/// Whether a booking or its decision is for another type of request than the one that required a follow-up, and the rulebook names no type.
+/// Whether a booking or its decision is for another type of request than the one that required a task, and the rulebook names no type.
 fn is_other_request(
     task: &Task,
     entry: &Recorded,
@@ -141,7 +143,7 @@ fn is_other_request(
         && both.is_some_and(|(own, other)| own.request_type != other.request_type)
 }
 
-/// Whether a record of this booking can be the answer to a follow-up.
+/// Whether a record is about the same booking or decision as a task, so that it can complete the task.
 fn is_about(
     task: &Task,
     booking: Option<BookingId>,

@@ -1,4 +1,5 @@
-//! The records of one child, from which each kind of task follows.
+//! [`ChildFile`]: all records of one child that their tasks depend on, already loaded.
+//! `page.rs` builds it, and each function in `kinds/` reads it.
 
 use std::collections::HashMap;
 
@@ -25,18 +26,20 @@ pub(super) struct ChildFile<'a> {
     pub(super) today: NaiveDate,
     pub(super) policy: &'a Policy,
     pub(super) case: &'a Case,
-    /// Oldest first.
+    /// The child's bookings, oldest first.
     pub(super) bookings: &'a [Booking],
     /// The tasks as they are stored, oldest first.
     pub(super) stored: &'a [Task],
-    /// Loaded only if the case is restricted, or the rulebook can start or complete one of the child's tasks.
+    /// The child's full records.
+    /// They are loaded only if the case is restricted, or the rulebook can start or complete one of the child's tasks.
     pub(super) child: Option<&'a Child>,
     pub(super) seal_need: Option<SealNeed>,
-    /// The sittings, decisions, people and guards to which the child's records refer.
+    /// The sittings, decisions, people and access restrictions to which the child's records refer.
     pub(super) panel: &'a PanelFile,
-    /// Only for a child with work that waits for a sitting.
+    /// The dates of sittings. They are loaded only for a child with work that waits for a sitting.
     pub(super) diary: &'a Diary,
-    /// The roles in which the readers of a guarded case have lately worked. The server sees a token only during its request.
+    /// The roles in which each reader of a restricted case has lately worked, from the audit log.
+    /// The server sees a user's token only during their own request.
     pub(super) roles_used: &'a HashMap<String, Vec<Role>>,
     /// The carers' staff whom the case still names, each with the day of the move that ended their access.
     pub(super) left_by_move: &'a [(CasePerson, NaiveDate)],
@@ -64,7 +67,7 @@ impl ChildFile<'_> {
         self.panel.decided_on.get(&task.decision_id?).copied()
     }
 
-    /// Whether a task is not that of a withdrawn decision.
+    /// False if the task belongs to a decision that was withdrawn.
     pub(super) fn is_in_force(&self, task: &Task) -> bool {
         task.decision_id.is_none() || self.decided_on(task).is_some()
     }

@@ -33,7 +33,8 @@ const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 /// Number of cases read at a time.
 const PAGE: usize = 200;
 
-/// Does the work for these cases or for all, if they changed since it was last done today. Returns whether it changed anything.
+/// Updates the tasks of these cases, or of all, skipping those that have not changed since their last update today.
+/// Returns whether any task changed.
 pub(super) async fn update_tasks(
     context: &CouncilContext,
     only: Option<Vec<CaseId>>,
@@ -80,7 +81,7 @@ async fn update_each(
     Ok(changed)
 }
 
-/// Returns the cases to look at again, each with whether it has changed.
+/// Updates the tasks of one page of cases. Returns the cases that must not be cached as settled, each with whether it changed.
 fn update_page<'a>(
     context: &'a CouncilContext,
     ids: &'a [CaseId],
@@ -114,11 +115,13 @@ fn update_page<'a>(
     })
 }
 
-/// Plans one kind after the other, because a kind can depend on the open tasks of those before it. Returns whether a task is
-/// wanted that a person's first sign-in can end, which changes no record.
+/// Plans the tasks of one child, one kind after the other.
+///
+/// Returns whether a wanted task depends on which users have signed in.
+/// A sign-in changes no record, so such a plan must not be cached.
 fn decide(file: &ChildFile<'_>, plan: &mut Plan) -> bool {
     let follow_records = |plan: &mut Plan| {
-        // A record that completes a task often ends its span or removes its cause too, so completion comes first.
+        // Completion comes before cancellation, because a record that completes a task often also removes the reason for it.
         completion::follow(file, plan);
         plan.judge(|task, _| verdict::of(file, task));
     };

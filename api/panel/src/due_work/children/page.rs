@@ -1,4 +1,5 @@
-//! Chooses the parts of the panel's file that some children need, and adds their facts.
+//! Loads the records of a batch of children in a few queries, and builds a [`ChildFile`] for each child who can have tasks.
+//! A child's full facts are loaded only if their tasks depend on them.
 
 use std::collections::HashMap;
 
@@ -33,7 +34,7 @@ use crate::people::store::person_list_known;
 use crate::people::store_users::roles_used;
 use crate::tasks::record::Task;
 
-/// The records of those of some children who can have a task.
+/// The records of a batch of children. Children who cannot have a task are left out.
 pub(super) struct Page<'a> {
     today: NaiveDate,
     policy: &'a Policy,
@@ -144,7 +145,8 @@ impl<'a> Page<'a> {
     }
 }
 
-/// The carers' staff of open cases whose access a move has ended. A move before the upgrade raises no question.
+/// For each open case, the carers' staff who lost access when the child moved.
+/// Moves from before the database was upgraded to this check are ignored.
 async fn left_by_move(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -179,7 +181,7 @@ fn has_records(panel: &PanelFile, id: CaseId) -> bool {
     !panel.bookings(id).is_empty() || !panel.tasks(id).is_empty()
 }
 
-/// Those who can read a guarded case that is open, or can have an open task.
+/// The people who can read a restricted case that is open or may have an open task.
 fn readers(panel: &PanelFile) -> Vec<String> {
     let can_have_work =
         |case: &&Case| case.status == CaseStatus::Open || has_records(panel, case.id);

@@ -1,5 +1,7 @@
-//! Says from the records whether a stored task is still needed, when it is due, and to whom it is assigned. A task that was
-//! cancelled here opens again if the record that ended it is corrected.
+//! Decides from a child's records whether a stored task is still needed, when it is due, and to whom it is assigned.
+//!
+//! A task lasts as long as the time in care, legal status, plan or placement that it is about (its "span").
+//! A task that was cancelled here opens again if the record that ended its span is corrected.
 
 use chrono::NaiveDate;
 use permanence_core::care::End;
@@ -27,10 +29,10 @@ const REASONS: [(Scope, &str); 4] = [
     (Scope::Placement, "placement_ended"),
 ];
 
-/// Why a task was cancelled whose request will not be heard again.
+/// The reason for cancelling a task whose request will not be heard again.
 const REQUEST_ENDED: &str = "request_ended";
 
-/// Why an action of a postponing decision was cancelled that the next decision on the request requires too.
+/// The reason for cancelling an action of a postponed request, when the next decision on that request requires the same action.
 const ASKED_AGAIN: &str = "asked_again";
 
 pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
@@ -48,7 +50,7 @@ pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
     {
         return vec![Verdict::cancel(reason)];
     }
-    // A task for a condition is created again, and one of a withdrawn decision is not wanted.
+    // Two kinds of task are not reopened: one that follows from a state of the records is created anew, and one of a withdrawn decision is not needed.
     let opens_again = !matches!(task.cause(), Cause::Condition(_)) && file.is_in_force(task);
     let moved = other_sitting(file, task).or_else(|| due_for_occasion(file, task));
     let moved = moved.map(|on| Verdict::DueOn(Some(on)));
@@ -56,21 +58,21 @@ pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
     all.chain([Verdict::Assign(assignee(file, task))]).collect()
 }
 
-/// For an open task that its kind no longer wants.
+/// The verdict on an open task that its kind does not want any more.
 pub(super) fn without_cause(file: &ChildFile<'_>, task: &Task) -> Verdict {
     let is_closure = !file.is_open() && task.code != *SEAL_CASE;
     let because = if is_closure { CASE_CLOSED } else { NO_LONGER_NEEDED };
     signed(file, task).unwrap_or_else(|| Verdict::cancel(because))
 }
 
-/// Whether the span of a wanted task lasts.
+/// Whether the time in care, plan or placement that a wanted task is about still goes on.
 pub(super) fn lasts(file: &ChildFile<'_>, wanted: &WantedTask) -> bool {
     let task = proposed(file, wanted);
     !follows_timeline(&task) || end_of(file, &task).is_none()
 }
 
-/// Whether the state of a task depends on the child's timeline. What users ask for themselves belongs to the child, and so do
-/// the server's steps that keep the records of a panel in order.
+/// Whether a task can end with the child's time in care, plan or placement.
+/// Tasks that users created, and most of the server's own, cannot.
 pub(super) fn follows_timeline(task: &Task) -> bool {
     if task.is_open() {
         let is_required = !task.clauses.is_empty()
@@ -118,7 +120,7 @@ fn asked_again_on(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     days.filter(|on| *on > decided_on).min()
 }
 
-/// The new day of a task that is due at a sitting which does not take place then. It never moves into the past.
+/// The new due date of a task that is due at a sitting which was moved or cancelled. The date never moves into the past.
 fn other_sitting(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     let (diary, due_on) = (file.diary, task.due_on.filter(|_| task.code != *RATIFY)?);
     let (panel, _) = diary.sittings.get(&task.sitting_id?)?;
@@ -138,7 +140,8 @@ fn other_sitting(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     day.filter(|day| *day >= due_on.min(file.today))
 }
 
-/// A decision's task replaces the same task of an occasion, so it follows the day that the child's records now give that one.
+/// The due date of a decision's task that replaced the same task of an occasion.
+/// It follows the date that the occasion's task would have today.
 fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     let details = &task.details;
     let is_by_policy = details.set_by_panel != Some(true) && details.due_set_by.is_none();
@@ -149,7 +152,8 @@ fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     file.answers.occasions.iter().find(is_replaced)?.due_on
 }
 
-/// A task passes to the child's next social worker, and back to its role when its assignee leaves.
+/// The person who should have a task now.
+/// It passes to the child's next social worker, and back to its role when its assignee leaves.
 fn assignee(file: &ChildFile<'_>, task: &Task) -> Option<PersonId> {
     let (id, details) = (task.assignee_id?, &task.details);
     if let Some(about) = details.follow_up_id {
@@ -162,7 +166,7 @@ fn assignee(file: &ChildFile<'_>, task: &Task) -> Option<PersonId> {
     let Some(mut person) = file.panel.people.iter().find(|it| it.id == id) else {
         return Some(id);
     };
-    // An old task does not note this, so the role decides.
+    // A task from an earlier release lacks `follows_worker`, so its role decides.
     if details.follows_worker.unwrap_or_else(|| is_for_worker(task))
         && person.reference != file.case.social_worker
     {

@@ -1,4 +1,7 @@
-//! Compares one child with the conditions of the trackers, without IO.
+//! Compares one child with the conditions of the council's trackers, and works out which entries to add or end. It does no IO.
+//!
+//! A tracker is a list of children that a meeting monitors.
+//! A child "fits" a section of it if their records meet that section's condition.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
@@ -40,7 +43,7 @@ impl Assessed {
         !self.ended.is_empty() || !self.joined.is_empty()
     }
 
-    /// A closed case fits nowhere. If its import was undone, no meeting needs to archive it.
+    /// Assesses a closed case, which fits no section. If its import was undone, its untouched entries are ended at once.
     pub(super) fn of_closed(
         context: &CouncilContext,
         case: &Case,
@@ -85,7 +88,7 @@ impl Assessed {
         let mut fitting: Vec<&FittingSection> =
             self.fit.sections.iter().filter(|it| it.tracker == tracker.code).collect();
 
-        // A merge can bring two entries together.
+        // Merging two cases can leave a child with two entries on one tracker.
         while open.len() > 1
             && let Some(place) = open.iter().rposition(|it| it.is_untouched())
         {
@@ -170,7 +173,7 @@ pub fn fits_nowhere(
             || fitting_on(context, child, today)?.iter().all(|it| it.tracker != entry.tracker)))
 }
 
-/// By today's conditions, also for an earlier day.
+/// The sections that a child fits on a day. Today's conditions are used, also for an earlier day.
 fn fitting_on(
     context: &CouncilContext,
     child: &Child,
@@ -184,7 +187,8 @@ fn fitting_on(
     Ok(policy.fitting_sections(&context.council.ask(day, facts).question))
 }
 
-/// A child whom staff put in a section without a record that shows it has never fitted, so nothing has changed.
+/// Whether a child ever met the condition of their section.
+/// If staff put them there without that, not fitting today is no change.
 fn has_fitted(
     context: &CouncilContext,
     child: &Child,

@@ -1,7 +1,7 @@
-//! Puts children on trackers by the conditions of the rulebook.
+//! Adds children to trackers, the lists that a meeting monitors, when they meet a condition in the rulebook.
 //!
-//! The entry is stored, because a child stays after the records that met the condition have changed. It is dated today, so
-//! nothing falls due for an earlier time.
+//! The entry is stored, because a child stays on a tracker even after their records stop meeting the condition.
+//! It is dated today, so that nothing falls due for an earlier time.
 
 mod fit;
 
@@ -30,7 +30,8 @@ const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 /// Number of cases read at a time.
 const PAGE: usize = 200;
 
-/// Does the work for these cases or for all, if they changed since it was last done today. Returns how each child fits.
+/// Updates the entries of these cases, or of all, skipping those that have not changed since their last update today.
+/// Returns the sections that each child fits.
 pub async fn update_trackers(
     context: &CouncilContext,
     only: Option<Vec<CaseId>>,
@@ -72,7 +73,7 @@ pub async fn update_trackers(
     Ok(fits)
 }
 
-/// The results are in the order of the ids, in which the cases are locked.
+/// Assesses these cases. The results are sorted by id, which is the order in which cases must be locked.
 async fn assess(context: &CouncilContext, ids: Vec<CaseId>) -> Result<Vec<Assessed>, ServiceError> {
     let read = context.work().list(async move |conn, caller| {
         let entries = tracker_entries_of_cases(conn, &caller.council, &ids).await?;
@@ -99,7 +100,7 @@ async fn assess(context: &CouncilContext, ids: Vec<CaseId>) -> Result<Vec<Assess
     compute.await
 }
 
-/// A damaged record must not keep other children off a tracker.
+/// Assesses the cases one by one, so that a damaged record does not keep other children off a tracker.
 async fn assess_each(
     context: &CouncilContext,
     ids: &[CaseId],
@@ -116,11 +117,11 @@ async fn assess_each(
     Ok(all)
 }
 
-/// Leaves out a child whose entries have changed since they were read.
+/// Stores the new and ended entries. A child whose entries have changed since they were read is skipped.
 async fn write_in_txn(unit: &mut Unit<'_>, changed: Vec<Assessed>) -> Result<(), ServiceError> {
     let mut ids = Vec::new();
     for one in &changed {
-        // No index prevents a second entry on a tracker without sections.
+        // The case is locked because no unique index prevents a second entry on a tracker without sections.
         ids.extend(
             case_lock_in_txn(unit.tx, unit.council, one.case_id).await?.map(|_| one.case_id),
         );

@@ -1,4 +1,4 @@
-//! The task to give access: an open case, its booking or an open task is hidden from everyone who is responsible for it.
+//! Creates the head of service's task to give access, when an open case, its booking or one of its tasks is hidden from everyone who is responsible for it.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +37,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     let (case, today, guard) = (file.case, file.today, file.panel.guards.get(&file.case.id)?);
     let mut unseen: Vec<&Task> = tasks.iter().collect();
     unseen.retain(|it| it.is_open() && !ABOUT_ACCESS.contains(&it.code.as_str()));
-    // The task to find a social worker stands for theirs.
+    // The task to allocate a social worker already covers the social worker's other tasks.
     if unseen.iter().any(|it| it.code == *ALLOCATE_WORKER) {
         unseen.retain(|it| post_of(it) != SOCIAL_WORKER);
     }
@@ -45,7 +45,8 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     let is_hidden_from_worker = case.social_worker.as_ref().is_some_and(is_hidden);
     let mut lacks_reader = file.is_open() && (case.restricted || is_hidden_from_worker);
     if !case.restricted {
-        // Any other post has further holders.
+        // On an unrestricted case only two kinds of task can be hidden: those of an excluded assignee, and those of the social worker.
+        // Every other post has further holders.
         let excluded = guard.current().filter(|it| it.excluded);
         let excluded: Vec<_> =
             excluded.filter_map(|it| Some(file.panel.person(&it.person)?.id)).collect();
@@ -57,7 +58,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     let is_to_come =
         |it: &&Booking| it.is_listed() && file.panel.held_on(it.sitting_id) >= Some(today);
     let booked = file.bookings.iter().rfind(is_to_come).filter(|_| case.restricted);
-    // One task is about all cases that wait for a list.
+    // Cases that await the case system's list of restricted records share one task, in `restrictions.rs`.
     if booked.is_none() && is_waiting(case) {
         return None;
     }
@@ -71,7 +72,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     for reader in guard.readers() {
         let known = file.reader(reader);
         let (record, is_answer) = (known.record.as_ref(), is_answer(tasks, guard, reader));
-        // A file can have a name, or a mistyped id, in place of a user.
+        // An imported file can have a name, or a mistyped id, in place of a user id. Such a reader does not count.
         let is_unknown = record.is_none() && known.roles.is_empty() && !is_answer;
         if is_unknown || record.is_some_and(|it| it.has_left(today)) {
             continue;
@@ -82,12 +83,12 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
             lacks_reader &=
                 !RESPONSIBLE.iter().any(|it| staff_in_role(case, it, today).contains(reader));
         } else {
-            // Until something is known of a person, the choice of those who manage access is trusted.
+            // A person who was given access in answer to this task is assumed to hold the missing posts, until their roles are known.
             if posts.is_empty() && is_answer {
                 posts = unseen.iter().map(|it| post_of(it).to_owned()).collect();
                 of_panel.pop();
             }
-            // A grant adds nothing to the scope of these roles.
+            // Access to a restricted case does not widen a social worker's scope, nor that of another team's manager.
             let team = record.and_then(|it| it.team.as_ref());
             let has_team = case.team.as_ref().is_some_and(|own| team.is_none_or(|it| it == own));
             posts.retain(|it| it != SOCIAL_WORKER && (it != TEAM_MANAGER || has_team));
@@ -136,7 +137,7 @@ fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>, is_booked: bool) -> Option
     ))
 }
 
-/// The post that does a task. The role of a notice only receives it.
+/// The post that does a task. A notice is sent by the administrator; its role is only the recipient.
 fn post_of(task: &Task) -> &str {
     let is_sent = task.kind == FollowUpKind::Notice && !ABOUT_TASKS.contains(&task.code.as_str());
     task.responsible_role.as_ref().filter(|_| !is_sent).map_or(PANEL_ADMINISTRATOR, Code::as_str)

@@ -1,4 +1,4 @@
-//! A child needs a social worker when theirs has left or has no record, or a task waits for one. Until then the administrator has these tasks.
+//! Creates the task to allocate a social worker: when the child's worker has left or is unknown, or when a task waits for a worker and the case has none.
 
 use permanence_cases::record::Case;
 use permanence_core::contract::code::task::{ALLOCATE_WORKER, SUBMIT_PAPERS};
@@ -24,7 +24,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
             && is_for_worker(one)
             && one.code != *SUBMIT_PAPERS
     };
-    // Files often name no worker at all, so that alone asks for nothing.
+    // Imported files often name no worker at all, so a missing worker alone creates no task.
     let is_unknown =
         file.unsettled.is_some_and(|it| it.has_unknown_worker) && file.worker().is_none();
     let is_needed =

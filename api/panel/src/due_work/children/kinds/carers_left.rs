@@ -1,4 +1,5 @@
-//! The social worker withdraws a booking about carers whom the child has left, or says that the panel is still to hear it.
+//! Creates the social worker's task to check a booking about carers whom the child has since left.
+//! They withdraw the booking, or confirm that the panel should still hear it.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::SOCIAL_WORKER;
@@ -19,7 +20,7 @@ fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
 
 fn task(file: &ChildFile<'_>, id: BookingId, left_on: NaiveDate) -> Option<WantedTask> {
     let booking = file.booking(Some(id))?;
-    // A feed can bring the move long after its day.
+    // The due date counts from today, because an import can report a move long after it happened.
     let due_on = file.today.checked_add_days(A_WEEK)?.min(file.panel.held_on(booking.sitting_id)?);
     let text = format!(
         "{} Withdraw the booking. If the panel should still hear it, complete this task instead.",

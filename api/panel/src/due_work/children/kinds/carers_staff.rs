@@ -1,4 +1,5 @@
-//! The carers' staff lose a case when the child moves. If the case still names them, the child's worker is asked once whether that is right.
+//! Creates a task when a child's move has ended the access of staff who work for the carers, such as a supervising social worker.
+//! If the case still names them, the child's social worker is asked once whether they need access.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::SOCIAL_WORKER;

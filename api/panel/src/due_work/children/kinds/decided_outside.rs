@@ -1,4 +1,4 @@
-//! The administrator withdraws an item that has been decided outside panel, unless the panel is still to hear it.
+//! Creates the administrator's task to withdraw a booking whose request has since been decided outside panel.
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;

@@ -14,7 +14,7 @@ use crate::tasks::service::{Draft, Origin};
 /// Older access gets no task, so an upgrade does not ask about past years.
 const RECENT: Days = Days::new(28);
 
-/// Each task has its access as its subject, so it is created once, and stays open until a person closes it.
+/// One task for each recent emergency access. It is created once, and stays open until a person closes it.
 pub(super) fn wanted(file: &ChildFile<'_>) -> Vec<WantedTask> {
     let taken = file.panel.guards.get(&file.case.id).into_iter().flat_map(|it| it.emergencies());
     let since = file.today.checked_sub_days(RECENT);

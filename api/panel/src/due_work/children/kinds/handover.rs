@@ -1,4 +1,4 @@
-//! The questions that a source leaves open about a child's worker: which of two it is, and which team they are in.
+//! Creates tasks for two gaps in imported data: the case system names several social workers for a child, or the new worker's team is not known.
 
 use itertools::Itertools as _;
 use permanence_cases::imported::Unsettled;

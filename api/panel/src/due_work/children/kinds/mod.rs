@@ -22,7 +22,8 @@ use permanence_core::tasks::ComesBack;
 use super::file::ChildFile;
 use crate::tasks::record::{ABOUT_ACCESS, Cause, Task, WantedTask};
 
-/// A kind sees the tasks as those before it have left them. The kinds about access look at all open tasks, so they stay last.
+/// All kinds, in the order in which they are planned. Each sees the tasks that the earlier kinds have planned.
+/// The kinds about access look at all open tasks, so they stay last.
 pub(super) const KINDS: &[Kind] = &[
     occasions::KIND,
     sealing::KIND,
@@ -41,14 +42,15 @@ pub(super) const KINDS: &[Kind] = &[
 ];
 
 pub(super) struct Kind {
-    /// The codes of its tasks; none for those that the policy chooses. An open task with one of them is cancelled once it is not wanted.
+    /// The codes of this kind's tasks; empty if the policy chooses them.
+    /// An open task with one of these codes is cancelled once the kind stops wanting it.
     codes: &'static [&'static str],
     pub(super) wanted: fn(&ChildFile<'_>, &[Task]) -> Vec<WantedTask>,
 }
 
 impl Kind {
     pub(super) fn owns(&self, task: &Task) -> bool {
-        // A rule can use a code of the server.
+        // A task that a rule created is not the server's own, even if it has the same code.
         let is_of_rule = task.booking_id.is_none() && !task.clauses.is_empty();
         let has = |kind: &Self| !is_of_rule && kind.codes.contains(&task.code.as_str());
         matches!(task.cause(), Cause::Condition(_))

@@ -1,4 +1,5 @@
-//! Built-in tasks that put each item on a to-do list until its next step is recorded. They apply under every policy.
+//! Creates the task for the next step of each undecided request, such as finding it another sitting or obtaining the decision.
+//! These tasks are built in and apply under every policy, so that no request is forgotten.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -35,7 +36,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
             false => (left_behind(booking, held_on, file)?, ComesBack::AfterAWeek),
         };
         let mut step = draft.since(held_on, Origin::from(booking), returns);
-        // If a decision is wanted again, the one that completed the task was withdrawn.
+        // If this task is wanted again, the decision that completed it must have been withdrawn.
         let is_for_decision = step.code == *task::OBTAIN_DECISION;
         step.ended_by = is_for_decision.then_some(Closer::Record(RecordKind::Decision));
         Some(step).filter(|it| lasts(file, it))
@@ -43,7 +44,8 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     file.bookings.iter().filter(|it| !file.has_ended(it)).filter_map(step).collect()
 }
 
-/// An item of a closed case stays on a sitting that took place, because its decision may still have to be recorded.
+/// The task to withdraw a closed case's booking on a past sitting.
+/// The booking is not removed automatically, because its decision may still have to be recorded.
 fn left_behind(booking: &Booking, held_on: NaiveDate, file: &ChildFile<'_>) -> Option<Draft> {
     let since = listed_since(booking, held_on);
     own(task::NOT_REACHED, PANEL_ADMINISTRATOR, "withdrawBooking", since)
@@ -156,7 +158,7 @@ fn later<'a>(booking: &'a Booking, file: &'a ChildFile<'_>) -> impl Iterator<Ite
     all.filter(move |it| it.id > booking.id && it.request_type == booking.request_type)
 }
 
-/// A policy that creates the same task says whose it is.
+/// The post that the policy makes responsible, if one of its rules creates a task with this code.
 fn responsible<'a>(policy: &'a Policy, code: &str) -> Option<&'a str> {
     let code = Code::new(code).ok()?;
     let mut rules = policy.rulebook.rules.iter().filter(|rule| rule.can_create(&code));

@@ -1,4 +1,5 @@
-//! The tasks that rules create for a child outside any booking or decision: those with an `occasion`.
+//! The tasks that the council's rules require because of an event in a child's records, and not because of a booking or decision.
+//! A rule names that event as its `occasion`. `answers.rs` asks the policy for these tasks; this file drops the duplicates.
 
 use permanence_core::tasks::Closer;
 

@@ -1,5 +1,5 @@
-//! The team manager learns that a case was removed from the list while there is still time to ask the chair. The policy's notice
-//! is the administrator's to send, and reaches the manager only by email.
+//! Tells the team manager, by a task, that a case was taken off the agenda for late papers, while there is still time to ask the chair.
+//! The policy's notice is not enough: it is the administrator's task, and reaches the manager only by email.
 
 use permanence_core::contract::code::TEAM_MANAGER;
 use permanence_core::contract::code::task::OFF_AGENDA;

@@ -26,7 +26,7 @@ const READERS: &str = "readers";
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let case = file.case;
     let mut wanted = emergency::wanted(file);
-    // One task is about all cases that wait for a list.
+    // Cases that await the case system's list of restricted records share one task, in `restrictions.rs`.
     let is_restricted = case.restricted && !is_waiting(case);
     let Some(guard) = file.panel.guards.get(&case.id).filter(|_| is_restricted) else {
         return wanted;

@@ -1,5 +1,5 @@
-//! The tasks for what the papers of a booking lack: the social worker or their author submits them, the holder of a post approves
-//! them, and the lawyer gives advice.
+//! Creates the tasks for what a booking's papers still lack.
+//! The social worker or another author submits a paper, the holder of a post approves it, and the lawyer gives advice.
 
 use itertools::Itertools as _;
 use permanence_core::Code;
@@ -38,7 +38,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
             let to_approve = ("documents", own.map(|(paper, _)| paper).collect());
             let approval = task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve);
             let Some(mut approval) = approval else { continue };
-            // So the task gets a new version with its text, and a completion with an earlier `If-Match` fails.
+            // The task's version then changes with the text, so an approval sent with an older `If-Match` fails.
             approval.details.other.insert("textVersion".to_owned(), json!(text_version));
             all.push(asked_again(approval, tasks));
         }
@@ -46,7 +46,8 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     all
 }
 
-/// A user who completes the task gives the approval. So if one is wanted after that, it is for another text, and the task returns at once.
+/// Makes an approval task come back at once if a user has completed it before.
+/// That completion gave the approval, so the text must have changed since.
 fn asked_again(wanted: WantedTask, tasks: &[Task]) -> WantedTask {
     let is_same = |it: &&Task| {
         it.code == wanted.code
@@ -59,7 +60,7 @@ fn asked_again(wanted: WantedTask, tasks: &[Task]) -> WantedTask {
     if closed.all(has_approved) { wanted.returning(ComesBack::AtOnce) } else { wanted }
 }
 
-/// Advice can be given at the sitting itself.
+/// The lawyer's task to give advice. It is due on the day of the sitting, because advice can be given there.
 fn advice(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<WantedTask> {
     let booking = file.booking(Some(missing.booking_id))?;
     let held_on = file.panel.held_on(booking.sitting_id)?;
@@ -68,7 +69,7 @@ fn advice(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<WantedTask> {
     Some(draft.since(held_on, Origin::from(booking), ComesBack::UnlessCancelled))
 }
 
-/// The task has the papers in its details, under `member`. There is none without papers.
+/// A task for `post` that lists `papers` in its details under `field`. `None` if there are no papers.
 fn task(
     file: &ChildFile<'_>,
     missing: &MissingPapers,

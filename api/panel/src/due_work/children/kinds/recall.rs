@@ -1,4 +1,4 @@
-//! A role that had a notice about an item gets one that it will not be heard at that sitting.
+//! Creates a notice that an item will not be heard at a sitting after all, for each role that was told that it would be.
 
 use itertools::Itertools as _;
 use permanence_core::Code;

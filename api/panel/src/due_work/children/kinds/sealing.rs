@@ -1,4 +1,4 @@
-//! The tasks by which a person decides whether a case is sealed.
+//! Creates the head of service's tasks about sealing a case after an adoption: to seal one that the server could not seal itself, and to check a seal whose adoption is missing from the records.
 
 use permanence_cases::imported::LEFT_CARE;
 use permanence_cases::merged::entered_at;
@@ -37,7 +37,8 @@ fn proposal(file: &ChildFile<'_>, adopted: Adopted) -> Option<WantedTask> {
     let case = file.case;
     let entered_on = local_day(entered_at(case));
     let on = adopted.day().or(case.closed_on).unwrap_or(entered_on);
-    // A first import brings hundreds of these, and no panel member can read a case without a booking.
+    // Old adoptions get no task.
+    // A first import brings hundreds of them, and without a booking no panel member can read the case.
     let is_history = case.closed_reason.as_deref() == Some(LEFT_CARE)
         && file.bookings.is_empty()
         && Some(on) < entered_on.checked_sub_days(HISTORY);

@@ -22,7 +22,7 @@ pub(in crate::due_work::children) fn has_signatures(policy: &Policy) -> bool {
     facts.iter().any(|it| *it == *fact::SIGNATURES || it.as_str().contains("_signed_"))
 }
 
-/// A post that has to sign several reports gets them one after the other.
+/// One task for each post whose signature is awaited. A post that has to sign several reports gets them one after the other.
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     let child = file.child.filter(|_| file.is_open());
     let reports = child.into_iter().flat_map(|it| it.current_reports(file.today));
@@ -37,7 +37,7 @@ fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<WantedTask> {
     let draft = draft.done_by("signOffExceptionReport");
     let mut task =
         draft.since(report.written_on, Origin::from(file.case), ComesBack::UnlessCancelled);
-    // A signature on one report does not stand for that on its correction.
+    // The server ends this task, so that it comes back for a corrected report, which needs a new signature.
     (task.updates_due_date, task.ended_by) = (true, Some(Closer::Server));
     Some(task)
 }
