@@ -17,10 +17,10 @@ use permanence_store::{Conn, StoreError};
 
 use super::draft::DraftAttendance;
 use super::saving::admit;
-use super::service::Attended;
+use super::service::SittingAttendance;
 use crate::members::record::PanelMember;
 use crate::members::store::panel_member_list_of_person;
-use crate::members::warnings::{Seated, warning};
+use crate::members::warnings::{SeatHolder, warning};
 use crate::people::record::PersonKind;
 use crate::people::store::person_find_by_reference;
 use crate::sittings::record::{Sitting, SittingStatus};
@@ -41,7 +41,7 @@ const SITTING_MOVED: &str = "sitting_moved";
 const ALREADY_ATTENDS: &str = "already_attends";
 
 /// One person's appointments and apologies for a sitting, with the sitting's attendance list.
-struct Part {
+struct MemberAtSitting {
     person: String,
     attendance: DraftAttendance,
     /// The person's appointments to the sitting's panel on the day of the sitting.
@@ -58,31 +58,32 @@ struct Part {
 pub(crate) async fn send(
     context: &CouncilContext,
     id: SittingId,
-    (reason, substitute): (Option<String>, Option<String>),
+    reason: Option<String>,
+    substitute: Option<String>,
     once: Idempotent<Task>,
 ) -> Result<Creation<Task>, ServiceError> {
     let today = context.services.today();
     let work = context.work().create(once, async move |unit| {
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         let me = unit.caller.actor.id.clone();
-        let part = Part::load(unit.tx, unit.council, id, &me).await?;
-        let held_on = part.attendance.sitting.held_on;
+        let member = MemberAtSitting::load(unit.tx, unit.council, id, &me).await?;
+        let held_on = member.attendance.sitting.held_on;
         let record = person_find_by_reference(unit.tx, unit.council, &me).await?;
-        let Some(post) = part.post().filter(|_| !record.is_some_and(|it| it.has_left(today))) else {
+        let Some(post) = member.post().filter(|_| !record.is_some_and(|it| it.has_left(today))) else {
             let message = "You are not a member of this panel on the day of the sitting. If that is wrong, ask the panel administrator.";
             return Err(ServiceError::invalid("", "not_in_office", message));
         };
-        is_to_come(&part.attendance.sitting, today)?;
-        if !part.can_send() || (substitute.is_none() && part.attendance.has_apologies(&me)) {
+        is_to_come(&member.attendance.sitting, today)?;
+        if !member.can_send() || (substitute.is_none() && member.attendance.has_apologies(&me)) {
             let message = "You have sent your apologies for this sitting already. To change them, take them back first.";
             return Err(ServiceError::conflict_at("", "already_exists", message));
         }
         if let Some(person) = &substitute {
-            part.check_substitute(unit.tx, unit.council, person).await?;
+            member.check_substitute(unit.tx, unit.council, person).await?;
         }
         let substitute = substitute.map(|person_ref| Substitute { person_ref, substitute_for: post });
         let sent = SentApologies { held_on, reason, substitute, withdrawn_on: None };
-        let draft = part.task(AGREE_APOLOGIES, today).map(|draft| {
+        let draft = member.task(AGREE_APOLOGIES, today).map(|draft| {
             draft.with(|it| (it.asked_by, it.apologies) = (Some(me), Some(sent)))
         });
         let task = add_in_txn(unit, origin(id), draft).await?.pop();
@@ -104,28 +105,28 @@ pub(crate) async fn withdraw(
     let work = context.work().write(async move |unit| {
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         let me = unit.caller.actor.id.clone();
-        let mut part = Part::load(unit.tx, unit.council, id, &me).await?;
-        if !admits(part.attendance.sitting.version) {
+        let mut member = MemberAtSitting::load(unit.tx, unit.council, id, &me).await?;
+        if !admits(member.attendance.sitting.version) {
             return Err(ServiceError::Stale);
         }
-        is_to_come(&part.attendance.sitting, today)?;
-        if !part.can_withdraw() {
+        is_to_come(&member.attendance.sitting, today)?;
+        if !member.can_withdraw() {
             let message = "You have no apologies for this sitting to take back.";
             return Err(ServiceError::Conflict(message.into()));
         }
-        part.attendance.remove_apologies(&me);
-        for mut task in std::mem::take(&mut part.tasks) {
+        member.attendance.remove_apologies(&me);
+        for mut task in std::mem::take(&mut member.tasks) {
             if let Some(substitute) = agreed_substitute(&task) {
-                part.attendance.unseat(substitute)?;
+                member.attendance.unseat(substitute)?;
             }
             task.details.apologies.iter_mut().for_each(|it| it.withdrawn_on = Some(today));
             let task = unit.update(task, None).await?;
             apply_in_txn(unit, [task], Verdict::cancel(NO_LONGER_NEEDED), None).await?;
         }
-        let draft = part.task(CHECK_ATTENDANCE, today).filter(|_| part.attendance.is_changed);
+        let draft = member.task(CHECK_ATTENDANCE, today).filter(|_| member.attendance.is_changed);
         add_in_txn(unit, origin(id), draft.map(|draft| draft.with(|it| it.subject = Some(me))))
             .await?;
-        part.attendance.store_in_txn(unit).await
+        member.attendance.store_in_txn(unit).await
     });
     work.await
 }
@@ -139,22 +140,22 @@ pub(crate) async fn agree(
 ) -> Result<Option<Task>, ServiceError> {
     let Some(sent) = apologies_of(task).filter(|_| task.is_open()) else { return Ok(None) };
     let (done, today) = (done.clone().for_post(context, task).await?, context.services.today());
-    let mut part = Part::of_task(context, task).await?;
-    if part.terms.is_empty() {
+    let mut member = MemberAtSitting::of_task(context, task).await?;
+    if member.terms.is_empty() {
         let message = "This person is no longer a member on the day of the sitting. Refuse the apologies, or correct their appointment.";
         return Err(ServiceError::Conflict(message.into()));
     }
-    part.attendance.excuse(&part.terms)?;
+    member.attendance.excuse(&member.terms)?;
     if let Some(substitute) = &sent.substitute {
         let (council, person) = (&context.caller.council, &substitute.person_ref);
-        let check = async |conn: &mut Conn| part.check_substitute(conn, council, person).await;
+        let check = async |conn: &mut Conn| member.check_substitute(conn, council, person).await;
         context.services.store.read(check).await?;
-        part.attendance.seat(substitute, context.services.now());
+        member.attendance.seat(substitute, context.services.now());
         // This only checks that the policy allows the substitute.
         // The list is not complete yet, so the chair and the status that `admit` sets are discarded.
-        admit(context, &mut part.attendance.sitting.clone(), &part.attendance.list).await?;
+        admit(context, &mut member.attendance.sitting.clone(), &member.attendance.list).await?;
     }
-    let (id, admits, attendance) = (task.id, admits.clone(), part.attendance);
+    let (id, admits, attendance) = (task.id, admits.clone(), member.attendance);
     if attendance.is_changed && is_to_come(&attendance.sitting, today).is_err() {
         let message = "The sitting has begun or is cancelled. Record the apologies and any substitute in its attendance first, or refuse them.";
         return Err(ServiceError::Conflict(message.into()));
@@ -180,8 +181,8 @@ pub(crate) async fn undo_agreement(
         return Ok(None);
     }
     check_change(context, &task).await?;
-    let (Part { person, mut attendance, tasks, .. }, today) =
-        (Part::of_task(context, &task).await?, context.services.today());
+    let (MemberAtSitting { person, mut attendance, tasks, .. }, today) =
+        (MemberAtSitting::of_task(context, &task).await?, context.services.today());
     is_to_come(&attendance.sitting, today)?;
     if tasks.iter().all(|it| it.id == id || it.is_open()) {
         attendance.remove_apologies(&person);
@@ -206,7 +207,8 @@ pub(crate) async fn warnings(
 ) -> Result<Option<Vec<RecordWarning>>, ServiceError> {
     let can_agree = |_: &_| task.is_open() && may_change(context, task, None, false).is_ok();
     let Some(sent) = apologies_of(task).filter(can_agree) else { return Ok(None) };
-    let DraftAttendance { sitting, list, .. } = Part::of_task(context, task).await?.attendance;
+    let DraftAttendance { sitting, list, .. } =
+        MemberAtSitting::of_task(context, task).await?.attendance;
     let mut all = Vec::new();
     if sent.held_on != sitting.held_on {
         let message = "The sitting has moved to another day since these apologies were sent.";
@@ -214,7 +216,7 @@ pub(crate) async fn warnings(
     }
     if let Some(Substitute { person_ref, substitute_for }) = &sent.substitute {
         let read =
-            context.read(async |conn, council| Seated::load(conn, council, person_ref).await);
+            context.read(async |conn, council| SeatHolder::load(conn, council, person_ref).await);
         let other = read.await?;
         all.extend(other.warning(sitting.held_on));
         let is_member =
@@ -240,20 +242,21 @@ pub(crate) async fn warnings(
 /// The operations on their own apologies that the caller can call.
 pub(crate) async fn offered(
     context: &CouncilContext,
-    attended: &Attended,
+    attended: &SittingAttendance,
 ) -> Result<Vec<&'static str>, ServiceError> {
     if is_to_come(&attended.sitting, context.services.today()).is_err() {
         return Ok(Vec::new());
     }
     let attendance = DraftAttendance::new(attended.sitting.clone(), attended.attendance.clone());
     let me = &context.caller.actor.id;
-    let part =
-        context.read(async |conn, council| Part::of(conn, council, attendance, me).await).await?;
-    let all = [("sendApologies", part.can_send()), ("withdrawApologies", part.can_withdraw())];
+    let member = context
+        .read(async |conn, council| MemberAtSitting::of(conn, council, attendance, me).await)
+        .await?;
+    let all = [("sendApologies", member.can_send()), ("withdrawApologies", member.can_withdraw())];
     Ok(all.into_iter().filter_map(|(name, can)| can.then_some(name)).collect())
 }
 
-impl Part {
+impl MemberAtSitting {
     async fn load(
         conn: &mut Conn,
         council: &CouncilCode,

@@ -25,7 +25,7 @@ const CONFIRM: &str = "confirm_decision";
 
 /// A decision with the corrected answer on its quorum.
 #[derive(Debug, Clone)]
-pub(super) struct Corrected {
+pub(super) struct CorrectedQuorum {
     decision: Decision,
     answer: Answer,
     /// Whether the decision required a quorum that the panel did not have; `None` if only the findings differ.
@@ -33,7 +33,7 @@ pub(super) struct Corrected {
     chair: Option<Code>,
 }
 
-impl Corrected {
+impl CorrectedQuorum {
     pub(super) fn loses_quorum(&self) -> bool {
         self.is_void == Some(true) && Quorum::of_stored(&self.decision.quorum).allows_decisions()
     }
@@ -44,7 +44,7 @@ pub(super) async fn corrected(
     context: &CouncilContext,
     sitting: &Sitting,
     attendance: &[Attendance],
-) -> Result<Vec<Corrected>, ServiceError> {
+) -> Result<Vec<CorrectedQuorum>, ServiceError> {
     let id = sitting.id;
     let (decisions, bookings) = context
         .work()
@@ -74,7 +74,7 @@ pub(super) async fn corrected(
             || !old.iter().map(topic).eq(new.iter().filter(|it| is_of_rule(it)).map(topic))
         {
             let chair = sitting.chaired_by(item.session.as_ref());
-            all.push(Corrected { decision, answer: item.answer.clone(), is_void, chair });
+            all.push(CorrectedQuorum { decision, answer: item.answer.clone(), is_void, chair });
         }
     }
     Ok(all)
@@ -97,10 +97,10 @@ fn topic(finding: &Finding) -> (&Code, &[ClauseId]) {
 /// Stores the corrected quorum of a decision. If the panel was not quorate, its chair has to confirm or withdraw the decision.
 pub(super) async fn correct_in_txn(
     unit: &mut Unit<'_>,
-    one: Corrected,
+    one: CorrectedQuorum,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
-    let Corrected { mut decision, answer, is_void, chair } = one;
+    let CorrectedQuorum { mut decision, answer, is_void, chair } = one;
     let old = findings_in(decision.quorum.get("findings"));
     let mut findings = Vec::<Finding>::deserialize(&decision.findings).map_err(StoreError::from)?;
     findings.retain(|it| old.iter().all(|old| topic(old) != topic(it)));

@@ -17,6 +17,7 @@ use crate::members::record::PanelMember;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
 
+/// A sitting with its attendance list and apologies, while they are being edited.
 #[derive(Debug, Clone)]
 pub(super) struct DraftAttendance {
     pub(super) sitting: Sitting,
@@ -59,7 +60,9 @@ impl DraftAttendance {
             self.take_off(|it| {
                 it.person_ref == term.person_ref || it.member_id() == Some(term.id)
             })?;
-            let is_own = |it: &Apology| it.person_ref == term.person_ref && it.role == term.role;
+            let is_own = |apology: &Apology| {
+                apology.person_ref == term.person_ref && apology.role == term.role
+            };
             if !self.apologies.iter().any(|(it, _)| is_own(it)) {
                 let (role, person_ref) = (term.role.clone(), term.person_ref.clone());
                 self.apologies
@@ -75,6 +78,7 @@ impl DraftAttendance {
         self.apologies.retain(|(it, _)| it.person_ref.as_deref() != Some(person));
     }
 
+    /// Adds a substitute to the list, unless they are on it already.
     pub(super) fn seat(&mut self, substitute: &Substitute, now: DateTime<Utc>) {
         if self.has_substitute(substitute) {
             return;

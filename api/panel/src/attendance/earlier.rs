@@ -6,7 +6,7 @@ use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, SittingId};
 
-use super::service::Attended;
+use super::service::SittingAttendance;
 use crate::people::names::Names;
 
 pub(crate) struct StoodDownBefore {
@@ -19,7 +19,7 @@ pub(crate) struct StoodDownBefore {
 /// Lists these people for the bookings that the caller sees. The list is empty unless the caller may record attendance.
 pub(crate) async fn stood_down_before(
     context: &CouncilContext,
-    attended: &Attended,
+    attended: &SittingAttendance,
 ) -> Result<Vec<StoodDownBefore>, ServiceError> {
     let booked = || attended.visible.all();
     if !context.caller.rights.has(Right::PanelManage) || booked().next().is_none() {

@@ -108,9 +108,9 @@ pub(crate) async fn without_quorum(
     bookings: &[Booking],
 ) -> Result<Vec<BookingId>, ServiceError> {
     // A deferred booking has lost its place on the agenda, so it is treated as listed to get an answer for it.
-    let listed = |it: &Booking| match it.status {
-        BookingStatus::Deferred => Booking { status: BookingStatus::Listed, ..it.clone() },
-        _ => it.clone(),
+    let listed = |booking: &Booking| match booking.status {
+        BookingStatus::Deferred => Booking { status: BookingStatus::Listed, ..booking.clone() },
+        _ => booking.clone(),
     };
     let bookings: Vec<Booking> = bookings.iter().map(listed).collect();
     let (_, mut items) = quorum(context, sitting, attendance, &bookings).await?;

@@ -11,8 +11,8 @@ use permanence_store::ids::{PanelMemberId, SittingId};
 use uuid::Uuid;
 
 use super::record::Capacity;
-use super::service::{AttendanceList, Present, SentWith};
-use super::ticked::Ticked;
+use super::service::{AttendanceList, ListOptions, Present};
+use super::ticked::TickedPeople;
 use super::views::{ApologyRecord, InterestRecord};
 use super::{record as stored, service, ticked};
 use crate::minutes::changes::follow_records;
@@ -148,22 +148,22 @@ impl AttendanceRecord {
         self,
         context: &CouncilContext,
         sitting_id: SittingId,
-    ) -> Reply<(AttendanceList, SentWith)> {
+    ) -> Reply<(AttendanceList, ListOptions)> {
         let ids = |all: &[Uuid]| all.iter().map(|&id| id.into()).collect::<Vec<PanelMemberId>>();
-        let ticked = Ticked {
+        let ticked = TickedPeople {
             present: ids(&self.members_present),
             apologising: ids(&self.members_apologising),
             workers: self.workers_present.iter().map(owned_id).collect(),
         };
-        let mut with = SentWith {
+        let mut options = ListOptions {
             guest_names: self.present.iter().map(|it| it.guest_name.clone()).collect(),
             apology_names: self.apologies.iter().map(|it| it.name.clone()).collect(),
             keeps_quorum: self.keep_quorum.unwrap_or_default(),
             stops_on_warnings: self.refuse_if_unusual.unwrap_or_default(),
         };
         let mut list = self.read()?;
-        ticked::add(context, sitting_id, &ticked, (&mut list, &mut with)).await?;
-        Ok((list, with))
+        ticked::add(context, sitting_id, &ticked, &mut list, &mut options).await?;
+        Ok((list, options))
     }
 
     fn read(self) -> Reply<AttendanceList> {
@@ -232,9 +232,9 @@ async fn record_attendance(
     body: Json<AttendanceRecord>,
 ) -> Reply<About<Tagged<SittingDetail>>> {
     let context = who.context()?;
-    let list = body.0.list(&context, path.sitting_id.into()).await?;
+    let (list, options) = body.0.list(&context, path.sitting_id.into()).await?;
     let (attended, warnings) =
-        service::record(&context, path.sitting_id.into(), admits(version), list).await?;
+        service::record(&context, path.sitting_id.into(), admits(version), list, options).await?;
     follow_records(&context, attended.sitting.id).await;
     SittingDetail::with_warnings(&context, &attended, warnings).await
 }

@@ -56,8 +56,8 @@ async fn send_apologies(
         Ok(Created::new(view, location, task.version))
     };
     let (once, created) = once(&key, &context.caller, answer);
-    let sent = (body.reason, body.substitute_ref.map(owned_id));
-    created(apologies::send(&context, path.sitting_id.into(), sent, once).await?)
+    let (id, substitute) = (path.sitting_id.into(), body.substitute_ref.map(owned_id));
+    created(apologies::send(&context, id, body.reason, substitute, once).await?)
 }
 
 /// Take back your apologies

@@ -9,10 +9,10 @@ use permanence_store::ids::BookingId;
 use permanence_store::{Conn, StoreError};
 
 use super::chair::name_deputies;
-use super::correction::{Corrected, correct_in_txn, corrected};
+use super::correction::{CorrectedQuorum, correct_in_txn, corrected};
 use super::quorum::quorum_facts;
 use super::record::Attendance;
-use super::service::{Attended, of_booking};
+use super::service::{SittingAttendance, of_booking};
 use super::store::attendance_replace_in_txn;
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
@@ -49,9 +49,9 @@ pub(crate) async fn save(
     attendance: Vec<Attendance>,
     why: Option<String>,
     keeps_quorum: bool,
-) -> Result<Attended, ServiceError> {
+) -> Result<SittingAttendance, ServiceError> {
     let decisions = corrected(context, &after, &attendance).await?;
-    if keeps_quorum && decisions.iter().any(Corrected::loses_quorum) {
+    if keeps_quorum && decisions.iter().any(CorrectedQuorum::loses_quorum) {
         let message = "With this attendance, a decision that is already recorded was made without a quorum. Its chair would have to confirm or withdraw it.";
         return Err(ServiceError::conflict_at("/keepQuorum", "not_quorate", message));
     }
@@ -63,7 +63,7 @@ pub(crate) async fn save(
         Ok((sitting, attendance, bookings))
     });
     let (sitting, attendance, bookings) = write.await?;
-    Attended::new(context, sitting, attendance, &bookings).await
+    SittingAttendance::new(context, sitting, attendance, &bookings).await
 }
 
 /// Stores a sitting with its list, and an audit event for each child. Returns the sitting and its bookings.

@@ -17,13 +17,13 @@ use crate::bookings::store::booking_get;
 
 /// The bookings that a caller may see, with their cases.
 #[derive(Debug, Clone, Default)]
-pub struct Visible {
+pub struct VisibleBookings {
     cases: BTreeMap<BookingId, CaseId>,
     /// The bookings that have moved to another sitting.
     moved: BTreeSet<BookingId>,
 }
 
-impl Visible {
+impl VisibleBookings {
     /// Finds the visible bookings of a sitting, including those that its list still names after they have moved to another sitting.
     pub(crate) async fn of(
         conn: &mut Conn,

@@ -18,10 +18,10 @@ use serde_json::{Map, Value, json};
 use super::quorum::{ItemQuorum, quorum};
 use super::record::{Apology, Attendance, Capacity, Interest};
 use super::saving::{admit, late_seat, save};
-use super::scope::Visible;
+use super::scope::VisibleBookings;
 use super::store::attendance_list_of_sitting;
 use super::typed_names::{guests_without_child, name_apologies, name_guest};
-use super::warnings::{present_and_absent, warnings};
+use super::warnings::{SittingList, present_and_absent, warnings};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
@@ -32,6 +32,7 @@ use crate::people::names::attendee_names;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
 
+/// One person in a request to record attendance.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Present {
     pub role: Code,
@@ -65,6 +66,7 @@ impl Present {
     }
 }
 
+/// The attendance of a sitting, as a request states it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AttendanceList {
     pub present: Vec<Present>,
@@ -77,7 +79,7 @@ pub struct AttendanceList {
 
 /// The parts of a request to record attendance that are not in the list itself.
 #[derive(Debug, Default)]
-pub(crate) struct SentWith {
+pub(crate) struct ListOptions {
     /// The typed name of each person who is present, in the order of the list.
     pub(crate) guest_names: Vec<Option<String>>,
     /// The typed name of each person who sent apologies, in the order of the apologies.
@@ -89,7 +91,7 @@ pub(crate) struct SentWith {
 
 /// A sitting with its attendance and the policy's answers on the quorum.
 #[derive(Debug, Clone)]
-pub struct Attended {
+pub struct SittingAttendance {
     pub sitting: Sitting,
     pub attendance: Vec<Attendance>,
     /// The answers on the quorum: one per session with bookings, or a single one if there are no sessions.
@@ -98,10 +100,10 @@ pub struct Attended {
     pub items: Vec<ItemQuorum>,
     pub names: HashMap<AttendanceId, String>,
     /// The bookings whose interests and attendees the caller may see.
-    pub visible: Visible,
+    pub visible: VisibleBookings,
 }
 
-impl Attended {
+impl SittingAttendance {
     pub(super) async fn new(
         context: &CouncilContext,
         sitting: Sitting,
@@ -110,8 +112,9 @@ impl Attended {
     ) -> Result<Self, ServiceError> {
         let (quorum, items) = quorum(context, &sitting, &attendance, bookings).await?;
         let names = attendee_names(context, &attendance).await?;
-        let read =
-            async |conn: &mut Conn| Visible::of(conn, &context.caller, bookings, &attendance).await;
+        let read = async |conn: &mut Conn| {
+            VisibleBookings::of(conn, &context.caller, bookings, &attendance).await
+        };
         let visible = context.services.store.read(read).await?;
         Ok(Self { sitting, attendance, quorum, items, names, visible })
     }
@@ -128,8 +131,9 @@ pub(crate) async fn record(
     context: &CouncilContext,
     id: SittingId,
     admits: Admits,
-    (list, with): (AttendanceList, SentWith),
-) -> Result<(Attended, Vec<RecordWarning>), ServiceError> {
+    list: AttendanceList,
+    options: ListOptions,
+) -> Result<(SittingAttendance, Vec<RecordWarning>), ServiceError> {
     let before = current(Some(sitting(context, id).await?), &admits)?;
     takes_attendance(&before)?;
     check(context, &before, &list)?;
@@ -137,7 +141,7 @@ pub(crate) async fn record(
     catch_up(context, About::Sitting(id), Extent::Status).await?;
     let mut attendance: Vec<Attendance> =
         list.present.iter().map(|one| entry(one, id, now)).collect();
-    for (entry, name) in attendance.iter_mut().zip(with.guest_names) {
+    for (entry, name) in attendance.iter_mut().zip(options.guest_names) {
         name_guest(entry, name)?;
     }
     let mut after = before.clone();
@@ -146,7 +150,7 @@ pub(crate) async fn record(
             details.chair.clone_from(&list.chair);
             details.chairs = list.session_chairs.iter().cloned().collect();
             details.apologies.clone_from(&list.apologies);
-            name_apologies(details, &with.apology_names);
+            name_apologies(details, &options.apology_names);
         })
         .map_err(StoreError::from)?;
     admit(context, &mut after, &attendance).await?;
@@ -155,11 +159,12 @@ pub(crate) async fn record(
         let council = &context.caller.council;
         let stored = attendance_list_of_sitting(conn, council, id).await?;
         let bookings = booking_list_of_sitting(conn, council, id).await?;
-        let visible = Visible::of(conn, &context.caller, &bookings, &stored).await?;
+        let visible = VisibleBookings::of(conn, &context.caller, &bookings, &stored).await?;
         let mut faults = unknown_bookings(&attendance, &visible);
         faults.extend(guests_without_child(context.policy(before.held_on)?, &attendance));
         faults.extend(members(conn, council, &before, &mut attendance).await?);
-        let (old, new) = ((&before, stored.as_slice()), (&after, attendance.as_slice()));
+        let old = SittingList { sitting: &before, list: &stored };
+        let new = SittingList { sitting: &after, list: &attendance };
         faults.extend(present_and_absent(old, new));
         let warnings = Box::pin(warnings(conn, context, old, new)).await?;
         visible.keep_hidden(&stored, &mut attendance)?;
@@ -167,12 +172,12 @@ pub(crate) async fn record(
         if faults.is_empty() { Ok(warnings) } else { Err(ServiceError::Invalid(faults)) }
     };
     let warnings = context.services.store.read(complete).await?;
-    stop_on(&warnings, with.stops_on_warnings)?;
-    Ok((save(context, after, attendance, list.reason, with.keeps_quorum).await?, warnings))
+    stop_on(&warnings, options.stops_on_warnings)?;
+    Ok((save(context, after, attendance, list.reason, options.keeps_quorum).await?, warnings))
 }
 
 /// An error for each booking that a person refers to and that is neither on the sitting nor on its stored list.
-fn unknown_bookings(attendance: &[Attendance], visible: &Visible) -> Vec<Fault> {
+fn unknown_bookings(attendance: &[Attendance], visible: &VisibleBookings) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut check = |id: BookingId, pointer: String| {
         if !visible.has(id) {
@@ -328,7 +333,10 @@ pub(crate) fn entry(
     }
 }
 
-pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Attended, ServiceError> {
+pub async fn of_sitting(
+    context: &CouncilContext,
+    id: SittingId,
+) -> Result<SittingAttendance, ServiceError> {
     let sitting = sitting(context, id).await?;
     catch_up(context, About::Sitting(id), Extent::Status).await?;
     let read = context.read(async |conn, council| {
@@ -336,7 +344,7 @@ pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Atten
         Ok((attendance, booking_list_of_sitting(conn, council, id).await?))
     });
     let (attendance, bookings) = read.await?;
-    Attended::new(context, sitting, attendance, &bookings).await
+    SittingAttendance::new(context, sitting, attendance, &bookings).await
 }
 
 /// The attendance for a booking, as a part of the history of its case.

@@ -42,6 +42,7 @@ impl InOffice {
         Ok(Self::among(terms, sitting, attendance))
     }
 
+    /// As [`Self::of`], with appointments that are loaded already.
     pub(crate) fn among(
         terms: Vec<PanelMember>,
         sitting: &Sitting,

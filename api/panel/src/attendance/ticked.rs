@@ -4,14 +4,15 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{PanelMemberId, SittingId};
 
 use super::record::{Apology, Capacity};
-use super::service::{AttendanceList, Present, SentWith, of_sitting};
+use super::service::{AttendanceList, ListOptions, Present, of_sitting};
 use super::terms::all_terms;
 use super::workers::{self, Worker};
 use crate::members::record::PanelMember;
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 
-pub(super) struct Ticked {
+/// The ids that were ticked on the form: members who are present, members who sent apologies, and workers.
+pub(super) struct TickedPeople {
     pub(super) present: Vec<PanelMemberId>,
     pub(super) apologising: Vec<PanelMemberId>,
     pub(super) workers: Vec<String>,
@@ -21,8 +22,9 @@ pub(super) struct Ticked {
 pub(super) async fn add(
     context: &CouncilContext,
     sitting_id: SittingId,
-    ticked: &Ticked,
-    (list, with): (&mut AttendanceList, &mut SentWith),
+    ticked: &TickedPeople,
+    list: &mut AttendanceList,
+    options: &mut ListOptions,
 ) -> Result<(), ServiceError> {
     if !(ticked.present.is_empty() && ticked.apologising.is_empty()) {
         let (sitting, terms) = (sitting(context, sitting_id).await?, all_terms(context).await?);
@@ -45,15 +47,16 @@ pub(super) async fn add(
                 continue;
             }
             list.apologies.push(Apology { role, person_ref, reason: None });
-            with.apology_names.push(Some(member.name.clone()));
+            options.apology_names.push(Some(member.name.clone()));
         }
     }
     if !ticked.workers.is_empty() {
         let attended = of_sitting(context, sitting_id).await?;
         let all = Worker::all(context, &attended.sitting, &attended.visible).await?;
         for worker in workers::ticked(&all, &ticked.workers)? {
-            let is_theirs =
-                |it: &Present| worker.is(it.person_ref.as_ref(), &it.role, it.booking_id);
+            let is_theirs = |entry: &Present| {
+                worker.is(entry.person_ref.as_ref(), &entry.role, entry.booking_id)
+            };
             if !list.present.iter().any(is_theirs) {
                 list.present.push(worker.entry());
             }

@@ -29,8 +29,8 @@ pub(super) fn guests_without_child(policy: &Policy, list: &[Attendance]) -> Vec<
     let is_private = |role: &str| {
         FAMILY.contains(&role) || is_about_carers(policy.dictionary().vocabulary(), role)
     };
-    let lacks_child = |it: &Attendance| {
-        it.booking_id.is_none() && guest_name(it).is_some() && is_private(it.role.as_str())
+    let lacks_child = |entry: &Attendance| {
+        entry.booking_id.is_none() && guest_name(entry).is_some() && is_private(entry.role.as_str())
     };
     let message = "Choose the child for whom this person attends. Their name is shown only to those who see that child.";
     let places = list.iter().enumerate().filter(|it| lacks_child(it.1));

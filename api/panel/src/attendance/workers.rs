@@ -14,7 +14,7 @@ use permanence_store::ids::BookingId;
 use serde_json::{Value, json};
 
 use super::record::{Attendance, Capacity};
-use super::scope::Visible;
+use super::scope::VisibleBookings;
 use super::service::Present;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::people::names::Names;
@@ -35,7 +35,7 @@ impl Worker {
     pub(crate) async fn all(
         context: &CouncilContext,
         sitting: &Sitting,
-        visible: &Visible,
+        visible: &VisibleBookings,
     ) -> Result<Vec<Self>, ServiceError> {
         let ids = visible.all().map(|(_, case)| case).collect_vec();
         if ids.is_empty() {
@@ -76,6 +76,7 @@ impl Worker {
         list.iter().any(|it| self.is(it.person_ref.as_ref(), &it.role, it.booking_id))
     }
 
+    /// Whether an entry with this person, role and single booking is this worker's.
     pub(super) fn is(&self, person: Option<&String>, role: &Code, only: Option<BookingId>) -> bool {
         person == Some(&self.person)
             && *role == self.role

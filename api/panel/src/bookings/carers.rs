@@ -33,7 +33,7 @@ const MOST_CARERS: u32 = 6;
 
 /// A type of request, with what its booking or decision says that it is about.
 #[derive(Clone, Copy)]
-pub(crate) struct Request<'a> {
+pub(crate) struct RequestSubject<'a> {
     kind: &'a Code,
     scope: Option<Scope>,
     /// Whether this type of request is always about carers.
@@ -41,7 +41,7 @@ pub(crate) struct Request<'a> {
     about: About<'a>,
 }
 
-impl<'a> Request<'a> {
+impl<'a> RequestSubject<'a> {
     pub(crate) fn new(policy: &Policy, kind: &'a Code, about: Option<&'a Code>) -> Self {
         let scope = policy.dictionary().scope(Scoped::Requests, kind.as_str());
         Self {
@@ -238,7 +238,7 @@ pub(super) fn offers_carers(
 ) -> Result<(), ServiceError> {
     takes_carers(booking)?;
     let about = booking.about();
-    match Request::new(context.policy(held_on)?, &booking.request_type, about.as_ref())
+    match RequestSubject::new(context.policy(held_on)?, &booking.request_type, about.as_ref())
         .is_about_carers()
     {
         true => Ok(()),
@@ -261,7 +261,7 @@ pub(super) async fn set(
     let (seen, about) = (item.booking.clone(), item.booking.about());
     let mut known = seen.details.carers.clone();
     known.extend(present(context, &item.child, today).await?);
-    let request = Request::new(item.edition(context)?, &seen.request_type, about.as_ref());
+    let request = RequestSubject::new(item.edition(context)?, &seen.request_type, about.as_ref());
     let carers = request.read(context, sent, &known).await?;
     let work = context.work();
     let write = work.write(async move |unit| {

@@ -17,7 +17,7 @@ use crate::papers::record::{AFTER_DECISION, Paper};
 
 /// What a booking takes over from an earlier one.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Carried {
+pub(crate) struct CarriedRecords {
     pub(crate) papers: Vec<Paper>,
     pub(crate) advice: Vec<LegalAdvice>,
 }
@@ -31,7 +31,7 @@ pub(super) async fn carried_over(
     context: &CouncilContext,
     earlier: BookingId,
     booking: &mut Booking,
-) -> Result<Carried, ServiceError> {
+) -> Result<CarriedRecords, ServiceError> {
     let pointer = "/continuesId";
     let loaded = load_as_stored(context, earlier).await;
     let item = loaded.map_err(|error| unknown_booking_at(pointer, error))?;
@@ -83,7 +83,7 @@ pub(super) async fn carried_over(
         updated_at: booking.created_at,
         ..advice
     };
-    Ok(Carried {
+    Ok(CarriedRecords {
         papers: item.papers.into_iter().map(again).collect::<Result<_, _>>()?,
         advice: item.advice.into_iter().map(advised).collect(),
     })

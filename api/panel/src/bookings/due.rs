@@ -100,8 +100,9 @@ pub(crate) async fn carry_out_in_txn(
     let step = due.list.and_then(|it| Some((it, booking.status.after(it)?)));
     let is_back = step.is_some_and(|(wanted, _)| wanted == BookingMove::Restore);
     let wanted = notices(&booking, due.notices.into_iter().chain(due.removal));
-    let outdated =
-        |it: &Task| (is_back && it.is_about_removal()).then(|| Verdict::cancel("papers_in_time"));
+    let outdated = |task: &Task| {
+        (is_back && task.is_about_removal()).then(|| Verdict::cancel("papers_in_time"))
+    };
     let new = of_booking_in_txn(unit, booking.id, |plan| plan.want(&wanted, outdated)).await?;
     let Some((wanted, status)) = step else { return Ok((booking, new)) };
     if is_back {

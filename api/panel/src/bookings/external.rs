@@ -10,7 +10,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use super::carers;
 use super::moves::move_to;
 use super::record::Booking;
-use super::service::{Judged, NewBooking, SentWith, create, get, load_as_stored};
+use super::service::{BookingOptions, Judged, NewBooking, create, get, load_as_stored};
 use crate::sittings::places::SittingPlace;
 
 /// Reads a booking by its id in another system.
@@ -32,14 +32,20 @@ pub(super) async fn put(
     key: &ExternalRef,
     admits: Option<Admits>,
     new: NewBooking,
-    with: &SentWith,
+    options: &BookingOptions,
 ) -> Result<Judged, ServiceError> {
     let existing = async || visible(context, key).await;
-    let update = async |booking, admits| update(context, key, booking, admits, (&new, with)).await;
+    let update = async |booking, admits| update(context, key, booking, admits, &new, options).await;
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
-        create(context, NewBooking { external_refs, ..new.clone() }, (with, async |_| Ok(())), once)
-            .await
+        create(
+            context,
+            NewBooking { external_refs, ..new.clone() },
+            options,
+            async |_| Ok(()),
+            once,
+        )
+        .await
     };
     update_or_create(admits, existing, update, create).await
 }
@@ -49,7 +55,8 @@ async fn update(
     key: &ExternalRef,
     booking: Booking,
     admits: Admits,
-    (new, with): (&NewBooking, &SentWith),
+    new: &NewBooking,
+    options: &BookingOptions,
 ) -> Result<Judged, ServiceError> {
     for (pointer, is_same) in [
         ("/caseId", booking.case_id == new.case_id),
@@ -80,7 +87,7 @@ async fn update(
         return Err(ServiceError::conflict_at("/sittingId", "not_movable", message));
     }
     let reason = format!("Changed in {}.", key.system);
-    move_to(context, booking.id, admits, (new.place.clone(), with.if_unusual), reason).await
+    move_to(context, booking.id, admits, new.place.clone(), options.if_unusual, reason).await
 }
 
 /// Finds the booking with this id in another system.

@@ -25,6 +25,7 @@ pub use super::loading::item_load;
 
 const PRESENT_CARERS: &str = "present_carers";
 
+/// A booking with its sitting, its child and its papers.
 #[derive(Debug, Clone)]
 pub struct Item {
     pub booking: Booking,

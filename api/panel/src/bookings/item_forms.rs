@@ -19,6 +19,7 @@ use crate::tasks::corrections::due_after;
 use crate::tasks::record::FollowUpKind;
 use crate::tasks::service::Draft;
 
+/// The forms that the policy requires for a type of request.
 pub(crate) fn needed<'a>(policy: &'a Policy, request: &'a Code) -> impl Iterator<Item = &'a Form> {
     policy.rulebook.forms.iter().filter(move |it| it.requests.contains(request))
 }

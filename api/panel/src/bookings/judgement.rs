@@ -96,6 +96,7 @@ impl Judgement {
     }
 }
 
+/// One paper on an item's checklist, and whether it has arrived.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChecklistEntry {
     /// Code of the paper; alternatives are joined by `|`.
@@ -113,11 +114,11 @@ impl Item {
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Judgement, ServiceError> {
-        self.judge_with(context, as_of, None).await
+        self.judge_with_calendar(context, as_of, None).await
     }
 
     /// As [`Self::judge`], but reuses the calendar of the item's edition if it is loaded already.
-    pub(super) async fn judge_with(
+    pub(super) async fn judge_with_calendar(
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,

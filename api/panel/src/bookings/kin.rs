@@ -17,7 +17,7 @@ use super::record::{Booking, BookingFilter, BookingStatus};
 use super::store::booking_list;
 
 /// What the records of a child say about siblings.
-struct Kin<'a> {
+struct SiblingLinks<'a> {
     reference: &'a str,
     group: Option<String>,
     /// Whether the sibling group came from an extract in the Standard Safeguarding Dataset (SSD) format.
@@ -27,7 +27,7 @@ struct Kin<'a> {
     people: Vec<&'a str>,
 }
 
-impl<'a> Kin<'a> {
+impl<'a> SiblingLinks<'a> {
     fn of(child: &'a Child, policy: &Policy, on: NaiveDate, hides: impl Fn(AnyId) -> bool) -> Self {
         let sheet = child.sheet(policy.dictionary(), on).ok();
         let group = sheet.as_ref().and_then(|it| it.value(fact::SIBLING_GROUP_ID)?.as_str());
@@ -106,11 +106,11 @@ async fn siblings_among(
     });
     let ((booked, together), policy) = (read.await?, context.policy(today)?);
     let hides = |id| seal.hides(id);
-    let kin = Kin::of(child, policy, today, hides);
+    let kin = SiblingLinks::of(child, policy, today, hides);
     let is_sibling = |other: &&Child| {
         seal.up_to(other.case.id).is_none()
             && (together.contains(&other.case.id)
-                || kin.is_sibling_of(&Kin::of(other, policy, today, hides)))
+                || kin.is_sibling_of(&SiblingLinks::of(other, policy, today, hides)))
     };
     let siblings: Vec<CaseId> = booked.iter().filter(is_sibling).map(|it| it.case.id).collect();
     let has_group = kin.group.is_some() && !kin.is_from_tables;

@@ -17,7 +17,7 @@ use serde_json::json;
 
 use super::approvals::unconfirmed;
 use super::carers;
-use super::loading::OfSitting;
+use super::loading::SittingRecords;
 use super::record::{Booking, BookingFilter, BookingStatus};
 use super::store::{booking_list, booking_list_of_sitting};
 use crate::attendance::record::Capacity;
@@ -32,7 +32,7 @@ use crate::sittings::order::numbers;
 use crate::sittings::record::{Sitting, SittingStatus};
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Listed {
+pub struct ListedBooking {
     pub booking: Booking,
     pub decision_id: Option<DecisionId>,
 }
@@ -105,7 +105,7 @@ pub async fn dated(
 pub struct AgendaItem {
     /// Number of the item, which the minutes use too.
     pub number: u32,
-    pub listed: Listed,
+    pub listed: ListedBooking,
     pub case: Case,
     pub papers: Vec<Code>,
     /// The records of those papers. The checklist and the pack use the same list.
@@ -131,12 +131,13 @@ pub async fn agenda(
     catch_up(context, About::Sitting(id), Extent::Status).await?;
     let read = context.work().shown(async move |conn, caller, seal| {
         let council = &caller.council;
-        let shared = OfSitting::load(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
+        let shared =
+            SittingRecords::load(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
         let listed =
             shared.bookings.iter().filter(|it| it.holds_place() && !seal.hides(it.id.untyped()));
         let listed = listed.cloned().collect();
         let items = shared.items(conn, council, &caller.scope, listed).await?;
-        let OfSitting { sitting, bookings, attendance } = shared;
+        let SittingRecords { sitting, bookings, attendance } = shared;
         Ok::<_, ServiceError>((numbers(&sitting, &bookings), sitting, items, attendance))
     });
     let (numbers, sitting, items, attendance) = read.await?;
@@ -173,7 +174,7 @@ pub async fn agenda(
         let worker = item.child.case.social_worker.as_deref();
         entries.push(AgendaItem {
             number,
-            listed: Listed { booking: item.booking.clone(), decision_id: item.decision_id },
+            listed: ListedBooking { booking: item.booking.clone(), decision_id: item.decision_id },
             case: item.child.case.clone(),
             papers: received.iter().map(|paper| paper.document.clone()).collect(),
             unconfirmed: unconfirmed(&received),

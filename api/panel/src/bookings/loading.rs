@@ -25,7 +25,7 @@ use crate::sittings::store::sitting_get;
 use crate::tasks::record::{FollowUpKind, Task};
 
 /// The records that all items of a sitting share.
-pub(super) struct OfSitting {
+pub(super) struct SittingRecords {
     pub(super) sitting: Sitting,
     pub(super) bookings: Vec<Booking>,
     pub(super) attendance: Vec<Attendance>,
@@ -39,12 +39,12 @@ pub async fn item_load(
     id: BookingId,
 ) -> Result<Option<Item>, StoreError> {
     let Some(booking) = booking_get(conn, council, id).await? else { return Ok(None) };
-    let shared = OfSitting::load(conn, council, booking.sitting_id).await?;
+    let shared = SittingRecords::load(conn, council, booking.sitting_id).await?;
     let shared = shared.ok_or(StoreError::Corrupt("a booking without its sitting"))?;
     Ok(shared.items(conn, council, scope, vec![booking]).await?.pop())
 }
 
-impl OfSitting {
+impl SittingRecords {
     pub(super) async fn load(
         conn: &mut Conn,
         council: &CouncilCode,
@@ -79,8 +79,7 @@ impl OfSitting {
         let ids: Vec<BookingId> = bookings.iter().map(|it| it.id).collect();
         let children = async |conn: &mut Conn| children_load(conn, council, cases).await;
         let records = async |conn: &mut Conn| records_of_bookings(conn, council, &ids).await;
-        let (children, (mut papers, mut advice, mut follow_ups)) =
-            conn.both(children, records).await?;
+        let (children, (mut papers, mut advice, mut tasks)) = conn.both(children, records).await?;
         let mut decisions = decisions_of(conn, council, &bookings).await?;
         let mut items = Vec::new();
         for mut booking in bookings {
@@ -96,17 +95,18 @@ impl OfSitting {
             child.focus_on(id);
             let others: Vec<Booking> =
                 self.bookings.iter().filter(|it| it.id != id).cloned().collect();
-            let (own, all) = ((&booking, &child.case), self.attendance.clone());
-            let attendance = attendance_for(conn, council, own, &others, all).await?;
+            let all = self.attendance.clone();
+            let attendance =
+                attendance_for(conn, council, &booking, &child.case, &others, all).await?;
             let mut notices: Vec<Task> =
-                follow_ups.extract_if(.., |it| it.booking_id == Some(id)).collect();
-            let is_awaited = |one: &&Task| {
-                one.code == *OBTAIN_DECISION
+                tasks.extract_if(.., |it| it.booking_id == Some(id)).collect();
+            let is_awaited = |task: &&Task| {
+                task.code == *OBTAIN_DECISION
                     && decision_id.is_some()
-                    && one.decision_id == decision_id
+                    && task.decision_id == decision_id
             };
             let awaited = notices.iter().find(is_awaited).cloned();
-            notices.retain(|follow_up| follow_up.kind == FollowUpKind::Notice);
+            notices.retain(|task| task.kind == FollowUpKind::Notice);
             items.push(Item {
                 booking,
                 decision_id,

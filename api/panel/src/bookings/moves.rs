@@ -19,7 +19,7 @@ use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::keyed::Update as _;
 
 use super::additions::unchanged_in_txn;
-use super::continuation::Carried;
+use super::continuation::CarriedRecords;
 use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
 use super::service::{Judged, admit, judged, load};
@@ -158,19 +158,21 @@ pub async fn move_to(
     context: &CouncilContext,
     id: BookingId,
     admits: Admits,
-    (to, if_unusual): (SittingPlace, IfUnusual),
+    to: SittingPlace,
+    if_unusual: IfUnusual,
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let attempt =
-        async || move_once(context, id, &admits, (to.clone(), if_unusual), reason.clone()).await;
+        async || try_move(context, id, &admits, to.clone(), if_unusual, reason.clone()).await;
     retry_lost_place(&to, attempt).await
 }
 
-async fn move_once(
+async fn try_move(
     context: &CouncilContext,
     id: BookingId,
     admits: &Admits,
-    (mut to, if_unusual): (SittingPlace, IfUnusual),
+    mut to: SittingPlace,
+    if_unusual: IfUnusual,
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
@@ -196,21 +198,24 @@ async fn move_once(
     // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
     moved.maintained_by_chair &= before.sitting_id == sitting.id;
     moved.details.target = None;
-    place(context, &mut moved, &to, (&child.case, &sitting), &mut others)?;
+    place(context, &mut moved, &to, &child.case, &sitting, &mut others)?;
     let today = context.services.today();
     let policy = terms::edition(context, &moved, &sitting)?;
     let mut kept = None;
     if before.sitting_id != sitting.id {
-        kept = terms::keep_deadline(policy, &mut moved, (&item.sitting, &sitting), today);
+        kept = terms::keep_deadline(policy, &mut moved, &item.sitting, &sitting, today);
     }
     if !siblings.is_empty() {
         moved.details.formerly_with = siblings;
     }
-    let carried = Carried { papers: item.papers, advice: item.advice };
-    let admitted = admit(context, moved, (child, sitting, others), carried, None).await?;
+    let carried = CarriedRecords { papers: item.papers, advice: item.advice };
+    let admitted = admit(context, moved, child, sitting, others, carried, None).await?;
     let asked = asked_for(policy, &admitted.judgement.booking);
-    let chosen = (before.sitting_id != to.sitting_id, to.slot_starts_at.is_some());
-    let warnings = Box::pin(warnings::of_place(context, &admitted.item, chosen, with)).await?;
+    let (is_new_sitting, has_time) =
+        (before.sitting_id != to.sitting_id, to.slot_starts_at.is_some());
+    let warnings =
+        Box::pin(warnings::of_place(context, &admitted.item, is_new_sitting, has_time, with))
+            .await?;
     Unusual::check(&warnings, if_unusual)?;
     let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
     goal.status_reason = Some(reason.clone());
@@ -223,7 +228,7 @@ async fn move_once(
         join_in_txn(unit, &goal, with).await?;
         let (council, now) = (unit.council, unit.now);
         let update = async |tx: &mut Tx| goal.clone().update(tx, council, now).await;
-        let changed = take_place_in_txn(unit, (&goal, &seen), today, update).await?;
+        let changed = take_place_in_txn(unit, &goal, &seen, today, update).await?;
         let changed = changed.ok_or(ServiceError::Stale)?;
         unit.audit(&changed, Some(reason))?;
         let follow = |plan: &mut Plan| {

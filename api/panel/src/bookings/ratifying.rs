@@ -10,7 +10,7 @@ use permanence_service::{Caller, CouncilContext, ServiceError};
 use serde_json::Map;
 
 use super::item::Item;
-use super::service::{NewBooking, SentWith, plan};
+use super::service::{BookingOptions, NewBooking, plan};
 use crate::sittings::free::{SittingSearch, rooms_after};
 use crate::sittings::places::SittingPlace;
 use crate::sittings::record::Sitting;
@@ -101,7 +101,7 @@ pub(super) async fn sitting_for(
             continues: None,
             external_refs: Vec::new(),
         };
-        match Box::pin(plan(context, new, &SentWith::default(), now)).await {
+        match Box::pin(plan(context, new, &BookingOptions::default(), now)).await {
             Ok((_, due, _)) if !due.removes() => return Ok(Some(sitting)),
             Ok(_)
             | Err(

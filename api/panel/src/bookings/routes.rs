@@ -21,9 +21,8 @@ use uuid::Uuid;
 use super::lists::DatedBooking;
 use super::record::ABOUT;
 use super::record::{BookingFilter, BookingStatus};
-use super::routes_duplicate::naming_first;
-use super::service::NewBooking;
-use super::service::load_as_stored;
+use super::routes_duplicate::{BookingKey, with_existing_booking};
+use super::service::{NewBooking, load_as_stored};
 use super::views::BookingView;
 use super::views_summary::BookingSummary;
 use super::{lists, moves, service};
@@ -153,10 +152,10 @@ pub struct BookingCreate {
 }
 
 impl BookingCreate {
-    pub(super) fn sent_with(&self) -> Reply<service::SentWith> {
+    pub(super) fn options(&self) -> Reply<service::BookingOptions> {
         let papers = codes("/papers", self.papers.as_deref().unwrap_or_default())?;
         let if_unusual = IfUnusual::sent(self.refuse_if_unusual);
-        Ok(service::SentWith { same_carers: self.same_carers, papers, if_unusual })
+        Ok(service::BookingOptions { same_carers: self.same_carers, papers, if_unusual })
     }
 }
 
@@ -242,7 +241,7 @@ async fn create_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
-    let (with, new) = (body.0.sent_with()?, new_booking(&context.caller, body.0)?);
+    let (options, new) = (body.0.options()?, new_booking(&context.caller, body.0)?);
     let checks = Arc::new(OnceLock::new());
     let check = async |item| {
         let found = checks_of_new(&context, item).await?;
@@ -250,10 +249,10 @@ async fn create_booking(
         checks.get_or_init(|| found);
         Ok(())
     };
-    let wanted = (new.case_id, new.place.sitting_id, new.request_type.clone());
-    let create = async |once| service::create(&context, new, (&with, check), once).await;
+    let wanted = BookingKey::from(&new);
+    let create = async |once| service::create(&context, new, &options, check, once).await;
     match BookingView::created_by(&context, &key, Arc::clone(&checks), create).await {
-        Err(problem) => Err(Box::pin(naming_first(&context, problem, wanted)).await),
+        Err(problem) => Err(Box::pin(with_existing_booking(&context, problem, wanted)).await),
         created => created,
     }
 }
@@ -374,13 +373,14 @@ async fn move_booking(
         with: body.with_booking_id.map(Into::into),
     };
     let (context, id) = (who.context()?, path.booking_id.into());
-    let (sitting, to) = (to.sitting_id, (to, IfUnusual::sent(body.refuse_if_unusual)));
-    match moves::move_to(&context, id, admits(version), to, body.0.reason).await {
+    let (sitting_id, if_unusual) = (to.sitting_id, IfUnusual::sent(body.refuse_if_unusual));
+    match moves::move_to(&context, id, admits(version), to, if_unusual, body.0.reason).await {
         Ok(judged) => BookingView::tagged(&context, &judged).await,
         Err(error @ ServiceError::Conflict(_)) => {
             let own = load_as_stored(&context, id).await?.booking;
-            let wanted = (own.case_id, sitting, own.request_type.clone());
-            Err(naming_first(&context, error.into(), wanted).await)
+            let wanted =
+                BookingKey { case_id: own.case_id, sitting_id, request_type: own.request_type };
+            Err(with_existing_booking(&context, error.into(), wanted).await)
         }
         Err(error) => Err(error.into()),
     }

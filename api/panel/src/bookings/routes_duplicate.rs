@@ -8,25 +8,40 @@ use permanence_store::ids::{CaseId, SittingId};
 
 use super::lists::list_as_stored;
 use super::record::BookingFilter;
+use super::service::NewBooking;
 
 /// A limit that is above the number of bookings of one case, sitting and type of request, including withdrawn ones.
 const MOST: u16 = 200;
 
 /// What two bookings have in common if one is a duplicate of the other.
-pub(super) type Wanted = (CaseId, SittingId, Code);
+pub(super) struct BookingKey {
+    pub(super) case_id: CaseId,
+    pub(super) sitting_id: SittingId,
+    pub(super) request_type: Code,
+}
 
-pub(super) async fn naming_first(
+impl From<&NewBooking> for BookingKey {
+    fn from(new: &NewBooking) -> Self {
+        Self {
+            case_id: new.case_id,
+            sitting_id: new.place.sitting_id,
+            request_type: new.request_type.clone(),
+        }
+    }
+}
+
+pub(super) async fn with_existing_booking(
     context: &CouncilContext,
     problem: Problem,
-    (case, sitting, request): Wanted,
+    key: BookingKey,
 ) -> Problem {
     if problem.detail != BOOKED_TWICE {
         return problem;
     }
     let filter = BookingFilter {
-        case_id: Some(case),
-        sitting_id: Some(sitting),
-        request_type: vec![request],
+        case_id: Some(key.case_id),
+        sitting_id: Some(key.sitting_id),
+        request_type: vec![key.request_type],
         ..BookingFilter::default()
     };
     let (all, _) = list_as_stored(context, filter, None, MOST).await.unwrap_or_default();

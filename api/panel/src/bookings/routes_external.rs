@@ -7,7 +7,7 @@ use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 use super::external;
 use super::routes::{BookingCreate, new_booking};
-use super::routes_duplicate::naming_first;
+use super::routes_duplicate::{BookingKey, with_existing_booking};
 use super::views::BookingView;
 
 pub fn configure(routes: &mut Routes) {
@@ -39,11 +39,11 @@ async fn put_external_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
-    let with = body.0.sent_with()?;
+    let options = body.0.options()?;
     let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
-    let wanted = (new.case_id, new.place.sitting_id, new.request_type.clone());
-    match external::put(&context, &key, version.admits(), new, &with).await {
+    let wanted = BookingKey::from(&new);
+    match external::put(&context, &key, version.admits(), new, &options).await {
         Ok(judged) => BookingView::tagged(&context, &judged).await,
-        Err(error) => Err(naming_first(&context, error.into(), wanted).await),
+        Err(error) => Err(with_existing_booking(&context, error.into(), wanted).await),
     }
 }

@@ -17,7 +17,7 @@ use permanence_store::ids::CaseId;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use super::carers::{self, Request};
+use super::carers::{self, RequestSubject};
 use super::item::Item;
 use super::kin::booked_siblings;
 use super::ratifying::{awaiting, sitting_for};
@@ -86,7 +86,7 @@ async fn get_booking_form(
     let siblings = booked_siblings(&context, &child).await?;
     let cases = siblings.iter().flatten().copied().chain([child.case.id]).collect_vec();
     let today = context.services.today();
-    let request = Request::new(context.policy(today)?, &kind, None);
+    let request = RequestSubject::new(context.policy(today)?, &kind, None);
     let (carers_by_default, mut present_carers) = (request.has_present_by_default(), Vec::new());
     if request.is_about_carers() {
         let present = carers::present(&context, &child, today).await?;
@@ -143,7 +143,7 @@ fn form(context: &CouncilContext, child: Child, sitting: Sitting, kind: Code) ->
         with(policy.dictionary().choice(std::slice::from_ref(&kind)), "title", "Request"),
         true,
     );
-    if Request::new(policy, &kind, None).is_about_carers() {
+    if RequestSubject::new(policy, &kind, None).is_about_carers() {
         add_field(&mut form, "carers", carers::field(&[]), false);
     }
     let sessions = sitting.sessions_for(&kind, child.case.service.as_deref());
@@ -154,8 +154,8 @@ fn form(context: &CouncilContext, child: Child, sitting: Sitting, kind: Code) ->
     }
     let role = Code::new(context.caller.actor.role.as_deref().unwrap_or(SOCIAL_WORKER));
     let role = role.map_err(|_| Problem::internal("a role is not a code"))?;
-    let on = (today, context.services.now());
-    let mut booking = unplaced((child.case.id, sitting.id), kind, &role, on);
+    let now = context.services.now();
+    let mut booking = unplaced(child.case.id, sitting.id, kind, &role, today, now);
     booking.session = sessions.into_iter().next();
     let item = Item {
         booking,

@@ -26,8 +26,8 @@ use permanence_store::Tx;
 use permanence_store::ids::{BookingId, CaseId, PaperId, SittingId};
 use serde_json::{Map, Value, json};
 
-use super::carers::Request;
-use super::continuation::{Carried, carried_over, carry_over_in_txn};
+use super::carers::RequestSubject;
+use super::continuation::{CarriedRecords, carried_over, carry_over_in_txn};
 use super::due::{complete_in_txn, due};
 use super::item::Item;
 use super::judgement::{CAPABILITIES, Judgement};
@@ -65,7 +65,7 @@ pub struct NewBooking {
 
 /// The parts of a request to book a case that are not fields of the booking.
 #[derive(Debug, Default)]
-pub(super) struct SentWith {
+pub(super) struct BookingOptions {
     /// Whether the child has the same carers as the sibling whose item they join.
     pub(super) same_carers: Option<bool>,
     /// The types of the papers that are submitted with the booking.
@@ -73,6 +73,7 @@ pub(super) struct SentWith {
     pub(super) if_unusual: IfUnusual,
 }
 
+/// An agenda item with the policy's assessment of it.
 #[derive(Debug, Clone)]
 pub struct Judged {
     pub item: Item,
@@ -100,21 +101,23 @@ impl Judged {
 pub(super) async fn create(
     context: &CouncilContext,
     new: NewBooking,
-    (with, if_late): (&SentWith, impl AsyncFn(Item) -> Result<(), ServiceError>),
+    options: &BookingOptions,
+    if_late: impl AsyncFn(Item) -> Result<(), ServiceError>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    if with.same_carers == Some(true) && new.place.with.is_none() {
+    if options.same_carers == Some(true) && new.place.with.is_none() {
         let message = "`sameCarers` needs the booking of the brother or sister.";
         return Err(ServiceError::invalid("/withBookingId", "required", message));
     }
-    let attempt = async || create_once(context, new.clone(), (with, &if_late), once.clone()).await;
+    let attempt = async || try_create(context, new.clone(), options, &if_late, once.clone()).await;
     retry_lost_place(&new.place, attempt).await
 }
 
-async fn create_once(
+async fn try_create(
     context: &CouncilContext,
     new: NewBooking,
-    (with, if_late): (&SentWith, &impl AsyncFn(Item) -> Result<(), ServiceError>),
+    options: &BookingOptions,
+    if_late: &impl AsyncFn(Item) -> Result<(), ServiceError>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
@@ -122,10 +125,10 @@ async fn create_once(
     // slot has been taken since.
     let (sibling, has_time) = (new.place.with, new.place.slot_starts_at.is_some());
     let planned = async {
-        let (mut judged, due, asked) = plan(context, new, with, work.now).await?;
-        let warnings = warnings::of_place(context, &judged.item, (true, has_time), sibling);
+        let (mut judged, due, asked) = plan(context, new, options, work.now).await?;
+        let warnings = warnings::of_place(context, &judged.item, true, has_time, sibling);
         judged.judgement.warnings = Box::pin(warnings).await?;
-        Unusual::check(&judged.judgement.warnings, with.if_unusual)?;
+        Unusual::check(&judged.judgement.warnings, options.if_unusual)?;
         Ok::<_, ServiceError>((judged, due, asked))
     };
     let planned = planned.await;
@@ -144,7 +147,7 @@ async fn create_once(
         join_in_txn(unit, booking, sibling).await?;
         let council = unit.council;
         let insert = async |tx: &mut Tx| booking_create_in_txn(tx, council, booking).await;
-        take_place_in_txn(unit, (booking, &judged.item.sitting), today, insert).await?;
+        take_place_in_txn(unit, booking, &judged.item.sitting, today, insert).await?;
         unit.audit(booking, None)?;
         let refs = &booking.details.external_refs;
         if !refs.is_empty() {
@@ -168,7 +171,7 @@ async fn create_once(
 pub(super) async fn plan(
     context: &CouncilContext,
     new: NewBooking,
-    with: &SentWith,
+    options: &BookingOptions,
     now: DateTime<Utc>,
 ) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
@@ -197,21 +200,21 @@ pub(super) async fn plan(
         facts: new.facts,
         details: BookingDetails { external_refs, ..BookingDetails::default() },
         continues_id: new.continues,
-        ..unplaced((new.case_id, sitting.id), new.request_type, &new.requested_by, (today, now))
+        ..unplaced(new.case_id, sitting.id, new.request_type, &new.requested_by, today, now)
     };
-    place(context, &mut booking, &new.place, (&child.case, &sitting), &mut others)?;
+    place(context, &mut booking, &new.place, &child.case, &sitting, &mut others)?;
     if let Some((sibling, is_same)) =
-        others.iter().find(|it| Some(it.id) == new.place.with).zip(with.same_carers)
+        others.iter().find(|it| Some(it.id) == new.place.with).zip(options.same_carers)
     {
         note_household(&mut booking, sibling, is_same);
     }
     let mut carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &mut booking).await?,
-        None => Carried::default(),
+        None => CarriedRecords::default(),
     };
     let sibling = others.iter().find(|it| Some(it.id) == new.place.with);
     if let Some(sibling) =
-        sibling.filter(|_| with.same_carers == Some(true) && new.carers.is_none())
+        sibling.filter(|_| options.same_carers == Some(true) && new.carers.is_none())
         && !sibling.details.carers.is_empty()
         && visible(&context.services, &context.caller, vec![sibling.case_id])
             .await?
@@ -222,15 +225,15 @@ pub(super) async fn plan(
     }
     if new.carers.is_some() || booking.details.carers.is_empty() {
         let about = booking.about();
-        let request = Request::new(policy, &booking.request_type, about.as_ref());
+        let request = RequestSubject::new(policy, &booking.request_type, about.as_ref());
         let carers = request.sent_or_default(context, &child, new.carers.as_deref(), today).await?;
         booking.details.carers = carers;
     }
-    for (index, document) in with.papers.iter().enumerate().unique_by(|(_, it)| *it) {
+    for (index, document) in options.papers.iter().enumerate().unique_by(|(_, it)| *it) {
         known_code(policy, "documents", &format!("/papers/{index}"), document)?;
         carried.papers.push(handed_in(&booking, document.clone()));
     }
-    let judged = admit(context, booking, (child, sitting, others), carried, Some(calendar)).await?;
+    let judged = admit(context, booking, child, sitting, others, carried, Some(calendar)).await?;
     let due = due(&judged.item, &judged.judgement);
     let asked = asked_for(judged.item.edition(context)?, &judged.judgement.booking);
     Ok((judged, due, asked))
@@ -238,10 +241,12 @@ pub(super) async fn plan(
 
 /// A new booking without a session, a slot or facts.
 pub(super) fn unplaced(
-    (case_id, sitting_id): (CaseId, SittingId),
+    case_id: CaseId,
+    sitting_id: SittingId,
     request_type: Code,
     requested_by: &Code,
-    (today, now): (NaiveDate, DateTime<Utc>),
+    today: NaiveDate,
+    now: DateTime<Utc>,
 ) -> Booking {
     Booking {
         id: BookingId::generate(),
@@ -289,8 +294,10 @@ fn handed_in(booking: &Booking, document: Code) -> Paper {
 pub(crate) async fn admit(
     context: &CouncilContext,
     booking: Booking,
-    (child, sitting, others): (Child, Sitting, Vec<Booking>),
-    carried: Carried,
+    child: Child,
+    sitting: Sitting,
+    others: Vec<Booking>,
+    carried: CarriedRecords,
     calendar: Option<Calendar>,
 ) -> Result<Judged, ServiceError> {
     let today = context.services.today();
@@ -308,7 +315,8 @@ pub(crate) async fn admit(
         notices: Vec::new(),
     };
     let is_todays = std::ptr::eq(item.edition(context)?, policy);
-    let judgement = item.judge_with(context, today, calendar.filter(|_| is_todays)).await?;
+    let judgement =
+        item.judge_with_calendar(context, today, calendar.filter(|_| is_todays)).await?;
     let allowed = refuse_blocked([&judgement.routing, &judgement.booking], "/requestType");
     // A panel that a later edition adds can be booked ahead.
     let (code, later) = (Some(item.sitting.panel.as_str()), context.policy(item.sitting.held_on)?);

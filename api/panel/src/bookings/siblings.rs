@@ -32,7 +32,8 @@ const CARERS_UNKNOWN: &str = "same_carers_unknown";
 pub(super) async fn attendance_for(
     conn: &mut Conn,
     council: &CouncilCode,
-    (booking, case): (&Booking, &Case),
+    booking: &Booking,
+    case: &Case,
     others: &[Booking],
     mut list: Vec<Attendance>,
 ) -> Result<Vec<Attendance>, StoreError> {
@@ -51,21 +52,21 @@ pub(super) async fn attendance_for(
             }
         }
     }
-    let is_other_worker = |it: &Attendance| {
-        it.booking_id.is_none()
-            && it.capacity == Capacity::Presenter
-            && it.role == *SOCIAL_WORKER
-            && it.person_ref.is_some()
-            && it.person_ref != case.social_worker
+    let is_other_worker = |entry: &Attendance| {
+        entry.booking_id.is_none()
+            && entry.capacity == Capacity::Presenter
+            && entry.role == *SOCIAL_WORKER
+            && entry.person_ref.is_some()
+            && entry.person_ref != case.social_worker
     };
     if list.iter().any(is_other_worker) {
         let ids: Vec<CaseId> = others.iter().map(|it| it.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         for entry in list.iter_mut().filter(|it| is_other_worker(it)) {
-            let is_theirs = |it: &&Booking| {
-                cases
-                    .iter()
-                    .any(|case| case.id == it.case_id && case.social_worker == entry.person_ref)
+            let is_theirs = |booking: &&Booking| {
+                cases.iter().any(|case| {
+                    case.id == booking.case_id && case.social_worker == entry.person_ref
+                })
             };
             entry.booking_id = others
                 .iter()
@@ -198,10 +199,10 @@ impl Item {
             });
             item.papers.extend(papers);
             let forms = sibling.child.records_of(RecordKind::Form);
-            let is_new = |it: &&Named| {
+            let is_new = |record: &&Named| {
                 let mut own = item.child.records_of(RecordKind::Form);
-                form_of(it).is_some_and(is_shared)
-                    && own.all(|own| form_of(own) != form_of(it) || own.at < it.at)
+                form_of(record).is_some_and(is_shared)
+                    && own.all(|own| form_of(own) != form_of(record) || own.at < record.at)
             };
             let mut forms: Vec<Named> = forms.filter(is_new).cloned().collect();
             // A restricted child's form counts as a paper, but none of its answers becomes another child's fact.

@@ -83,7 +83,8 @@ pub(crate) async fn booking_requests(
 pub(crate) async fn booking_list_for_place(
     conn: &mut Conn,
     council: &CouncilCode,
-    (sitting, case): (SittingId, CaseId),
+    sitting: SittingId,
+    case: CaseId,
     all_places: bool,
 ) -> Result<Vec<Booking>, StoreError> {
     use bookings::dsl;
@@ -110,7 +111,7 @@ pub(crate) fn is_active() -> _ {
 
 /// A booking with the panel and the day of its sitting.
 #[derive(Debug, Clone)]
-pub struct Placed {
+pub struct PlacedBooking {
     pub booking: Booking,
     pub panel: String,
     pub held_on: NaiveDate,
@@ -124,7 +125,7 @@ pub async fn booking_list_placed(
     filter: &BookingFilter,
     after: Option<BookingId>,
     limit: i64,
-) -> Result<Vec<Placed>, StoreError> {
+) -> Result<Vec<PlacedBooking>, StoreError> {
     use permanence_store::schema::sittings;
     let own_sitting =
         sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
@@ -142,7 +143,7 @@ pub async fn booking_list_placed(
             .filter_some(filter.sitting_id, |id| bookings::sitting_id.eq(id))
             .filter_some(after, |id| bookings::id.gt(id))
     )?;
-    let placed = |(BookingRow(booking), panel, held_on)| Placed { booking, panel, held_on };
+    let placed = |(BookingRow(booking), panel, held_on)| PlacedBooking { booking, panel, held_on };
     Ok(rows.into_iter().map(placed).collect())
 }
 

@@ -24,7 +24,7 @@ pub(crate) fn edition<'a>(
     booking: &Booking,
     sitting: &Sitting,
 ) -> Result<&'a Policy, ServiceError> {
-    edition_for(context, booking.booked_on, (sitting.panel.as_str(), sitting.held_on))
+    edition_for(context, booking.booked_on, sitting.panel.as_str(), sitting.held_on)
 }
 
 pub(crate) fn papers_due(
@@ -42,7 +42,8 @@ pub(crate) fn papers_due(
 pub(crate) fn keep_deadline(
     policy: &Policy,
     booking: &mut Booking,
-    (before, after): (&Sitting, &Sitting),
+    before: &Sitting,
+    after: &Sitting,
     today: NaiveDate,
 ) -> Option<Draft> {
     let due = |day: NaiveDate| papers_due_on(policy, after.panel.as_str(), day);

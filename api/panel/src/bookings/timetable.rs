@@ -7,7 +7,7 @@ use permanence_core::tasks::of_booking::follow_place;
 use permanence_service::{Admits, CouncilContext, ServiceError, current};
 use permanence_store::ids::{BookingId, SittingId};
 
-use super::continuation::Carried;
+use super::continuation::CarriedRecords;
 use super::item::Item;
 use super::moves::MOVED;
 use super::record::Booking;
@@ -23,6 +23,7 @@ use crate::tasks::record::Plan;
 use crate::tasks::service::{Draft, Origin};
 use crate::unusual::{IfUnusual, Unusual};
 
+/// The new time of one booking.
 pub(crate) struct Slot {
     pub(crate) booking_id: BookingId,
     pub(crate) starts_at: NaiveTime,
@@ -34,7 +35,8 @@ pub(crate) async fn set(
     context: &CouncilContext,
     id: SittingId,
     admits: &Admits,
-    (slots, if_unusual): (Vec<Slot>, IfUnusual),
+    slots: Vec<Slot>,
+    if_unusual: IfUnusual,
 ) -> Result<Vec<Unusual>, ServiceError> {
     let mut sitting = current(Some(get(context, id).await?), admits)?;
     sitting.takes_bookings(context.services.today())?;
@@ -75,15 +77,14 @@ pub(crate) async fn set(
             let pointer = format!("/entries/{index}/slotStartTime");
             return Err(ServiceError::conflict_at(pointer, SLOT_TAKEN, message));
         }
-        for mut warning in of_slot(context, (moved, &sitting), &after).await? {
+        for mut warning in of_slot(context, moved, &sitting, &after).await? {
             warning.pointer.insert_str(0, &format!("/entries/{index}"));
             warnings.push(warning);
         }
         let others = after.iter().filter(|it| it.id != moved.id).cloned().collect();
-        let carried = Carried { papers: item.papers, advice: item.advice };
+        let carried = CarriedRecords { papers: item.papers, advice: item.advice };
         let judged =
-            admit(context, moved.clone(), (item.child, sitting.clone(), others), carried, None)
-                .await;
+            admit(context, moved.clone(), item.child, sitting.clone(), others, carried, None).await;
         let judged = judged.map_err(|it| it.below(&format!("/entries/{index}")))?;
         asked.push((moved.id, asked_for(judged.item.edition(context)?, &judged.judgement.booking)));
     }

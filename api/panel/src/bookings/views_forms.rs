@@ -35,6 +35,7 @@ const OF_RECOMMENDATION: [&str; 8] = [
 /// The facts with these words in their names are about the decision on a recommendation.
 const OF_DECISION: [&str; 3] = ["ratif", "recommended", "decision"];
 
+/// The forms for legal advice and for a recommendation, if the booking offers the caller those operations.
 pub(super) fn of_booking(
     context: &CouncilContext,
     view: &BookingView,

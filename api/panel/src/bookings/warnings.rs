@@ -24,7 +24,8 @@ const SLOT: &str = "/slotStartTime";
 pub(super) async fn of_place(
     context: &CouncilContext,
     item: &Item,
-    (is_new_sitting, has_time): (bool, bool),
+    is_new_sitting: bool,
+    has_time: bool,
     with: Option<BookingId>,
 ) -> Result<Vec<Unusual>, ServiceError> {
     let mut warnings = Vec::new();
@@ -32,7 +33,7 @@ pub(super) async fn of_place(
         warnings.extend(of_sitting(context, item).await?);
     }
     if has_time && with.is_none() {
-        warnings.extend(of_slot(context, (&item.booking, &item.sitting), &item.others).await?);
+        warnings.extend(of_slot(context, &item.booking, &item.sitting, &item.others).await?);
     }
     warnings.extend(of_sibling(context, item, with).await?);
     Ok(warnings)
@@ -89,12 +90,15 @@ async fn of_sibling(
 /// An overlap within one session is an error instead.
 pub(super) async fn of_slot(
     context: &CouncilContext,
-    (booking, sitting): (&Booking, &Sitting),
+    booking: &Booking,
+    sitting: &Sitting,
     others: &[Booking],
 ) -> Result<Vec<Unusual>, ServiceError> {
     let Some(start) = booking.slot_starts_at else { return Ok(Vec::new()) };
     let policy = context.policy(sitting.held_on)?;
-    let hours = |it: &Booking| hours_text(it.slot_starts_at, it.slot_ends_at).unwrap_or_default();
+    let hours = |booking: &Booking| {
+        hours_text(booking.slot_starts_at, booking.slot_ends_at).unwrap_or_default()
+    };
     let mut warnings = Vec::new();
     if let Some(session) = sitting.session(booking.session.as_ref()) {
         let time = |time: NaiveTime| time.format("%H:%M");
@@ -113,8 +117,9 @@ pub(super) async fn of_slot(
             next_step: "The agenda prints it under that session.",
         }));
     }
-    let is_parallel =
-        |it: &&Booking| overlaps(&Booking { session: it.session.clone(), ..booking.clone() }, it);
+    let is_parallel = |other: &&Booking| {
+        overlaps(&Booking { session: other.session.clone(), ..booking.clone() }, other)
+    };
     let parallel: Vec<&Booking> = others.iter().filter(is_parallel).collect();
     if parallel.is_empty() {
         return Ok(warnings);
@@ -140,8 +145,8 @@ pub(crate) async fn of_return(
     context: &CouncilContext,
     item: &Item,
 ) -> Result<Option<Unusual>, ServiceError> {
-    let is_left = |it: &&Booking| {
-        it.status == BookingStatus::RemovedFromList && it.is_heard_with(&item.booking)
+    let is_left = |booking: &&Booking| {
+        booking.status == BookingStatus::RemovedFromList && booking.is_heard_with(&item.booking)
     };
     let cases: Vec<_> = item.others.iter().filter(is_left).map(|it| it.case_id).collect();
     if cases.is_empty() || visible(&context.services, &context.caller, cases).await?.is_empty() {

@@ -25,7 +25,7 @@ use crate::people::store::person_get;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage};
 use crate::sittings::store::sitting_list;
 use crate::tasks::record::{FollowUpStanding, TASKS, Task, TaskFilter};
-use crate::tasks::store::task_list;
+use crate::tasks::store::{TaskPage, task_list};
 
 /// Writes a calendar.
 pub(super) async fn write(
@@ -123,7 +123,7 @@ async fn of_tasks(
         let Some(due_on) = task.due_on else { continue };
         if task.case_id.is_none_or(|id| own.contains(&id)) {
             let title = format!("Due: {}", text(context, &task.code));
-            entries.push(Entry::new(&task.id, (task.version, task.updated_at), title, due_on));
+            entries.push(Entry::new(&task.id, task.version, task.updated_at, title, due_on));
         } else {
             others.insert(due_on);
         }
@@ -131,7 +131,7 @@ async fn of_tasks(
     for day in others {
         let id = format!("{}-{day}", person.id);
         let title = "Due: see your tasks".to_owned();
-        entries.push(Entry::new(&id, (1, person.created_at), title, day));
+        entries.push(Entry::new(&id, 1, person.created_at, title, day));
     }
     Ok(entries)
 }
@@ -166,7 +166,7 @@ async fn gather(
     };
     let mut tasks = Vec::new();
     for kind in TASKS {
-        tasks.extend(task_list(conn, council, scope, kind, &filter, (None, ALL_ROWS)).await?);
+        tasks.extend(task_list(conn, council, scope, kind, &filter, TaskPage::ALL).await?);
     }
     Ok((terms, bookings, tasks))
 }

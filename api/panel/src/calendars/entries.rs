@@ -37,7 +37,7 @@ fn day_text(day: NaiveDate) -> String {
 }
 
 pub(crate) fn of_sitting(context: &CouncilContext, sitting: &Sitting) -> Entry {
-    let changed = (sitting.version, sitting.updated_at);
+    let title = text(context, &sitting.panel);
     Entry {
         note: sitting
             .moved_from
@@ -49,7 +49,7 @@ pub(crate) fn of_sitting(context: &CouncilContext, sitting: &Sitting) -> Entry {
             SittingStatus::Scheduled | SittingStatus::Held => EventStatus::Confirmed,
             SittingStatus::Cancelled | SittingStatus::Skipped => EventStatus::Cancelled,
         },
-        ..Entry::new(&sitting.id, changed, text(context, &sitting.panel), sitting.held_on)
+        ..Entry::new(&sitting.id, sitting.version, sitting.updated_at, title, sitting.held_on)
     }
 }
 

@@ -34,7 +34,8 @@ impl Entry {
     /// An entry for a whole day.
     pub(super) fn new(
         id: &impl ToString,
-        (sequence, changed_at): (i64, DateTime<Utc>),
+        sequence: i64,
+        changed_at: DateTime<Utc>,
         title: String,
         day: NaiveDate,
     ) -> Self {

@@ -47,6 +47,7 @@ pub async fn still_working(
     Ok(working.map(|it| it.id).filter(|it| ids.contains(it)).collect())
 }
 
+/// Revokes a feed that a restore has brought back.
 pub async fn revoke_again(unit: &mut Unit<'_>, id: CalendarFeedId) -> Result<(), ServiceError> {
     let found = calendar_feed_get(unit.tx, unit.council, id).await?;
     if let Some(feed) = found.filter(|it| it.revoked_at.is_none()) {

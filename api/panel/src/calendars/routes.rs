@@ -25,7 +25,7 @@ use uuid::Uuid;
 use super::record::CalendarFeed;
 use super::service;
 use super::service::{NewFeed, WithKey};
-use crate::people::service::Named;
+use crate::people::service::PersonKey;
 
 const ICALENDAR: &str = "text/calendar";
 
@@ -174,7 +174,7 @@ async fn create_calendar_feed(
     };
     let new = NewFeed {
         panel: optional_code("/panel", body.panel.as_ref())?,
-        person: body.person_id.map(|id| Named::Id(id.into())),
+        person: body.person_id.map(|id| PersonKey::Id(id.into())),
         description: body.description.clone(),
     };
     let (once, created) = once(&key, &context.caller, answer);

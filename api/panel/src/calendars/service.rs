@@ -14,7 +14,7 @@ use sha2::{Digest as _, Sha256};
 use super::content;
 use super::record::{CalendarFeed, CalendarOf};
 use super::store::{calendar_feed_find, calendar_feed_get, calendar_feed_list};
-use crate::people::service::{Named, find};
+use crate::people::service::{PersonKey, find};
 use crate::people::store::person_list_known;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct NewFeed {
     /// The panel whose sittings the calendar shows.
     pub panel: Option<Code>,
     /// The person whose dates the calendar shows. Default: the caller.
-    pub person: Option<Named>,
+    pub person: Option<PersonKey>,
     pub description: Option<String>,
 }
 
@@ -73,7 +73,7 @@ async fn whose(context: &CouncilContext, new: &NewFeed) -> Result<CalendarOf, Se
         return Ok(CalendarOf::Panel(context.panel(today, Some(panel.as_str()))?.code.clone()));
     }
     let me = &context.caller.actor.id;
-    let named = new.person.clone().unwrap_or_else(|| Named::Reference(me.clone()));
+    let named = new.person.clone().unwrap_or_else(|| PersonKey::Reference(me.clone()));
     let person = find(context, named, "/personId").await?;
     let is_own = person.reference.as_ref() == Some(me);
     if !is_own && !context.caller.rights.has(Right::PanelManage) {

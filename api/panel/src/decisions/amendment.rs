@@ -12,7 +12,7 @@ use permanence_store::ids::{DecisionId, PersonId, TaskId};
 use super::continued::continued_among;
 use super::correction::Replacement;
 use super::record::{Decision, DecisionKind};
-use super::service::{Decided, create_in_txn};
+use super::service::{DecisionWithTasks, create_in_txn};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
@@ -61,6 +61,7 @@ impl Amendment {
         Ok(Self(changed))
     }
 
+    /// Marks the earlier decision as corrected, stores the new one, and moves the tasks to it.
     pub(super) async fn store_in_txn(
         self,
         unit: &mut Unit<'_>,
@@ -68,7 +69,7 @@ impl Amendment {
         why: Withdrawal,
         Replacement { decision, case, heard, drafts, before }: Replacement,
         continued: &[Option<TaskId>],
-    ) -> Result<Decided, ServiceError> {
+    ) -> Result<DecisionWithTasks, ServiceError> {
         let mut booking = None;
         if let Some((item, _)) = &heard {
             booking = Some(unchanged_in_txn(unit, &item.booking).await?);
@@ -113,8 +114,8 @@ impl Amendment {
         if changes_minutes {
             correct_minutes_in_txn(unit, &old, &stored, None).await?;
         }
-        let follow_ups = task_list_of_decision(unit.tx, unit.council, decision.id).await?;
-        Ok(Decided { decision, follow_ups, case, booking_status: None })
+        let tasks = task_list_of_decision(unit.tx, unit.council, decision.id).await?;
+        Ok(DecisionWithTasks { decision, tasks, case, booking_status: None })
     }
 
     /// Gives the writer of each changed letter a task to consider sending it again, unless they have such a task open.
@@ -150,14 +151,14 @@ async fn is_asked_for_sibling(
     letter: &Task,
 ) -> Result<bool, ServiceError> {
     let twins = siblings(context, letter).await?;
-    let ids: Vec<DecisionId> = twins.iter().filter_map(|it| it.follow_up.decision_id).collect();
+    let ids: Vec<DecisionId> = twins.iter().filter_map(|it| it.task.decision_id).collect();
     if ids.is_empty() {
         return Ok(false);
     }
     let read =
         context.read(async |conn, council| task_list_of_decisions(conn, council, &ids).await);
     let is_about_twin =
-        |task: &Task| twins.iter().any(|it| task.details.letter_id == Some(it.follow_up.id));
+        |task: &Task| twins.iter().any(|it| task.details.letter_id == Some(it.task.id));
     Ok(read.await?.iter().any(|it| it.is_open() && is_about_twin(it)))
 }
 

@@ -17,7 +17,7 @@ use serde_json::Value;
 use super::hearing::Hearing;
 use super::history::is_history;
 use super::record::Decision;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::posts::record::NOT_HELD;
 use crate::posts::service::Posts;
 
@@ -40,7 +40,9 @@ impl Authority {
                 PanelFile::default()
                     .fetch(
                         context,
-                        Part::of_caller(&context.caller).into_iter().filter(|_| !all.is_empty()),
+                        FilePart::of_caller(&context.caller)
+                            .into_iter()
+                            .filter(|_| !all.is_empty()),
                     )
                     .await
             }
@@ -80,7 +82,8 @@ impl Authority {
         case: Option<&Case>,
     ) -> bool {
         let (post, place) = (post_of(decision), decision.booking_id.zip(decision.sitting_id));
-        let hearing = place.and_then(|it| Hearing::in_file(&self.0, it));
+        let hearing =
+            place.and_then(|(booking, sitting)| Hearing::in_file(&self.0, booking, sitting));
         // A person who recorded the panel's decision in their own name chaired the item, even if the list does not say so.
         let has_other_chair = hearing.is_some()
             && means_the_chair(post.as_str())

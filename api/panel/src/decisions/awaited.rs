@@ -8,7 +8,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
-use super::judgement::Planned;
+use super::judgement::PlannedDecision;
 use super::record::{Decision, DecisionKind};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
@@ -36,7 +36,7 @@ fn reopen(booking: &mut Booking, first: DecisionId) -> Result<(), ServiceError> 
 /// Turns the first decision into a recommendation, reopens the booking for the awaited decision, and completes the task to obtain it.
 pub(super) async fn make_room_in_txn(
     unit: &mut Unit<'_>,
-    (item, decision, drafts, _): &mut Planned,
+    PlannedDecision { item, decision, drafts, .. }: &mut PlannedDecision,
 ) -> Result<(), ServiceError> {
     let Some(task) = item.awaited.take() else { return Ok(()) };
     let Some(id) = task.decision_id else { return Ok(()) };

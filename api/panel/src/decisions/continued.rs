@@ -8,12 +8,12 @@ use crate::tasks::creation::NewAction;
 use crate::tasks::record::Task;
 
 /// An action that the panel set, with what the correction says about it.
-pub(super) struct Continued {
+pub(super) struct ContinuedAction {
     pub(super) old: Task,
     action: NewAction,
 }
 
-impl Continued {
+impl ContinuedAction {
     /// Pairs the new `actions` with their earlier ones.
     /// `ids` has, for each new action, the id of the action that it continues.
     pub(super) fn among(
@@ -28,6 +28,7 @@ impl Continued {
         Ok(named.filter_map(continued).collect())
     }
 
+    /// Whether a new task is the one that was created for this action.
     pub(super) fn is_followed_by(&self, new: &Task) -> bool {
         let (details, action) = (&new.details, &self.action);
         details.set_by_panel == Some(true)

@@ -16,15 +16,15 @@ use permanence_store::ids::{DecisionId, TaskId};
 
 use super::amendment::Amendment;
 use super::authority::check_authority;
-use super::continued::Continued;
+use super::continued::ContinuedAction;
 use super::decision_maker::decides_later;
 use super::history::{self, is_history};
-use super::judgement::{judge, judge_item};
+use super::judgement::{PlannedDecision, judge, judge_item};
 use super::preparation::tasks_of;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind, on_behalf_of};
 use super::recorder::recorder;
-use super::service::{self, Decided, NewDecision, add_tasks_in_txn, create_in_txn};
+use super::service::{self, DecisionWithTasks, NewDecision, add_tasks_in_txn, create_in_txn};
 use super::withdrawal::{Withdrawal, refuse_for_siblings, withdraw_in_txn, withdrawn};
 use super::{recommendation, urgent};
 use crate::before_birth::refuse_before_pregnancy;
@@ -37,7 +37,15 @@ use crate::tasks::judgement::is_approved;
 use crate::tasks::record::Task;
 use crate::tasks::service::Draft;
 use crate::tasks::store::task_list_of_decision;
-use crate::trackers::joining::Following;
+use crate::trackers::joining::DecisionTrackers;
+
+/// A request to correct a decision.
+pub(super) struct NewCorrection {
+    pub(super) reason: String,
+    pub(super) decision: NewDecision,
+    /// For each action of `decision`, the earlier action that it continues.
+    pub(super) continued: Vec<Option<TaskId>>,
+}
 
 /// The decision that replaces another, as the policy has accepted it.
 #[derive(Clone)]
@@ -55,7 +63,6 @@ pub(super) struct Replacement {
 
 /// Replaces a panel's decision with another on the same booking, which must pass the usual checks.
 /// An imported or urgent decision is replaced by one of the same kind.
-/// `continued` has, for each new action, the earlier action that it continues.
 ///
 /// # Errors
 /// Any error of withdrawing and of recording a decision.
@@ -64,9 +71,9 @@ pub(super) async fn correct(
     readable: &CaseScope,
     id: DecisionId,
     admits: Admits,
-    (reason, new, continued): (String, NewDecision, Vec<Option<TaskId>>),
-    once: Idempotent<Decided>,
-) -> Result<Creation<Decided>, ServiceError> {
+    NewCorrection { reason, decision: new, continued }: NewCorrection,
+    once: Idempotent<DecisionWithTasks>,
+) -> Result<Creation<DecisionWithTasks>, ServiceError> {
     let actions = new.actions.clone();
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although the
     // decision is already replaced.
@@ -81,7 +88,7 @@ pub(super) async fn correct(
         Ok((old, replacement, amendment))
     };
     let planned: Result<_, ServiceError> = planned.await;
-    let (work, following) = (context.work(), Following::of(context)?);
+    let (work, following) = (context.work(), DecisionTrackers::of(context)?);
     let filing = context.policy(context.services.today())?.rulebook.filing.iter();
     let for_carers: Vec<String> =
         filing.filter(|it| it.on == FiledOn::Carers).map(|it| it.code().to_owned()).collect();
@@ -148,18 +155,19 @@ async fn plan(
     };
     let mut item = load(context, booking_id).await?;
     let has_same_outcome = new.outcome == old.outcome;
-    let (item, decision, drafts, state) = if old.kind == DecisionKind::Recommendation {
-        new.decided_on = new.decided_on.or(has_same_outcome.then_some(old.decided_on));
-        Box::pin(recommendation::corrected(context, item, old, &new)).await.map_err(below)?
-    } else {
-        item.booking.status = item.booking.after(BookingMove::Reopen)?;
-        // The original date is kept, so that a correction does not make the decision look late.
-        let is_later =
-            old.details.recommendation_id.is_some() || decides_later(context, &item, &new)?;
-        new.decided_on =
-            new.decided_on.or((has_same_outcome || is_later).then_some(old.decided_on));
-        Box::pin(judge_item(context, item, &new)).await.map_err(below)?
-    };
+    let PlannedDecision { item, decision, drafts, state } =
+        if old.kind == DecisionKind::Recommendation {
+            new.decided_on = new.decided_on.or(has_same_outcome.then_some(old.decided_on));
+            Box::pin(recommendation::corrected(context, item, old, &new)).await.map_err(below)?
+        } else {
+            item.booking.status = item.booking.after(BookingMove::Reopen)?;
+            // The original date is kept, so that a correction does not make the decision look late.
+            let is_later =
+                old.details.recommendation_id.is_some() || decides_later(context, &item, &new)?;
+            new.decided_on =
+                new.decided_on.or((has_same_outcome || is_later).then_some(old.decided_on));
+            Box::pin(judge_item(context, item, &new)).await.map_err(below)?
+        };
     let mut before = Vec::new();
     if has_same_outcome {
         let (sent, on) = (NewDecision::of(old), old.decided_on);
@@ -177,9 +185,9 @@ async fn replace_in_txn(
     Replacement { decision, case, heard, mut drafts, .. }: Replacement,
     continued: &[Option<TaskId>],
     actions: &[NewAction],
-) -> Result<Decided, ServiceError> {
+) -> Result<DecisionWithTasks, ServiceError> {
     let tasks = task_list_of_decision(unit.tx, unit.council, old.id).await?;
-    let mut continued = Continued::among(&tasks, continued, actions)?;
+    let mut continued = ContinuedAction::among(&tasks, continued, actions)?;
     let mut done: Vec<Task> =
         continued.iter().map(|it| it.old.clone()).filter(|it| !it.is_open()).collect();
     // A completed filing task needs no undoing if the new decision is filed too, because the new note says that it replaces the old one.
@@ -198,7 +206,8 @@ async fn replace_in_txn(
         Some((mut item, state)) => {
             // The withdrawal has changed the booking once.
             item.booking.version += 1;
-            let (kind, planned) = (decision.kind, (item, decision, drafts, state));
+            let (kind, planned) =
+                (decision.kind, PlannedDecision { item, decision, drafts, state });
             match kind {
                 DecisionKind::Recommendation => recommendation::write_in_txn(unit, planned).await?,
                 _ => service::write_in_txn(unit, planned).await?,
@@ -209,7 +218,7 @@ async fn replace_in_txn(
             add_tasks_in_txn(unit, decision, case, drafts).await?
         }
     };
-    for new in &mut decided.follow_ups {
+    for new in &mut decided.tasks {
         if let Some(place) = continued.iter().position(|it| it.is_followed_by(new)) {
             *new = hand_over_in_txn(unit, continued.remove(place).old, new.clone()).await?;
         }

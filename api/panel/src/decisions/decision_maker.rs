@@ -99,8 +99,8 @@ pub(super) async fn decided_in_txn(
     if made.is_none_or(|made| made.details.minutes_received_on.is_none()) {
         return Ok(());
     }
-    let done = |it: &Task, _: &[Task]| {
-        (it.is_open() && it.code == *OBTAIN_DECISION)
+    let done = |task: &Task, _: &[Task]| {
+        (task.is_open() && task.code == *OBTAIN_DECISION)
             .then_some(Verdict::DoneBy(RecordKind::Decision, on))
     };
     of_booking_in_txn(unit, booking.id, |plan| plan.judge(done)).await.map(drop)

@@ -7,12 +7,12 @@ use permanence_core::{Answer, Capability};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, SittingId};
 
-use super::judgement::{Judged, ask, not_before_sitting, refuse_without_quorum};
+use super::judgement::{AnswerWithFacts, ask, not_before_sitting, refuse_without_quorum};
 use crate::attendance::record::Attendance;
 use crate::attendance::terms::{InOffice, names_people};
 use crate::bookings::item::{Item, for_file};
 use crate::bookings::record::Booking;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::posts::chair::Chair;
 use crate::posts::service::Posts;
 use crate::sittings::record::Sitting;
@@ -50,7 +50,9 @@ impl<'a> Hearing<'a> {
             return Ok(PanelFile::default());
         }
         let file = PanelFile::of_sittings(ids);
-        let file = file.read(context, [Part::Sittings, Part::Agendas, Part::Attendance]).await?;
+        let file = file
+            .read(context, [FilePart::Sittings, FilePart::Agendas, FilePart::Attendance])
+            .await?;
         let all = file.sittings.keys().flat_map(|id| file.attendance(*id)).cloned();
         let parts = people(context, &all.collect::<Vec<_>>(), for_posts);
         file.fetch(context, parts).await
@@ -61,7 +63,7 @@ impl<'a> Hearing<'a> {
         Self { sitting, booking, item: Some(item), agenda: others, attendance, file }
     }
 
-    pub(crate) fn in_file(file: &'a PanelFile, (id, on): (BookingId, SittingId)) -> Option<Self> {
+    pub(crate) fn in_file(file: &'a PanelFile, id: BookingId, on: SittingId) -> Option<Self> {
         let (sitting, booking) = (file.sittings.get(&on)?, file.item(on, Some(id))?);
         let (agenda, attendance) = (file.agenda(on), file.attendance(on));
         Some(Self { sitting, booking, item: None, agenda, attendance, file })
@@ -83,7 +85,7 @@ impl<'a> Hearing<'a> {
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,
-    ) -> Result<Judged, ServiceError> {
+    ) -> Result<AnswerWithFacts, ServiceError> {
         let in_office = InOffice::among(self.file.terms.clone(), self.sitting, self.attendance);
         let there = in_office.hearing(&self.booking.item_among(self.agenda));
         let there: Vec<_> = there.into_iter().map(|entry| for_file(entry, self.booking)).collect();
@@ -110,7 +112,9 @@ impl<'a> Hearing<'a> {
     }
 }
 
-fn people(context: &CouncilContext, attendance: &[Attendance], for_posts: bool) -> Vec<Part> {
-    let me = for_posts.then(|| Part::Person(context.caller.actor.id.clone()));
-    me.into_iter().chain((for_posts || names_people(attendance)).then_some(Part::Terms)).collect()
+fn people(context: &CouncilContext, attendance: &[Attendance], for_posts: bool) -> Vec<FilePart> {
+    let me = for_posts.then(|| FilePart::Person(context.caller.actor.id.clone()));
+    me.into_iter()
+        .chain((for_posts || names_people(attendance)).then_some(FilePart::Terms))
+        .collect()
 }

@@ -17,6 +17,7 @@ use super::preparation::unjudged;
 use super::record::{Decision, DecisionKind};
 use super::service::NewDecision;
 
+/// A past decision to import.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PastDecision {
     pub case_id: CaseId,

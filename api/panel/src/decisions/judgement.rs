@@ -43,10 +43,18 @@ pub(crate) const MEMBERS: [Member; 6] = [
 ];
 
 /// A decision that the policy has accepted, ready to be stored.
-pub(crate) type Planned = (Item, Decision, Vec<Draft>, RatificationState);
+#[derive(Clone)]
+pub(crate) struct PlannedDecision {
+    /// The item as the policy assessed it.
+    pub(super) item: Item,
+    pub(super) decision: Decision,
+    pub(super) drafts: Vec<Draft>,
+    /// What the decision makes of the urgent decision that it ratifies, if there is one.
+    pub(super) state: RatificationState,
+}
 
 /// The policy's answer on a decision, with the question.
-pub(crate) struct Judged {
+pub(crate) struct AnswerWithFacts {
     pub(crate) answer: Answer,
     pub(crate) hash: String,
     pub(crate) facts: Facts,
@@ -57,7 +65,7 @@ pub(crate) async fn judge_item(
     context: &CouncilContext,
     item: Item,
     new: &NewDecision,
-) -> Result<Planned, ServiceError> {
+) -> Result<PlannedDecision, ServiceError> {
     let (today, mut new) = (context.services.today(), new.clone());
     new.decided_by = after_recommendation(context, &item, &new).await?.or(new.decided_by);
     let new = &new;
@@ -96,7 +104,7 @@ pub(crate) async fn judge_item(
     let sent = read_sent("/facts", &new.facts, policy.dictionary())?;
     let outcome = effective_outcome(policy, &new.outcome, &sent);
     let state = note_ratified(context, &item, &mut decision, outcome).await?;
-    Ok((item, decision, drafts, state))
+    Ok(PlannedDecision { item, decision, drafts, state })
 }
 
 pub(super) fn check(
@@ -241,7 +249,7 @@ pub(super) async fn judge(
     item: &Item,
     new: &NewDecision,
     decided_on: NaiveDate,
-) -> Result<Judged, ServiceError> {
+) -> Result<AnswerWithFacts, ServiceError> {
     let mut sheet = item.with_all_papers(context, decided_on).await?.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel));
     // A request that is not granted may have to come back, and a full sitting cannot hear it.
@@ -261,9 +269,9 @@ pub(crate) async fn ask(
     capability: Capability,
     as_of: NaiveDate,
     facts: Facts,
-) -> Result<Judged, ServiceError> {
+) -> Result<AnswerWithFacts, ServiceError> {
     let question = json!({ "capability": capability, "asOf": as_of, "facts": facts.to_json() });
     let hash = hex::encode(Sha256::digest(question.to_string()));
     let answer = context.ask(capability, as_of, facts.clone()).await?;
-    Ok(Judged { answer, hash, facts })
+    Ok(AnswerWithFacts { answer, hash, facts })
 }

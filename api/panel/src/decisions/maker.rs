@@ -71,7 +71,12 @@ async fn chair(
     item: &Item,
 ) -> Result<Option<(Code, Option<String>)>, ServiceError> {
     let names = attendee_names(context, &item.attendance).await?;
-    let (policy, at) =
-        (context.policy(item.sitting.held_on)?, (&item.sitting, item.booking.session.as_ref()));
-    Ok(chair_of(policy, at, &item.attended().collect::<Vec<&Attendance>>(), &names))
+    let (policy, session) = (context.policy(item.sitting.held_on)?, item.booking.session.as_ref());
+    Ok(chair_of(
+        policy,
+        &item.sitting,
+        session,
+        &item.attended().collect::<Vec<&Attendance>>(),
+        &names,
+    ))
 }

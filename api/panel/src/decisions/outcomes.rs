@@ -16,7 +16,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 
 use super::awaited::as_recommended;
-use crate::bookings::carers::{self, Request};
+use crate::bookings::carers::{self, RequestSubject};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
 use crate::sittings::record::Sitting;
@@ -36,9 +36,9 @@ pub(crate) fn outcomes_of(
     }
     let (sitting, booking) = (&item.sitting, &item.booking);
     let sheet = item.facts(context.policy(sitting.held_on)?, sitting.held_on)?;
-    let mut outcomes = with_facts(context, (sitting, booking), sheet, item.awaited.is_some())?;
+    let mut outcomes = with_facts(context, sitting, booking, sheet, item.awaited.is_some())?;
     let (policy, about) = (context.policy(sitting.held_on)?, booking.about());
-    if Request::new(policy, &booking.request_type, about.as_ref()).is_about_carers()
+    if RequestSubject::new(policy, &booking.request_type, about.as_ref()).is_about_carers()
         && context.caller.access.opens(&item.child.case)
     {
         let field = carers::field(&carers::names(&booking.details.carers));
@@ -61,7 +61,7 @@ pub(crate) fn outcomes_of_request(
     sheet
         .code(fact::PANEL, Some(&sitting.panel))
         .code(fact::REQUEST_TYPE, Some(&booking.request_type));
-    let mut outcomes = with_facts(context, (sitting, booking), sheet, false)?;
+    let mut outcomes = with_facts(context, sitting, booking, sheet, false)?;
     // Without the child's facts, the policy does not know that a recommendation is recorded.
     let is_recommended = recommendation_of(booking).is_some();
     outcomes.iter_mut().for_each(|it| it.recommendation_first &= !is_recommended);
@@ -70,7 +70,8 @@ pub(crate) fn outcomes_of_request(
 
 fn with_facts(
     context: &CouncilContext,
-    (sitting, booking): (&Sitting, &Booking),
+    sitting: &Sitting,
+    booking: &Booking,
     mut sheet: FactSheet,
     is_awaited: bool,
 ) -> Result<Vec<AllowedOutcome>, ServiceError> {
@@ -130,7 +131,7 @@ fn only_recommends(policy: &Policy, question: &Question, outcome: &Code) -> bool
     rules.any(|rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(&context)))
 }
 
-/// The roles that alone may grant a recommended request may also refuse or postpone it, unless the policy names others.
+/// Lets the posts that alone may grant a recommended request also refuse or postpone it, unless the policy names others.
 fn offer_to_ratifiers(outcomes: &mut [AllowedOutcome]) {
     let is_panel = |post: &Code| post.as_str() == PANEL;
     let granting = outcomes.iter().find(|it| it.favourable && !it.decided_by.iter().any(is_panel));

@@ -16,12 +16,12 @@ use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
-use super::judgement::Judged;
+use super::judgement::AnswerWithFacts;
 use super::record::{Decision, DecisionKind, REVIEW};
 use super::recorder::{note_posts, recorder};
 use super::service::NewDecision;
 use super::store_list::decision_ids_of_bookings;
-use crate::bookings::carers::{self, Request};
+use crate::bookings::carers::{self, RequestSubject};
 use crate::bookings::item::Item;
 use crate::bookings::item_forms::to_fill_in;
 use crate::bookings::record::{about_in, recommendation_of};
@@ -29,13 +29,14 @@ use crate::letters::people::without_known_names;
 use crate::tasks::creation::{NewAction, arising};
 use crate::tasks::service::Draft;
 
+/// Returns the decision to store, and the drafts of its tasks.
 pub(super) async fn prepare(
     context: &CouncilContext,
     policy: &Policy,
     item: &Item,
     new: &NewDecision,
     decided_on: NaiveDate,
-    judged: Judged,
+    judged: AnswerWithFacts,
     quorum: Answer,
 ) -> Result<(Decision, Vec<Draft>), ServiceError> {
     let mut findings = judged.answer.findings.clone();
@@ -113,7 +114,8 @@ pub(super) async fn carers_of(
     let (booking, today) = (&item.booking, context.services.today());
     let Some(sent) = &new.carers else { return Ok(booking.details.carers.clone()) };
     let about = about_in(&new.facts, &booking.facts);
-    let request = Request::new(item.edition(context)?, &booking.request_type, about.as_ref());
+    let request =
+        RequestSubject::new(item.edition(context)?, &booking.request_type, about.as_ref());
     let mut known = booking.details.carers.clone();
     known.extend(carers::present(context, &item.child, today).await?);
     request.read(context, sent, &known).await
@@ -149,7 +151,7 @@ pub(crate) fn decision(
     new: &NewDecision,
     decided_on: NaiveDate,
     decided_by: String,
-    judged: &Judged,
+    judged: &AnswerWithFacts,
 ) -> Decision {
     Decision {
         facts: Value::Object(judged.facts.to_json()),

@@ -17,20 +17,20 @@ use permanence_service::{
 };
 use permanence_store::ids::{BookingId, CaseId, DecisionId, TaskId};
 
-use super::judgement::{Planned, judge_item};
+use super::judgement::{PlannedDecision, judge_item};
 use super::record::{Decision, DecisionFilter, DecisionKind};
-use super::service::{Decided, NewDecision, get, list, write_in_txn};
+use super::service::{DecisionWithTasks, NewDecision, get, list, write_in_txn};
 use super::store::decision_get;
 use super::withdrawal::refuse_for_siblings;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::tasks::engine::of_decision_in_txn;
 use crate::tasks::record::TaskDetails;
 use crate::tasks::record::{Plan, Task, TaskState, Verdict};
 use crate::tasks::service::Draft;
-use crate::trackers::joining::Following;
+use crate::trackers::joining::DecisionTrackers;
 pub use permanence_core::contract::code::RATIFY;
 pub use permanence_core::panel::RatificationState;
 
@@ -46,7 +46,8 @@ pub(crate) async fn steps_to_ratify(
     if cases.is_empty() {
         return Ok(Default::default());
     }
-    let file = PanelFile::of_cases(cases).read(context, [Part::Bookings, Part::Sittings]).await?;
+    let file =
+        PanelFile::of_cases(cases).read(context, [FilePart::Bookings, FilePart::Sittings]).await?;
     let heard_on = |task: &Task| {
         // A task that an earlier release created does not name the type of request.
         let request = task.details.request_type.as_ref();
@@ -108,12 +109,12 @@ pub async fn ratify(
     admits: Admits,
     booking_id: BookingId,
     new: NewDecision,
-    once: Idempotent<Decided>,
-) -> Result<Creation<Decided>, ServiceError> {
+    once: Idempotent<DecisionWithTasks>,
+) -> Result<Creation<DecisionWithTasks>, ServiceError> {
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although
     // the ratification is no longer open.
     let planned = plan(context, id, &admits, booking_id, &new).await;
-    let (work, following) = (context.work(), Following::of(context)?);
+    let (work, following) = (context.work(), DecisionTrackers::of(context)?);
     work.create(once, async move |unit| {
         write_in_txn(unit, planned?).await?.tracked_in_txn(unit, &following).await
     })
@@ -126,7 +127,7 @@ async fn plan(
     admits: &Admits,
     booking_id: BookingId,
     new: &NewDecision,
-) -> Result<Planned, ServiceError> {
+) -> Result<PlannedDecision, ServiceError> {
     let urgent = get(context, id).await?.decision;
     is_urgent(&urgent)?;
     let urgent = current(Some(urgent), admits)?;
@@ -146,7 +147,7 @@ async fn plan(
     if !is_its_panel(context.policy(item.sitting.held_on)?, &urgent, &item) {
         return Err(other_item("The booking must be on a sitting of the panel that ratifies."));
     }
-    let (item, mut decision, drafts, state) =
+    let PlannedDecision { item, mut decision, drafts, state } =
         judge_item(context, item, new).await.map_err(|error| error.below("/decision"))?;
     if decision.decided_on < urgent.decided_on {
         return Err(ServiceError::invalid(
@@ -156,7 +157,7 @@ async fn plan(
         ));
     }
     decision.details.ratifies = Some(id);
-    Ok((item, decision, drafts, state))
+    Ok(PlannedDecision { item, decision, drafts, state })
 }
 
 pub(crate) fn ratifiable(urgent: &Decision) -> Result<(), ServiceError> {

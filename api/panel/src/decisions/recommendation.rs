@@ -14,15 +14,17 @@ use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
 use super::hearing::Hearing;
-use super::judgement::{MEMBERS, Planned, check, judge, not_before_sitting, refuse_early_actions};
+use super::judgement::{
+    MEMBERS, PlannedDecision, check, judge, not_before_sitting, refuse_early_actions,
+};
 use super::outcomes::{outcomes_of, require_among};
 use super::preparation::{carers_of, decision, tasks_of};
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{
-    Decided, NewDecision, about_sibling, add_tasks_in_txn, create_in_txn, decided_by_whom,
-    held_in_txn, siblings_of,
+    DecisionWithTasks, NewDecision, about_sibling, add_tasks_in_txn, create_in_txn,
+    decided_by_whom, held_in_txn, siblings_of,
 };
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
@@ -45,8 +47,8 @@ pub async fn recommend(
     id: BookingId,
     admits: Admits,
     new: NewDecision,
-    once: Idempotent<Decided>,
-) -> Result<Creation<Decided>, ServiceError> {
+    once: Idempotent<DecisionWithTasks>,
+) -> Result<Creation<DecisionWithTasks>, ServiceError> {
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
     let planned = async {
         let item = load(context, id).await?;
@@ -77,8 +79,8 @@ pub async fn recommend(
 
 pub(super) async fn write_in_txn(
     unit: &mut Unit<'_>,
-    (item, recommendation, actions, _): Planned,
-) -> Result<Decided, ServiceError> {
+    PlannedDecision { item, decision: recommendation, drafts: actions, .. }: PlannedDecision,
+) -> Result<DecisionWithTasks, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let recommendation = create_in_txn(unit, recommendation, None).await?;
     booking.details.recommendation_id = Some(recommendation.id);
@@ -94,7 +96,7 @@ pub(super) async fn corrected(
     mut item: Item,
     old: &Decision,
     new: &NewDecision,
-) -> Result<Planned, ServiceError> {
+) -> Result<PlannedDecision, ServiceError> {
     let of_decision = [
         ("/chairDecision", new.chair_decision.is_some()),
         ("/decidedBy", new.decided_by.as_ref().is_some_and(|it| *it != *PANEL)),
@@ -107,7 +109,7 @@ pub(super) async fn corrected(
     // Setting this marks the request as a correction, which the head of service may make for the panel.
     item.decision_id = Some(old.id);
     let mut planned = plan(context, item, new).await?;
-    planned.1.details.minutes_received_on = old.details.minutes_received_on;
+    planned.decision.details.minutes_received_on = old.details.minutes_received_on;
     Ok(planned)
 }
 
@@ -135,7 +137,7 @@ async fn plan_first(
     context: &CouncilContext,
     item: Item,
     new: &NewDecision,
-) -> Result<Planned, ServiceError> {
+) -> Result<PlannedDecision, ServiceError> {
     takes_recommendation(&item.booking)?;
     let policy = context.policy(item.sitting.held_on)?;
     is_for_other_post(policy, &item.sitting, &outcomes_of(context, &item)?)?;
@@ -146,7 +148,7 @@ async fn plan(
     context: &CouncilContext,
     item: Item,
     new: &NewDecision,
-) -> Result<Planned, ServiceError> {
+) -> Result<PlannedDecision, ServiceError> {
     decided_by_whom(context, new)?;
     let today = context.services.today();
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
@@ -175,7 +177,7 @@ async fn plan(
     details.carers = carers_of(context, &item, new).await?;
     note_posts(context, &mut made, &item.child.case, Some(&item)).await?;
     let actions = tasks_of(context, &item, &made, &new.actions, judged.facts).await?;
-    Ok((item, made, actions, RatificationState::Awaited))
+    Ok(PlannedDecision { item, decision: made, drafts: actions, state: RatificationState::Awaited })
 }
 
 /// Keeps only the findings about papers in the policy's answer on a decision.

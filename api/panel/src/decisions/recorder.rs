@@ -25,6 +25,7 @@ use crate::posts::service::Posts;
 
 pub use super::record::on_behalf_of;
 
+/// The caller, as a decision stores the user who recorded it.
 pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, ServiceError> {
     let actor = &context.caller.actor;
     let names = Names::load(context, [], [], [actor.id.clone()]).await?;

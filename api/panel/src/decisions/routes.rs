@@ -23,13 +23,13 @@ use super::record::{
 };
 use super::requests::Requests;
 use super::service;
-use super::service::{Decided, NewDecision};
+use super::service::{DecisionWithTasks, NewDecision};
 use super::views::{ActionSet, Consensus, DecisionView, MemberViewRecord};
 use super::views_note::CaseNoteView;
 use super::views_summary::DecisionSummary;
 use crate::bookings::routes::BookingPath;
 use crate::bookings::service::load_as_stored;
-use crate::offers::decisions::{DecisionOffers, Origin};
+use crate::offers::decisions::{DecisionOffers, DecisionOrigin};
 use crate::people::names::Names;
 use crate::tasks::creation::NewAction;
 
@@ -190,15 +190,17 @@ fn member_views(views: Vec<MemberViewRecord>) -> Reply<Vec<MemberView>> {
 }
 
 /// Runs `record`, and responds with the decision that it stores. A repeated idempotency key gets the first response again.
-pub(super) async fn record_once(
+pub(super) async fn record_and_respond(
     context: &CouncilContext,
     key: &Idempotency,
-    origin: Origin,
-    record: impl AsyncFnOnce(Idempotent<Decided>) -> Result<Creation<Decided>, ServiceError>,
+    origin: DecisionOrigin,
+    record: impl AsyncFnOnce(
+        Idempotent<DecisionWithTasks>,
+    ) -> Result<Creation<DecisionWithTasks>, ServiceError>,
 ) -> Reply<Created<DecisionView>> {
     let (council, own_context) = (context.caller.council.clone(), context.clone());
     let offers = Arc::new(Box::pin(DecisionOffers::of_new(context, origin)).await?);
-    let answer = move |decided: &Decided| {
+    let answer = move |decided: &DecisionWithTasks| {
         let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
         let (own, tasks) = &*offers;
         let mut view = DecisionView::new(&own_context, decided, tasks);
@@ -236,7 +238,7 @@ async fn record_decision(
     let context = who.context()?;
     let (id, new) = (path.booking_id.into(), body.0.read()?);
     let record = |once| service::record_decision(&context, id, admits(version), new, once);
-    match record_once(&context, &key, Origin::Booking(id), record).await {
+    match record_and_respond(&context, &key, DecisionOrigin::Booking(id), record).await {
         Err(problem) if problem.code == ProblemCode::Conflict => {
             let first = load_as_stored(&context, id).await.ok().and_then(|it| it.decision_id);
             Err(problem.naming(&context.caller, "decisions", first))
@@ -274,8 +276,8 @@ async fn list_decisions(
     let readable = who.scope_of(Right::CasesRead);
     let offers = DecisionOffers::of_list(&context, &readable, &found, |id| names.case(id)).await?;
     let requests = Requests::load(&context, &found).await?;
-    let view = |one: &Decision| {
-        DecisionSummary::new(one, &context, names.case(one.case_id), &offers, &requests)
+    let view = |decision: &Decision| {
+        DecisionSummary::new(decision, &context, names.case(decision.case_id), &offers, &requests)
     };
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }

@@ -8,11 +8,11 @@ use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use serde_json::{Map, Value};
 
 use super::recommendation;
-use super::routes::{DecisionRecord, record_once};
+use super::routes::{DecisionRecord, record_and_respond};
 use super::service::NewDecision;
 use super::views::{ActionSet, Consensus, DecisionView, MemberViewRecord};
 use crate::bookings::routes::BookingPath;
-use crate::offers::decisions::Origin;
+use crate::offers::decisions::DecisionOrigin;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_recommendation);
@@ -112,5 +112,5 @@ async fn record_recommendation(
     let context = who.context()?;
     let (id, new) = (path.booking_id.into(), body.0.read()?);
     let record = |once| recommendation::recommend(&context, id, admits(version), new, once);
-    record_once(&context, &key, Origin::Sitting(None), record).await
+    record_and_respond(&context, &key, DecisionOrigin::Sitting(None), record).await
 }

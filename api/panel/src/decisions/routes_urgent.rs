@@ -14,14 +14,14 @@ use permanence_service::access::chairs::not_in_the_chair;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::routes::{DecisionPath, DecisionRecord, record_once};
+use super::routes::{DecisionPath, DecisionRecord, record_and_respond};
 use super::service::NewDecision;
 use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
-use crate::bookings::carers::{self, Request};
+use crate::bookings::carers::{self, RequestSubject};
 use crate::bookings::routes_form::child_and_request;
-use crate::offers::decisions::Origin;
+use crate::offers::decisions::DecisionOrigin;
 use crate::offers::views_urgent;
 use crate::posts::service::sent_or_own;
 use crate::unusual::IfUnusual;
@@ -163,7 +163,7 @@ async fn get_urgent_decision_form(
     let (child, kind) =
         child_and_request(&context, path.case_id.into(), &query.request_type).await?;
     let today = context.services.today();
-    let request = Request::new(context.policy(today)?, &kind, None);
+    let request = RequestSubject::new(context.policy(today)?, &kind, None);
     let usual = request.sent_or_default(&context, &child, None, today).await?;
     let usual = carers::shown(&usual, &context.caller, Some(&child.case));
     let outcomes = views_urgent::outcomes(&context, &child, &kind, &usual)?;
@@ -194,9 +194,9 @@ async fn record_urgent_decision(
     {
         return Err(not_in_the_chair("/decidedBy").into());
     }
-    let origin = Origin::Urgent(new.case_id, new.request_type.clone());
+    let origin = DecisionOrigin::Urgent(new.case_id, new.request_type.clone());
     let record = |once| urgent::record(&context, new, once);
-    record_once(&context, &key, origin, record).await
+    record_and_respond(&context, &key, origin, record).await
 }
 
 /// Ratify a decision outside panel
@@ -219,5 +219,5 @@ async fn ratify_urgent_decision(
     let (id, booking_id) = (path.decision_id.into(), body.0.booking_id.into());
     let new = body.0.decision.read()?;
     let record = |once| ratification::ratify(&context, id, admits(version), booking_id, new, once);
-    record_once(&context, &key, Origin::Booking(booking_id), record).await
+    record_and_respond(&context, &key, DecisionOrigin::Booking(booking_id), record).await
 }

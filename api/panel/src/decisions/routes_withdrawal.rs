@@ -11,11 +11,11 @@ use permanence_service::access::chairs::means_the_chair;
 use permanence_store::ids::DecisionId;
 
 use super::record::Decision;
-use super::routes::{DecisionPath, DecisionRecord, record_once};
+use super::routes::{DecisionPath, DecisionRecord, record_and_respond};
 use super::service::get;
 use super::views::DecisionView;
 use super::{correction, withdrawal};
-use crate::offers::decisions::Origin;
+use crate::offers::decisions::DecisionOrigin;
 use permanence_service::access::chairs::not_in_the_chair;
 
 pub fn configure(routes: &mut Routes) {
@@ -117,19 +117,11 @@ async fn correct_decision(
     {
         return Err(not_in_the_chair("/decision/decidedBy").into());
     }
-    let origin = Origin::Sitting(old.sitting_id);
+    let origin = DecisionOrigin::Sitting(old.sitting_id);
     let readable = who.scope_of(Right::CasesRead);
-    let record = |once| {
-        correction::correct(
-            &context,
-            &readable,
-            id,
-            admits(version),
-            (reason, new, continued),
-            once,
-        )
-    };
-    record_once(&context, &key, origin, record).await
+    let new = correction::NewCorrection { reason, decision: new, continued };
+    let record = |once| correction::correct(&context, &readable, id, admits(version), new, once);
+    record_and_respond(&context, &key, origin, record).await
 }
 
 async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<Decision> {

@@ -20,7 +20,7 @@ use serde_json::{Map, Value, json};
 
 use super::awaited::{as_recommended, make_room_in_txn};
 use super::decision_maker::{decided_in_txn, is_minuted_in_txn};
-use super::judgement::{Planned, judge_item};
+use super::judgement::{PlannedDecision, judge_item};
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionPage, MemberView,
 };
@@ -39,7 +39,7 @@ use crate::tasks::engine::add_in_txn;
 use crate::tasks::record::Task;
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::task_list_of_decision;
-use crate::trackers::joining::Following;
+use crate::trackers::joining::DecisionTrackers;
 
 pub use crate::tasks::creation::NewAction;
 
@@ -74,9 +74,9 @@ pub struct NewDecision {
 
 /// A decision with its tasks.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Decided {
+pub struct DecisionWithTasks {
     pub decision: Decision,
-    pub follow_ups: Vec<Task>,
+    pub tasks: Vec<Task>,
     pub case: Case,
     /// The status of a recommendation's booking.
     pub(crate) booking_status: Option<BookingStatus>,
@@ -113,17 +113,17 @@ impl NewDecision {
     }
 }
 
-impl Decided {
+impl DecisionWithTasks {
     /// Whether the policy treats this decision as only a recommendation.
     pub(crate) fn only_recommends(&self) -> bool {
-        self.follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION)
+        self.tasks.iter().any(|it| it.code == *OBTAIN_DECISION)
     }
 
     /// Puts the child on the trackers that follow decisions, unless this is history or a recommendation.
     pub(super) async fn tracked_in_txn(
         self,
         unit: &mut Unit<'_>,
-        following: &Following,
+        following: &DecisionTrackers,
     ) -> Result<Self, ServiceError> {
         let recommends = self.decision.kind == DecisionKind::Recommendation;
         if !(recommends || self.only_recommends() || self.decision.details.history) {
@@ -147,12 +147,12 @@ pub async fn record_decision(
     id: BookingId,
     admits: Admits,
     new: NewDecision,
-    once: Idempotent<Decided>,
-) -> Result<Creation<Decided>, ServiceError> {
+    once: Idempotent<DecisionWithTasks>,
+) -> Result<Creation<DecisionWithTasks>, ServiceError> {
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although
     // the item is already decided.
     let planned = plan(context, id, &admits, &new).await;
-    let (work, following) = (context.work(), Following::of(context)?);
+    let (work, following) = (context.work(), DecisionTrackers::of(context)?);
     work.create(once, async move |unit| {
         let (mut own, siblings) = planned?;
         make_room_in_txn(unit, &mut own).await?;
@@ -168,8 +168,8 @@ pub async fn record_decision(
 /// Stores a decision and its tasks if the item has not changed since it was assessed.
 pub(crate) async fn write_in_txn(
     unit: &mut Unit<'_>,
-    (item, decision, mut drafts, state): Planned,
-) -> Result<Decided, ServiceError> {
+    PlannedDecision { item, decision, mut drafts, state }: PlannedDecision,
+) -> Result<DecisionWithTasks, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let attendance = attendance_list_of_sitting(unit.tx, unit.council, item.sitting.id).await?;
     // The policy assessed the decision with this attendance.
@@ -227,7 +227,7 @@ async fn plan(
     id: BookingId,
     admits: &Admits,
     new: &NewDecision,
-) -> Result<(Planned, Vec<Planned>), ServiceError> {
+) -> Result<(PlannedDecision, Vec<PlannedDecision>), ServiceError> {
     let item = load(context, id).await?;
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
@@ -260,8 +260,8 @@ pub(super) async fn siblings_of(
 /// Adds a finding if one decision with a letter or a task about the carers is recorded for children who may live apart.
 async fn warn_of_other_carers(
     context: &CouncilContext,
-    (item, decision, drafts, _): &mut Planned,
-    siblings: &[Planned],
+    PlannedDecision { item, decision, drafts, .. }: &mut PlannedDecision,
+    siblings: &[PlannedDecision],
 ) -> Result<(), ServiceError> {
     let vocabulary = context.policy(decision.decided_on)?.dictionary().vocabulary();
     if siblings.is_empty() || !drafts.iter().any(|it| is_about_carers(vocabulary, it.code.as_str()))
@@ -269,7 +269,7 @@ async fn warn_of_other_carers(
         return Ok(());
     }
     let same = item.with_same_carers(context).await?;
-    if siblings.iter().any(|(other, ..)| same.iter().all(|it| it.id != other.booking.id))
+    if siblings.iter().any(|other| same.iter().all(|it| it.id != other.item.booking.id))
         && let (Value::Array(findings), Ok(code)) =
             (&mut decision.findings, Code::new("decided_for_other_carers"))
     {
@@ -317,24 +317,27 @@ pub(super) async fn add_tasks_in_txn(
     decision: Decision,
     case: Case,
     drafts: Vec<Draft>,
-) -> Result<Decided, ServiceError> {
-    let follow_ups = add_in_txn(unit, Origin::from(&decision), drafts).await?;
+) -> Result<DecisionWithTasks, ServiceError> {
+    let tasks = add_in_txn(unit, Origin::from(&decision), drafts).await?;
     // No booking status is needed here: a recommendation that is being recorded has no decision on it yet.
-    Ok(Decided { decision, follow_ups, case, booking_status: None })
+    Ok(DecisionWithTasks { decision, tasks, case, booking_status: None })
 }
 
-pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, ServiceError> {
+pub async fn get(
+    context: &CouncilContext,
+    id: DecisionId,
+) -> Result<DecisionWithTasks, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let read = async |conn: &mut Conn| {
         let decision = decision_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
         let case = case_get(conn, council, scope, decision.case_id).await?;
         let case = case.ok_or(ServiceError::NotFound)?;
-        let follow_ups = task_list_of_decision(conn, council, id).await?;
+        let tasks = task_list_of_decision(conn, council, id).await?;
         let mut booking_status = None;
         if let (DecisionKind::Recommendation, Some(id)) = (decision.kind, decision.booking_id) {
             booking_status = booking_get(conn, council, id).await?.map(|it| it.status);
         }
-        Ok::<_, ServiceError>(Decided { decision, follow_ups, case, booking_status })
+        Ok::<_, ServiceError>(DecisionWithTasks { decision, tasks, case, booking_status })
     };
     context.services.store.read(read).await
 }
@@ -343,7 +346,7 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
 pub(super) async fn get_settled(
     context: &CouncilContext,
     id: DecisionId,
-) -> Result<Decided, ServiceError> {
+) -> Result<DecisionWithTasks, ServiceError> {
     let case_id = get(context, id).await?.case.id;
     catch_up(context, About::Case(case_id), Extent::Status).await?;
     get(context, id).await

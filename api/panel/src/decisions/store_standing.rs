@@ -45,6 +45,8 @@ pub async fn urgent_decisions(
         .filter(decisions::kind.eq(DecisionKind::Urgent.as_str()))
         .filter(decisions::withdrawn_on.is_null());
     let all = load!(conn, urgent.select(DecisionRow::as_select())).map(DecisionRow::records)?;
-    let read = |it: &Decision| UrgentDecision::new(it.id, it.case_id, it.brief(false), &it.details);
+    let read = |decision: &Decision| {
+        UrgentDecision::new(decision.id, decision.case_id, decision.brief(false), &decision.details)
+    };
     Ok(all.iter().filter_map(read).collect())
 }

@@ -28,16 +28,18 @@ use super::preparation::decision;
 use super::ratification::{asked_for, at_next_sitting};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
-use super::service::{Decided, NewDecision, add_tasks_in_txn, create_in_txn, decided_by_whom};
+use super::service::{
+    DecisionWithTasks, NewDecision, add_tasks_in_txn, create_in_txn, decided_by_whom,
+};
 use crate::before_birth::{self, refuse_before_pregnancy};
-use crate::bookings::carers::Request;
+use crate::bookings::carers::RequestSubject;
 use crate::bookings::record::about_in;
 use crate::posts::record::NOT_HELD;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 use crate::tasks::creation::arising;
 use crate::tasks::service::Draft;
-use crate::trackers::joining::Following;
+use crate::trackers::joining::DecisionTrackers;
 use crate::unusual::{IfUnusual, Unusual};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -62,11 +64,11 @@ pub struct NewUrgentDecision {
 pub async fn record(
     context: &CouncilContext,
     new: NewUrgentDecision,
-    once: Idempotent<Decided>,
-) -> Result<Creation<Decided>, ServiceError> {
+    once: Idempotent<DecisionWithTasks>,
+) -> Result<Creation<DecisionWithTasks>, ServiceError> {
     let why = new.reason.clone();
     let planned = plan(context, new).await;
-    let (work, following) = (context.work(), Following::of(context)?);
+    let (work, following) = (context.work(), DecisionTrackers::of(context)?);
     work.create(once, async move |unit| {
         let (decided, case, drafts) = planned?;
         let decided = create_in_txn(unit, decided, why).await?;
@@ -140,7 +142,7 @@ pub(super) async fn corrected(
     let (without, with, _) = questions(context, &child, &earlier, old.decided_on)?;
     let before = tasks_of(context, &earlier, old, without, with).await?;
     let carers = keeps_carers.then(|| old.details.carers.clone());
-    Ok((plan_with(context, new, carers).await?, before))
+    Ok((plan_with_carers(context, new, carers).await?, before))
 }
 
 async fn child_of(context: &CouncilContext, id: CaseId) -> Result<Child, ServiceError> {
@@ -197,11 +199,11 @@ async fn plan(
     context: &CouncilContext,
     new: NewUrgentDecision,
 ) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
-    plan_with(context, new, None).await
+    plan_with_carers(context, new, None).await
 }
 
 /// Checks an urgent decision, and builds its record and its tasks. A correction passes the `carers` that it keeps.
-async fn plan_with(
+async fn plan_with_carers(
     context: &CouncilContext,
     new: NewUrgentDecision,
     carers: Option<Vec<Carer>>,
@@ -224,7 +226,7 @@ async fn plan_with(
     members.extend([(fact::REQUEST_TYPE, "/requestType"), (fact::REASON, "/reason")]);
     refuse(policy, &[&judged.answer, &outcomes], &members, "/outcome")?;
     refuse_unknown(context, decided_on, &with, &new.decision.outcome)?;
-    let is_named = names_posts(context, (&with, decided_on), &new.decided_by, &members).await?;
+    let is_named = names_posts(context, &with, decided_on, &new.decided_by, &members).await?;
     refuse_unnamed(context, &new.decided_by, is_named)?;
     let needs_panel = code.filter(|_| !is_named);
     let mut ratification = asked_for([&judged.answer, &outcomes]);
@@ -253,7 +255,7 @@ async fn plan_with(
     drafts.extend(action.map(|it| it.with(|it| it.request_type = Some(new.request_type.clone()))));
     let about = about_in(&new.decision.facts, &Map::new());
     let (request, sent) =
-        (Request::new(policy, &new.request_type, about.as_ref()), &new.decision.carers);
+        (RequestSubject::new(policy, &new.request_type, about.as_ref()), &new.decision.carers);
     let details = &mut decided.details;
     details.carers = match carers {
         Some(kept) => kept,
@@ -272,7 +274,8 @@ async fn plan_with(
 /// A general rule that names the chair does not count, because it means the chair at a sitting.
 async fn names_posts(
     context: &CouncilContext,
-    (facts, on): (&Facts, NaiveDate),
+    facts: &Facts,
+    on: NaiveDate,
     decided_by: &Code,
     members: &[Member],
 ) -> Result<bool, ServiceError> {

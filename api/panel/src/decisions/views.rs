@@ -16,7 +16,7 @@ use uuid::Uuid;
 use super::history::is_history;
 use super::ratification::ratifiable;
 use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
-use super::service::Decided;
+use super::service::DecisionWithTasks;
 use super::views_note::CaseNoteView;
 use super::views_status::{RatificationView, WithdrawalView};
 use super::withdrawal::{is_own_slip, withdrawable};
@@ -266,10 +266,9 @@ impl DecisionView {
     pub(super) async fn checked(
         context: &CouncilContext,
         readable: &CaseScope,
-        decided: &Decided,
+        decided: &DecisionWithTasks,
     ) -> Result<Self, ServiceError> {
-        let tasks =
-            TaskOffers::of_list(context, &decided.follow_ups, |_| Some(&decided.case)).await?;
+        let tasks = TaskOffers::of_list(context, &decided.tasks, |_| Some(&decided.case)).await?;
         let mut view = Self::new(context, decided, &tasks);
         let rights = context.caller.rights;
         let changes = rights.has(Right::PanelDecide) || is_own_slip(context, decided).await?;
@@ -284,11 +283,15 @@ impl DecisionView {
         Ok(view)
     }
 
-    pub(crate) fn new(context: &CouncilContext, decided: &Decided, tasks: &TaskOffers) -> Self {
+    pub(crate) fn new(
+        context: &CouncilContext,
+        decided: &DecisionWithTasks,
+        tasks: &TaskOffers,
+    ) -> Self {
         let (decision, today) = (&decided.decision, context.services.today());
         let wording = Wording::of(context, decision, decided.only_recommends());
         let details = decision.details.clone();
-        let follow_up = |one| {
+        let task_view = |one| {
             FollowUpView::new(one, today).about(&decided.case).checked(
                 one,
                 Some(&decided.case),
@@ -345,7 +348,7 @@ impl DecisionView {
             operations: operations(decision, Right::PanelDecide, Vec::new())
                 .on(Some(&decided.case)),
             not_offered: None,
-            follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
+            follow_ups: decided.tasks.iter().map(task_view).collect(),
             created_at: decision.created_at,
             carers: carers::shown(&details.carers, &context.caller, Some(&decided.case)),
             standing: decision.standing(decided.only_recommends(), decided.booking_status),

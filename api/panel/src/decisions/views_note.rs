@@ -14,7 +14,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::history::is_history;
 use super::ratification::RatificationState;
 use super::record::{Decision, DecisionKind};
-use super::service::{Decided, heard_at};
+use super::service::{DecisionWithTasks, heard_at};
 use super::store::decision_get;
 use crate::bookings::carers;
 use crate::bookings::record::Booking;
@@ -117,7 +117,7 @@ pub struct CaseNoteAction {
 impl CaseNoteView {
     pub(super) async fn load(
         context: &CouncilContext,
-        decided: &Decided,
+        decided: &DecisionWithTasks,
     ) -> Result<Self, ServiceError> {
         // An imported past decision uses today's codes, and can be older than the first edition of the policy.
         let then = context.policy(decided.decision.decided_on).ok();
@@ -133,7 +133,7 @@ impl CaseNoteView {
     fn new(
         context: &CouncilContext,
         policy: &Policy,
-        decided: &Decided,
+        decided: &DecisionWithTasks,
         booking: Option<&Booking>,
         panel: Option<Code>,
         successor: Option<&Decision>,
@@ -143,7 +143,7 @@ impl CaseNoteView {
         let request_type =
             booking.map(|it| it.request_type.clone()).or(details.request_type.clone());
         let panel = panel.or(details.panel.clone());
-        let made = draft::made(policy, (decision.clone(), decided.follow_ups.clone()), None);
+        let made = draft::made(policy, decision.clone(), &decided.tasks, None);
         let post = match (decision.decided_by == PANEL, &panel) {
             (true, Some(panel)) => named(panel),
             _ => label(policy, &decision.decided_by),
@@ -201,7 +201,7 @@ impl CaseNoteView {
     }
 
     /// The opening lines of the note: who decided, when, and whether the decision is in force.
-    fn head(&self, decided: &Decided, mut made: String) -> Vec<String> {
+    fn head(&self, decided: &DecisionWithTasks, mut made: String) -> Vec<String> {
         let decision = &decided.decision;
         if decided.only_recommends() || decision.kind == DecisionKind::Recommendation {
             made.push_str(" This is not a decision.");
@@ -283,7 +283,7 @@ async fn successor(
     Ok(found.filter(|it| it.outcome != decision.outcome))
 }
 
-fn effect(decided: &Decided) -> DecisionEffect {
+fn effect(decided: &DecisionWithTasks) -> DecisionEffect {
     let decision = &decided.decision;
     let is_replaced =
         decision.details.withdrawal.as_ref().is_some_and(|it| it.corrected_by.is_some());

@@ -13,7 +13,7 @@ use super::history::is_history;
 use super::ratification::await_again_in_txn;
 use super::recommendation::forget;
 use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind};
-use super::service::{Decided, NewDecision, get};
+use super::service::{DecisionWithTasks, NewDecision, get};
 use super::store::decision_get;
 use crate::bookings::store::booking_get;
 use crate::minutes::store::minutes_list_of_sitting;
@@ -39,7 +39,7 @@ pub(super) async fn withdraw(
     id: DecisionId,
     admits: Admits,
     reason: String,
-) -> Result<Decided, ServiceError> {
+) -> Result<DecisionWithTasks, ServiceError> {
     let (decision, _) = withdrawn(context, readable, id, &admits).await?;
     let withdrawal = Withdrawal { reason, corrected_by: None, keeps_outcome: false };
     context
@@ -52,17 +52,17 @@ pub(super) async fn withdraw(
 /// Whether the caller recorded a decision, and no approved minutes or letter have made it known.
 pub(super) async fn is_own_slip(
     context: &CouncilContext,
-    Decided { decision, follow_ups, .. }: &Decided,
+    DecisionWithTasks { decision, tasks, .. }: &DecisionWithTasks,
 ) -> Result<bool, ServiceError> {
     let is_own =
         decision.details.recorded_by.as_ref().is_some_and(|it| it.id == context.caller.actor.id);
     // A letter counts as issued even if its task has been reopened since.
-    let is_known = |it: &Task| {
-        is_approved(it)
-            || (it.kind == FollowUpKind::Letter
-                && (it.details.sent_to.is_some() || it.details.marks.issued_sha256.is_some()))
+    let is_known = |task: &Task| {
+        is_approved(task)
+            || (task.kind == FollowUpKind::Letter
+                && (task.details.sent_to.is_some() || task.details.marks.issued_sha256.is_some()))
     };
-    let is_slip = is_own && !follow_ups.iter().any(is_known);
+    let is_slip = is_own && !tasks.iter().any(is_known);
     let Some(id) = decision.sitting_id.filter(|_| is_slip) else {
         return Ok(is_slip && decision.kind == DecisionKind::Urgent);
     };
@@ -88,7 +88,7 @@ pub(super) async fn withdrawn(
     id: DecisionId,
     admits: &Admits,
 ) -> Result<(Decision, Case), ServiceError> {
-    let Decided { decision, case, .. } = get(context, id).await?;
+    let DecisionWithTasks { decision, case, .. } = get(context, id).await?;
     let mut decision = current(Some(decision), admits)?;
     withdrawable(&decision)?;
     check_authority(context, &decision, &case, is_readable(readable, Some(&case))).await?;
@@ -109,10 +109,10 @@ pub(super) async fn withdraw_in_txn(
     let why = Some(withdrawal.reason.clone());
     decision.details.withdrawal = Some(withdrawal);
     let decision = unit.update(decision, why.clone()).await?;
-    let mut follow_ups = task_list_of_decision(unit.tx, unit.council, decision.id).await?;
-    follow_ups.retain(|it| !kept.contains(it));
-    put_right_in_txn(unit, &decision, &follow_ups).await?;
-    let mut plan = engine::plan(follow_ups, unit.now);
+    let mut tasks = task_list_of_decision(unit.tx, unit.council, decision.id).await?;
+    tasks.retain(|it| !kept.contains(it));
+    put_right_in_txn(unit, &decision, &tasks).await?;
+    let mut plan = engine::plan(tasks, unit.now);
     plan.judge(|_, _| [Verdict::cancel(DECISION_WITHDRAWN)]);
     engine::store_in_txn(unit, plan, None).await?;
     if let Some(id) = decision.booking_id {

@@ -10,13 +10,13 @@ use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, StoreError};
 
 use super::memory::{PerCase, is_final, keep_final};
-use super::{Done, Extent, Only, closed, is_among};
+use super::{Done, Extent, OnlyCases, closed, is_among};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::due::{assess, carry_out_in_txn};
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::{Booking, BookingFilter};
-use crate::bookings::store::{Placed, booking_list_placed};
+use crate::bookings::store::{PlacedBooking, booking_list_placed};
 use crate::sittings::deadlines::edition_for;
 use crate::tasks::record::Task;
 
@@ -37,8 +37,8 @@ pub(crate) async fn settled_item(
         closed::defer(context, item, reason).await?;
         return Ok((Item::load(context, scope, id).await?, None));
     }
-    let place = (item.sitting.panel.as_str(), item.sitting.held_on);
-    if !may_be_due(context, &item.booking, place, today, Extent::All) {
+    let (panel, held_on) = (item.sitting.panel.as_str(), item.sitting.held_on);
+    if !may_be_due(context, &item.booking, panel, held_on, today, Extent::All) {
         return Ok((item, None));
     }
     let (judgement, due) = assess(context, &item, today).await?;
@@ -55,7 +55,8 @@ pub(crate) async fn settled_item(
 /// Does the due work of the bookings that match the filter's case and sitting.
 pub(super) async fn settle(
     context: &CouncilContext,
-    (filter, only): (&BookingFilter, Only<'_>),
+    filter: &BookingFilter,
+    only: OnlyCases<'_>,
     as_of: NaiveDate,
     extent: Extent,
 ) -> Result<Done, ServiceError> {
@@ -75,7 +76,7 @@ pub(super) async fn settle(
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
         page.retain(|it| is_among(only, Some(it.booking.case_id)));
-        page.retain(|it| may_be_due(context, &it.booking, (&it.panel, it.held_on), as_of, extent));
+        page.retain(|it| may_be_due(context, &it.booking, &it.panel, it.held_on, as_of, extent));
         if page.is_empty() && !full {
             return Ok(done);
         }
@@ -86,7 +87,7 @@ pub(super) async fn settle(
         }
         let cases: Vec<CaseId> = page.iter().map(|placed| placed.booking.case_id).collect();
         let mut known = memory.as_ref().map(|it| it.find(&cases)).unwrap_or_default();
-        for Placed { booking, held_on, .. } in page {
+        for PlacedBooking { booking, held_on, .. } in page {
             let settled = known.entry(booking.case_id).or_default();
             if settled.contains(&booking.id) || is_final(context, &booking) {
                 continue;
@@ -164,11 +165,12 @@ async fn carry_out(
 fn may_be_due(
     context: &CouncilContext,
     booking: &Booking,
-    (panel, held_on): (&str, NaiveDate),
+    panel: &str,
+    held_on: NaiveDate,
     as_of: NaiveDate,
     extent: Extent,
 ) -> bool {
-    let policy = edition_for(context, booking.booked_on, (panel, held_on));
+    let policy = edition_for(context, booking.booked_on, panel, held_on);
     let (Ok(policy), true) = (policy, booking.is_active()) else { return false };
     let papers = policy.panel(Some(panel)).and_then(|panel| panel.papers_due(held_on));
     let past = papers.is_none_or(|due| due.on <= as_of);

@@ -16,7 +16,7 @@ use serde_json::json;
 use super::store::panels_sitting_from;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::tasks::engine::{self, Lock, own_work};
 use crate::tasks::record::{Verdict, WantedTask};
 use crate::tasks::service::{Draft, Origin};
@@ -48,8 +48,10 @@ fn vacancy(
     panel: &str,
     today: NaiveDate,
 ) -> Option<Vacancy> {
-    let is_chair = |it: &&PanelMember| {
-        it.panel == *panel && it.person_ref.is_some() && posts.has(panel, it.role.as_str())
+    let is_chair = |member: &&PanelMember| {
+        member.panel == *panel
+            && member.person_ref.is_some()
+            && posts.has(panel, member.role.as_str())
     };
     let ends: Vec<NaiveDate> =
         terms.iter().filter(is_chair).map(|it| it.to_on).collect::<Option<_>>()?;
@@ -65,7 +67,7 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
     let tasks = async |conn: &mut Conn| actions_with_code(conn, council, APPOINT_CHAIR).await;
     let (panels, tasks) = context.read(async |conn, _| conn.both(panels, tasks).await).await?;
     let (file, mut wanted) =
-        (PanelFile::default().fetch(context, [Part::Terms]).await?, Vec::new());
+        (PanelFile::default().fetch(context, [FilePart::Terms]).await?, Vec::new());
     for panel in panels {
         let Some(Vacancy { since: last }) = vacancy(&file.terms, &posts, &panel, today) else {
             continue;

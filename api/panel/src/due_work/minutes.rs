@@ -20,12 +20,12 @@ use serde_json::json;
 use super::store::sittings_with_open_minutes;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::minutes::record::MinutesStatus;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
 use crate::tasks::distribution::recipients;
 use crate::tasks::engine::{self, Lock, own_work};
-use crate::tasks::minutes_steps::{Progress, Step, revision_of};
+use crate::tasks::minutes_steps::{MinutesProgress, MinutesStep, revision_of};
 use crate::tasks::record::TaskDetails;
 use crate::tasks::record::{FollowUpKind, Plan, Task, Verdict, joined};
 use crate::tasks::service::{Draft, Origin};
@@ -57,32 +57,32 @@ pub(super) async fn update_tasks(
         if ids.is_empty() {
             ids = [sittings_with_open_minutes(conn, council).await?, past.clone()].concat();
         }
-        let parts = [Part::Minutes, Part::Sittings];
+        let parts = [FilePart::Minutes, FilePart::Sittings];
         Ok::<_, StoreError>((PanelFile::of_sittings(ids).load(conn, council, parts).await?, past))
     });
     let (file, past) = read.await?;
     // These sittings have no decision that requires minutes, so the policy is asked whether their other items do.
     let is_in_question = |sitting: &&Sitting| {
-        let progress = Progress::in_file(&file, sitting.id);
+        let progress = MinutesProgress::in_file(&file, sitting.id);
         let is_over = past.contains(&sitting.id) && sitting.held_on < today;
         progress.next().is_some()
-            && progress.of_children(Step::Write).next().is_none()
-            && (is_over || progress != Progress::default())
+            && progress.of_children(MinutesStep::Write).next().is_none()
+            && (is_over || progress != MinutesProgress::default())
             && context.policy(sitting.held_on).is_ok_and(has_minutes)
     };
     let asked: Vec<SittingId> =
         file.sittings.values().filter(is_in_question).map(|it| it.id).collect();
-    let agendas = (!asked.is_empty()).then_some(Part::Agendas);
+    let agendas = (!asked.is_empty()).then_some(FilePart::Agendas);
     let file = file.for_sittings(asked.clone()).read(context, agendas).await?;
     for (id, sitting) in &file.sittings {
-        let progress = Progress::in_file(&file, *id);
+        let progress = MinutesProgress::in_file(&file, *id);
         let required = match asked.contains(id) {
             true => without_decision(context, sitting, file.agenda(*id)).await?,
-            false => of_children(&progress, Step::Write),
+            false => of_children(&progress, MinutesStep::Write),
         };
-        let own = progress.tasks.iter().filter(|it| Step::of(it).is_some()).cloned();
+        let own = progress.tasks.iter().filter(|it| MinutesStep::of(it).is_some()).cloned();
         let mut plan = engine::plan(own, context.services.now());
-        decide(context.policy(sitting.held_on)?, (*id, &progress), required, &mut plan);
+        decide(context.policy(sitting.held_on)?, *id, &progress, required, &mut plan);
         engine::settle(own_work(context), Lock::Minutes(*id, progress), plan.changes()).await?;
     }
     Ok(())
@@ -91,14 +91,16 @@ pub(super) async fn update_tasks(
 /// Plans the task for the next step of a sitting's minutes, and ends the tasks for other steps.
 fn decide(
     policy: &Policy,
-    (id, progress): (SittingId, &Progress),
+    id: SittingId,
+    progress: &MinutesProgress,
     required: Option<Draft>,
     plan: &mut Plan,
 ) {
     let wanted = progress.next().and_then(|step| {
         let origin = Origin { sitting_id: Some(id), ..Origin::default() };
         // A user can cancel the chair's task, so it does not come back. The other tasks can only be completed.
-        let returns = if step == Step::Approve { ComesBack::Never } else { ComesBack::AtOnce };
+        let returns =
+            if step == MinutesStep::Approve { ComesBack::Never } else { ComesBack::AtOnce };
         let mut task = draft(policy, progress, step, required)?.wanted(origin).returning(returns);
         task.updates_details = true;
         Some(task)
@@ -115,7 +117,7 @@ fn has_minutes(policy: &Policy) -> bool {
 }
 
 /// Merges the tasks that the sitting's decisions have for one step into a single task.
-fn of_children(progress: &Progress, step: Step) -> Option<Draft> {
+fn of_children(progress: &MinutesProgress, step: MinutesStep) -> Option<Draft> {
     let all = progress.of_children(step);
     let first = all.clone().next()?;
     Some(Draft {
@@ -158,8 +160,8 @@ async fn without_decision(
 /// The task for a step. `required` is what the policy says about writing the minutes. Its dates apply to the first revision.
 fn draft(
     policy: &Policy,
-    progress: &Progress,
-    step: Step,
+    progress: &MinutesProgress,
+    step: MinutesStep,
     required: Option<Draft>,
 ) -> Option<Draft> {
     let (latest, is_first) = (progress.revisions.last(), progress.revision() == 1);
@@ -170,7 +172,7 @@ fn draft(
         })
     };
     let (mut draft, description) = match step {
-        Step::Write => {
+        MinutesStep::Write => {
             let waits = required
                 .as_ref()
                 .is_some_and(|it| !it.clauses.iter().any(|id| is_met_with_chair(policy, id)));
@@ -181,7 +183,7 @@ fn draft(
             draft.details.other.insert(Output::Addressees.name().to_owned(), json!([PANEL_CHAIR]));
             (draft, "Write the minutes of the sitting, and send them to the chair.")
         }
-        Step::Approve => {
+        MinutesStep::Approve => {
             let mut draft = own(APPROVE_MINUTES, PANEL_CHAIR, progress.with_chair_on()?)?;
             // The task changes with the draft, so that completing it approves no other text than the chair has read.
             draft.details.marks.minutes_version = Some(latest?.version);
@@ -198,7 +200,7 @@ fn draft(
                 "Read the draft of the minutes, and approve it.",
             )
         }
-        Step::Distribute => {
+        MinutesStep::Distribute => {
             let (usual, earlier) = (
                 own(MINUTES, PANEL_ADMINISTRATOR, latest?.approved_on?)?,
                 progress.earlier_recipients(),
@@ -223,23 +225,25 @@ fn draft(
     };
     draft.details.revision = Some(progress.revision());
     draft.details.other.extend(
-        latest.filter(|_| step != Step::Write).map(|it| ("minutesId".to_owned(), json!(it.id))),
+        latest
+            .filter(|_| step != MinutesStep::Write)
+            .map(|it| ("minutesId".to_owned(), json!(it.id))),
     );
     Some(draft.saying(description))
 }
 
 /// The kind and the day of the record by which the step of a task was taken.
-fn done(progress: &Progress, task: &Task) -> Option<(RecordKind, NaiveDate)> {
+fn done(progress: &MinutesProgress, task: &Task) -> Option<(RecordKind, NaiveDate)> {
     let revision = progress.revisions.iter().find(|it| it.number == revision_of(task));
-    match Step::of(task)? {
-        Step::Write => Some((RecordKind::FollowUp, progress.with_chair_on()?)),
-        Step::Approve => Some((RecordKind::MinutesApproval, revision?.approved_on?)),
-        Step::Distribute => {
+    match MinutesStep::of(task)? {
+        MinutesStep::Write => Some((RecordKind::FollowUp, progress.with_chair_on()?)),
+        MinutesStep::Approve => Some((RecordKind::MinutesApproval, revision?.approved_on?)),
+        MinutesStep::Distribute => {
             let first = revision.filter(|it| it.number == progress.revision())?.distributed_on?;
             Some((
                 RecordKind::FollowUp,
                 progress
-                    .of_children(Step::Distribute)
+                    .of_children(MinutesStep::Distribute)
                     .filter_map(|it| it.completed_on)
                     .fold(first, NaiveDate::max),
             ))

@@ -49,6 +49,7 @@ pub enum About<'a> {
     FollowUps(&'a TaskFilter),
 }
 
+/// How much of the due work to do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
     /// Only what changes the status of bookings, from which facts about children follow.
@@ -59,6 +60,7 @@ pub enum Extent {
     AllAsOf(NaiveDate),
 }
 
+/// What a run of the due work has done.
 #[derive(Debug, Default)]
 pub struct Done {
     /// Codes of the new notices about bookings, one for each booking; without those about a removal.
@@ -71,6 +73,7 @@ pub struct Done {
     pub overdue: usize,
 }
 
+/// Does the due work for some records.
 pub fn catch_up<'a>(
     context: &'a CouncilContext,
     about: About<'a>,
@@ -91,7 +94,7 @@ pub fn catch_up<'a>(
         };
         let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
         closed::defer_all(context, &filter).await?;
-        let mut done = bookings::settle(context, (&filter, None), as_of, extent).await?;
+        let mut done = bookings::settle(context, &filter, None, as_of, extent).await?;
         // One case's tasks are updated even for `Extent::Status`, because its completed tasks are among its facts.
         if extent != Extent::Status || matches!(about, About::Case(_)) {
             children::update_tasks(context, case_id.map(|id| vec![id])).await?;
@@ -115,7 +118,7 @@ pub fn catch_up<'a>(
                 Box::pin(chairs::settle(context)).await?;
                 Box::pin(restrictions::settle(context)).await?;
             }
-            done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
+            done.overdue = overdue::notify(context, &filter, None, as_of).await?;
         }
         Ok(done)
     })
@@ -143,17 +146,17 @@ pub(crate) async fn catch_up_within(
         Ok::<_, ServiceError>(distinct(ids))
     });
     let (ids, today) = (read.await?, context.services.today());
-    bookings::settle(context, (&BookingFilter::default(), Some(&ids)), today, Extent::All).await?;
+    bookings::settle(context, &BookingFilter::default(), Some(&ids), today, Extent::All).await?;
     children::update_tasks(context, Some(ids.clone())).await?;
     minutes::update_tasks(context, filter.sitting_id).await?;
-    overdue::notify(context, (filter, Some(&ids)), today).await.map(drop)
+    overdue::notify(context, filter, Some(&ids), today).await.map(drop)
 }
 
 /// The cases to which due work is limited, sorted by id; `None` for all cases.
-type Only<'a> = Option<&'a [CaseId]>;
+type OnlyCases<'a> = Option<&'a [CaseId]>;
 
 /// Whether a record's case is among `only`. A record without a case always counts.
-fn is_among(only: Only<'_>, case: Option<CaseId>) -> bool {
+fn is_among(only: OnlyCases<'_>, case: Option<CaseId>) -> bool {
     only.zip(case).is_none_or(|(ids, id)| ids.binary_search(&id).is_ok())
 }
 

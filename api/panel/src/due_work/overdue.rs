@@ -9,12 +9,14 @@ use permanence_store::ids::{BookingId, TaskId};
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::store::notices_about;
-use super::{Only, is_among};
+use super::{OnlyCases, is_among};
 use crate::tasks::engine::{self, Lock, own_work};
 use crate::tasks::record::{ABOUT_ACCESS, Cause, TASKS, Task, TaskFilter, TaskState, WantedTask};
-use crate::tasks::siblings::once;
-use crate::tasks::stand_ins::{MinutesOf, minutes_once, reviews_once};
-use crate::tasks::store::{task_list_of_booking, task_list_of_kinds, task_list_to_remind};
+use crate::tasks::siblings::without_twins;
+use crate::tasks::stand_ins::{MinutesOf, without_covered_reviews, without_duplicate_minutes};
+use crate::tasks::store::{
+    TaskPage, task_list_of_booking, task_list_of_kinds, task_list_to_remind,
+};
 
 /// Number of tasks read at a time.
 const PAGE: i64 = 200;
@@ -22,7 +24,8 @@ const PAGE: i64 = 200;
 /// Creates the notices for the overdue tasks and due reminders that match a filter. Returns how many it created.
 pub(super) async fn notify(
     context: &CouncilContext,
-    (about, only): (&TaskFilter, Only<'_>),
+    about: &TaskFilter,
+    only: OnlyCases<'_>,
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     let TaskFilter { case_id, booking_id, sitting_id, decision_id, .. } = *about;
@@ -40,16 +43,18 @@ pub(super) async fn notify(
         loop {
             let (filter, kinds) = (late.clone(), kinds.to_vec());
             let read = context.work().list(async move |conn, caller| {
-                let (all, rows) = (CaseScope::all(), (after.as_ref(), PAGE));
+                let (all, rows) =
+                    (CaseScope::all(), TaskPage { after: after.as_ref(), limit: PAGE });
                 task_list_of_kinds(conn, &caller.council, &all, &kinds, &filter, rows).await
             });
             let mut page = read.await?;
             after = last_if_full(&page).map(|last| (last.due_key, last.id));
             page.retain(|it| is_among(only, it.case_id));
             let read = own_work(context).list(async move |conn, caller| {
-                let page = minutes_once(conn, (caller, None), page, MinutesOf::Sitting).await?;
-                let page = reviews_once(conn, caller, page).await?;
-                once(conn, caller, page).await
+                let page =
+                    without_duplicate_minutes(conn, caller, None, page, MinutesOf::Sitting).await?;
+                let page = without_covered_reviews(conn, caller, page).await?;
+                without_twins(conn, caller, page).await
             });
             let tasks = read.await?.into_iter().filter(|it| is_chased(it, about));
             made += create(context, tasks.filter_map(|it| overdue(&it, as_of)).collect(), as_of)
@@ -59,7 +64,7 @@ pub(super) async fn notify(
             }
         }
     }
-    Ok(made + remind(context, (about, only), as_of).await?)
+    Ok(made + remind(context, about, only, as_of).await?)
 }
 
 /// Whether an overdue task gets a notice.
@@ -76,7 +81,8 @@ fn is_chased(task: &Task, about: &TaskFilter) -> bool {
 /// Creates the notices for the reminders that are due.
 async fn remind(
     context: &CouncilContext,
-    (about, only): (&TaskFilter, Only<'_>),
+    about: &TaskFilter,
+    only: OnlyCases<'_>,
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     let (mut made, mut after) = (0, None);
@@ -104,15 +110,15 @@ pub(super) async fn notify_of_booking(
     let (today, council) = (context.services.today(), &context.caller.council);
     let read = async |conn: &mut Conn| task_list_of_booking(conn, council, id).await;
     let all = context.services.store.read(read).await?;
-    let is_late = |one: &Task| {
-        let is_due = one.due_key < today || one.remind_on.is_some_and(|day| day <= today);
-        TASKS.contains(&one.kind) && one.status == TaskState::Open && is_due
+    let is_late = |task: &Task| {
+        let is_due = task.due_key < today || task.remind_on.is_some_and(|day| day <= today);
+        TASKS.contains(&task.kind) && task.status == TaskState::Open && is_due
     };
     if !all.iter().any(is_late) {
         return Ok(());
     }
     let filter = TaskFilter { booking_id: Some(id), ..TaskFilter::default() };
-    notify(context, (&filter, None), today).await.map(drop)
+    notify(context, &filter, None, today).await.map(drop)
 }
 
 async fn create(

@@ -22,7 +22,7 @@ use permanence_store::ids::{CaseId, SittingId};
 
 use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, CASE_CLOSED, recommendation_of};
 use crate::decisions::record::REVIEW;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::tasks::record::{FollowUpKind, Task, TaskState};
 
 const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
@@ -34,21 +34,22 @@ const WITHOUT_SITTING: Days = Days::new(84);
 pub type OverdueRequests = HashMap<CaseId, Vec<Finding>>;
 
 /// The panel and the date of some sittings, with the dates of those panels' later sittings.
-pub(super) struct Diary {
+pub(super) struct SittingDates {
     pub(super) sittings: HashMap<SittingId, (String, NaiveDate)>,
     pub(super) days: SittingDays,
 }
 
 /// The request of one booking, with the other records of its child.
-pub(super) struct Request<'a> {
+pub(super) struct PostponedRequest<'a> {
     pub(super) booking: &'a Booking,
     pub(super) bookings: &'a [Booking],
     pub(super) tasks: &'a [Task],
     pub(super) child: Option<&'a Child>,
-    pub(super) diary: &'a Diary,
+    pub(super) diary: &'a SittingDates,
     pub(super) policy: &'a Policy,
 }
 
+/// A finding for each request of these children that has missed the sitting which should have heard it.
 pub async fn overdue_requests(
     context: &CouncilContext,
     children: &[Child],
@@ -78,21 +79,27 @@ async fn findings(
 ) -> Result<OverdueRequests, ServiceError> {
     let (policy, mut found) = (context.policy(as_of)?, OverdueRequests::new());
     let file = PanelFile::of_cases(children.iter().map(|it| it.case.id));
-    let file = file.read(context, [Part::Bookings]).await?;
+    let file = file.read(context, [FilePart::Bookings]).await?;
     let waits = |it: &&Child| file.bookings(it.case.id).iter().any(|it| is_undecided(policy, it));
     let children: Vec<&Child> = children.iter().filter(waits).collect();
     let ids = || children.iter().map(|it| it.case.id);
-    let file = file.only_cases(ids()).read(context, [Part::Sittings]).await?;
+    let file = file.only_cases(ids()).read(context, [FilePart::Sittings]).await?;
     if file.sittings.values().all(|it| it.held_on >= as_of) {
         return Ok(found);
     }
-    let diary = Diary::load(context, &file, ids()).await?;
-    let file = file.read(context, [Part::Tasks]).await?;
+    let diary = SittingDates::load(context, &file, ids()).await?;
+    let file = file.read(context, [FilePart::Tasks]).await?;
     for child in children {
         let (bookings, tasks) = (file.bookings(child.case.id), file.tasks(child.case.id));
         for booking in bookings.iter().filter(|it| is_undecided(policy, it)) {
-            let request =
-                Request { booking, bookings, tasks, child: Some(child), diary: &diary, policy };
+            let request = PostponedRequest {
+                booking,
+                bookings,
+                tasks,
+                child: Some(child),
+                diary: &diary,
+                policy,
+            };
             if let Some(finding) = request.finding(as_of)
                 && request.lasts(&child.timeline(policy.dictionary(), as_of)?.closed())
             {
@@ -123,7 +130,7 @@ pub(super) fn brings_back(policy: &Policy, task: &Task) -> bool {
         || (task.decision_id.is_some() && is_done_by_booking(policy, &task.code))
 }
 
-impl Diary {
+impl SittingDates {
     /// Loads the dates for the bookings of these cases. `file` must contain their sittings.
     pub(super) async fn load(
         context: &CouncilContext,
@@ -145,21 +152,21 @@ impl Diary {
     }
 }
 
-impl Request<'_> {
+impl PostponedRequest<'_> {
     /// The other bookings that have taken over this request.
     /// A booking that was made earlier counts if it is on a later agenda.
     pub(super) fn successors(&self) -> impl Iterator<Item = &Booking> {
-        let is_later = |it: &Booking| {
-            it.id > self.booking.id
-                || (it.holds_place()
+        let is_later = |booking: &Booking| {
+            booking.id > self.booking.id
+                || (booking.holds_place()
                     && !self.booking.is_listed()
-                    && self.diary.held_on(it) > self.diary.held_on(self.booking))
+                    && self.diary.held_on(booking) > self.diary.held_on(self.booking))
         };
         // Of two bookings, at most one takes over from the other.
-        let is_overtaken = |it: &Booking| {
+        let is_overtaken = |booking: &Booking| {
             self.booking.holds_place()
-                && !it.is_listed()
-                && self.diary.held_on(self.booking) > self.diary.held_on(it)
+                && !booking.is_listed()
+                && self.diary.held_on(self.booking) > self.diary.held_on(booking)
         };
         self.bookings.iter().filter(move |it| {
             it.request_type == self.booking.request_type
@@ -191,11 +198,11 @@ impl Request<'_> {
 
     /// The day on which the panel wants to see the case again, or else by which the last action of its decision is due.
     pub(super) fn review_on(&self) -> Option<NaiveDate> {
-        let is_awaited = |it: &&Task| {
-            it.code == *REVIEW
-                || (it.status != TaskState::Cancelled
-                    && !brings_back(self.policy, it)
-                    && it.details.due_set_by.is_none())
+        let is_awaited = |task: &&Task| {
+            task.code == *REVIEW
+                || (task.status != TaskState::Cancelled
+                    && !brings_back(self.policy, task)
+                    && task.details.due_set_by.is_none())
         };
         let actions = self
             .own_tasks()
@@ -207,8 +214,9 @@ impl Request<'_> {
     pub(super) fn due_on(&self) -> Option<NaiveDate> {
         let (panel, held_on) = self.diary.sittings.get(&self.booking.sitting_id)?;
         // After a decision, the policy's own task names the first sitting with room.
-        let names_sitting = |it: &&Task| {
-            brings_back(self.policy, it) && is_due_at_sitting(self.policy, &it.code, &it.clauses)
+        let names_sitting = |task: &&Task| {
+            brings_back(self.policy, task)
+                && is_due_at_sitting(self.policy, &task.code, &task.clauses)
         };
         let of_task = self.own_tasks().filter(names_sitting).filter_map(|it| it.due_on).max();
         let with_room = self.booking.details.target.as_ref().map(|it| it.on).or(of_task);

@@ -18,11 +18,11 @@ const FEW: usize = 10;
 
 /// The day and the position in the audit log at which a council last had no due work left.
 #[derive(Default)]
-struct Reached(Lock<Option<(NaiveDate, Mark)>>);
+struct LastCompleted(Lock<Option<(NaiveDate, Mark)>>);
 
 pub(super) async fn update(context: &CouncilContext) -> Result<Done, ServiceError> {
     let today = context.services.today();
-    let reached = context.services.kept.of::<Reached>(&context.caller.council);
+    let reached = context.services.kept.of::<LastCompleted>(&context.caller.council);
     let last = reached.0.lock().await.clone().filter(|(day, _)| *day == today);
     let read = context.work().list(async move |conn, caller| {
         let since = last.as_ref().map(|(_, last)| last.seq);
@@ -52,7 +52,7 @@ pub(super) async fn update(context: &CouncilContext) -> Result<Done, ServiceErro
     }
     let mut done = Done::default();
     for case_id in filters {
-        let more = bookings::settle(context, (&of(case_id), None), today, Extent::Status).await?;
+        let more = bookings::settle(context, &of(case_id), None, today, Extent::Status).await?;
         done.notices.extend(more.notices);
         done.removals += more.removals;
         done.left += more.left;

@@ -23,7 +23,8 @@ const OF_REVIEW: &str = "endorsing_review_on";
 pub(super) fn warnings(
     policy: &Policy,
     child: &Child,
-    (before, form): (&Map<String, Value>, &FormSubmission),
+    before: &Map<String, Value>,
+    form: &FormSubmission,
     today: NaiveDate,
 ) -> Vec<RecordWarning> {
     let is_it = |code: &Value| code == form.form.as_str();

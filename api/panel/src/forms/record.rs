@@ -28,6 +28,7 @@ pub struct FormSubmission {
     pub updated_at: DateTime<Utc>,
 }
 
+/// Whose forms to list: those of one case, or those about the council.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FormsAbout {
     Case(CaseId),

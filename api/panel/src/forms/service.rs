@@ -145,7 +145,7 @@ async fn plan(
         created_at: now,
         updated_at: now,
     };
-    let warnings = warnings(context, child.as_ref(), (&Map::new(), &submission))?;
+    let warnings = warnings(context, child.as_ref(), &Map::new(), &submission)?;
     Ok(CheckedForm {
         warnings,
         ..judged(context, submission, child.as_ref(), booking.as_ref()).await?
@@ -155,11 +155,12 @@ async fn plan(
 fn warnings(
     context: &CouncilContext,
     child: Option<&Child>,
-    change: (&Map<String, Value>, &FormSubmission),
+    before: &Map<String, Value>,
+    form: &FormSubmission,
 ) -> Result<Vec<RecordWarning>, ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
-    Ok(child.map(|child| days::warnings(policy, child, change, today)).unwrap_or_default())
+    Ok(child.map(|child| days::warnings(policy, child, before, form, today)).unwrap_or_default())
 }
 
 pub async fn get(
@@ -229,7 +230,7 @@ pub async fn update(
     if after == before {
         return judged(context, before, child.as_ref(), booking.as_ref()).await;
     }
-    let warnings = warnings(context, child.as_ref(), (&before.content, &after))?;
+    let warnings = warnings(context, child.as_ref(), &before.content, &after)?;
     ask.check(&warnings)?;
     let child = child.map(|child| without_form(child, &before));
     after.judged_by = context.judged_by(policy);

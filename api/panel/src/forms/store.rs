@@ -65,10 +65,10 @@ pub(super) async fn form_submission_note_repeat_in_txn(
     let all =
         form_submission_list(tx, council, &FormsAbout::Case(case_id), &filter, None, ALL_ROWS)
             .await?;
-    let is_same = |it: &&FormSubmission| {
-        (it.version, it.booking_id, &it.submitted_by, &it.content)
+    let is_same = |submission: &&FormSubmission| {
+        (submission.version, submission.booking_id, &submission.submitted_by, &submission.content)
             == (1, new.booking_id, &new.submitted_by, &new.content)
-            && local_day(it.created_at) == local_day(new.created_at)
+            && local_day(submission.created_at) == local_day(new.created_at)
     };
     // Only an unbroken run counts: after a different submission, the same answers are a real change back.
     if let Some(first) = all.iter().rev().filter(|it| it.id != new.id).take_while(is_same).last() {

@@ -16,7 +16,7 @@ use uuid::Uuid;
 use crate::attendance::record::{Attendance, Capacity, Interest, guest_name};
 use crate::attendance::saving::{admit, late_seat, save};
 use crate::attendance::scope::absent;
-use crate::attendance::service::{Attended, Present, entry, of_sitting, takes_attendance};
+use crate::attendance::service::{Present, SittingAttendance, entry, of_sitting, takes_attendance};
 use crate::attendance::terms::all_terms;
 use crate::attendance::ticked::entry_of;
 use crate::attendance::typed_names::name_guest;
@@ -39,7 +39,7 @@ pub(super) struct Attendee {
 
 /// The attendance of a sitting, seen from one booking.
 pub(super) struct Room {
-    pub(super) attended: Attended,
+    pub(super) attended: SittingAttendance,
     pub(super) booking_id: BookingId,
     /// This booking, and those of the siblings who are heard together with it.
     pub(super) item: Vec<BookingId>,
@@ -178,18 +178,18 @@ impl Room {
     fn changed(&self, item: &Item, change: &Change) -> Result<Vec<Attendance>, StoreError> {
         let bookings: Vec<Booking> = item.others.iter().chain([&item.booking]).cloned().collect();
         let numbers = numbers(&item.sitting, &bookings);
-        let is_ahead = |it: &&Booking| {
-            numbers.get(&it.id) > numbers.get(&self.booking_id)
-                && it.status != BookingStatus::Decided
-                && recommendation_of(it).is_none()
+        let is_ahead = |booking: &&Booking| {
+            numbers.get(&booking.id) > numbers.get(&self.booking_id)
+                && booking.status != BookingStatus::Decided
+                && recommendation_of(booking).is_none()
         };
         let ahead = bookings.iter().filter(is_ahead).map(|it| it.id);
         let from_here: Vec<BookingId> = ahead.chain(self.item.iter().copied()).collect();
         // If no one is on the list yet, these people have been there from the start.
         // A substitute can be on it beforehand, from a member's apologies.
-        let is_awaited = |it: &Attendee| {
+        let is_awaited = |attendee: &Attendee| {
             item.sitting.status == SittingStatus::Scheduled
-                && it.model.capacity == Capacity::Substitute
+                && attendee.model.capacity == Capacity::Substitute
         };
         let is_first = self
             .attendees

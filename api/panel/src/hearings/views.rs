@@ -193,9 +193,10 @@ fn decided_by_others(context: &CouncilContext, item: &Item) -> Result<Vec<String
     let all = outcomes_of(context, item)?.into_iter();
     // Once the panel has recommended, a post that may decide has the last word.
     let is_recommended = recommendation_of(&item.booking).is_some() || item.awaited.is_some();
-    let is_of_other = |it: &AllowedOutcome| {
-        !it.decided_by.iter().any(is_chair)
-            || (is_recommended && it.decided_by.iter().any(|post| !means_the_chair(post.as_str())))
+    let is_of_other = |outcome: &AllowedOutcome| {
+        !outcome.decided_by.iter().any(is_chair)
+            || (is_recommended
+                && outcome.decided_by.iter().any(|post| !means_the_chair(post.as_str())))
     };
     Ok(all.filter(is_of_other).map(|it| it.code.to_string()).collect())
 }
@@ -213,8 +214,9 @@ fn chair_name(
     let away = away.collect_vec();
     let mut there = Attendance::of_item(&attended.attendance, &room.item);
     there.retain(|it| !it.person().is_some_and(|person| away.contains(&person)));
-    let at = (&attended.sitting, item.booking.session.as_ref());
-    Ok(chair_of(policy, at, &there, &attended.names).and_then(|(_, name)| name))
+    let session = item.booking.session.as_ref();
+    Ok(chair_of(policy, &attended.sitting, session, &there, &attended.names)
+        .and_then(|(_, name)| name))
 }
 
 impl ObstacleView {

@@ -13,7 +13,7 @@ use crate::bookings::item::Item;
 use crate::bookings::views_forms::recommendation;
 use crate::decisions::outcomes::outcomes_of;
 use crate::decisions::record::{DecisionKind, REVIEW, on_behalf_of};
-use crate::decisions::service::{Decided, NewDecision};
+use crate::decisions::service::{DecisionWithTasks, NewDecision};
 use crate::offers::forms::outcomes_for_caller;
 use crate::offers::schemas::add_field;
 use crate::tasks::record::{Task, TaskState};
@@ -22,7 +22,7 @@ use crate::tasks::record::{Task, TaskState};
 pub(super) async fn outcomes(
     context: &CouncilContext,
     item: &Item,
-    decided: &Decided,
+    decided: &DecisionWithTasks,
 ) -> Result<Vec<AllowedOutcome>, ServiceError> {
     let (mut open, policy) = (item.clone(), context.policy(item.sitting.held_on)?);
     open.booking.status = item.booking.after(BookingMove::Reopen).unwrap_or(item.booking.status);
@@ -37,8 +37,9 @@ pub(super) async fn outcomes(
         }
     } else {
         let (allowed, offered) = Box::pin(outcomes_for_caller(context, &open)).await?;
-        let is_offered = |it: &AllowedOutcome| {
-            it.code == decided.decision.outcome || offered.iter().any(|code| it.code == **code)
+        let is_offered = |outcome: &AllowedOutcome| {
+            outcome.code == decided.decision.outcome
+                || offered.iter().any(|code| outcome.code == **code)
         };
         all = allowed.into_iter().filter(is_offered).collect_vec();
     }
@@ -90,16 +91,18 @@ fn add_facts(form: &mut Value, policy: &Policy, sent: &Map<String, Value>) {
 pub(super) fn recorded(
     caller: &Caller,
     item: &Item,
-    Decided { decision, follow_ups, case, .. }: &Decided,
+    DecisionWithTasks { decision, tasks, case, .. }: &DecisionWithTasks,
 ) -> Value {
-    let is_typed = |it: &&Task| {
-        it.details.is_typed_at_panel() && it.code != *REVIEW && it.status != TaskState::Cancelled
+    let is_typed = |task: &&Task| {
+        task.details.is_typed_at_panel()
+            && task.code != *REVIEW
+            && task.status != TaskState::Cancelled
     };
-    let action = |it: &Task| {
-        let details = &it.details;
+    let action = |task: &Task| {
+        let details = &task.details;
         json!({
-            "continuesId": it.id, "action": it.code, "description": details.description,
-            "responsibleRole": it.responsible_role, "assignedTo": details.assigned_to, "dueOn": it.due_on,
+            "continuesId": task.id, "action": task.code, "description": details.description,
+            "responsibleRole": task.responsible_role, "assignedTo": details.assigned_to, "dueOn": task.due_on,
         })
     };
     let (details, sent) = (&decision.details, NewDecision::of(decision));
@@ -111,7 +114,7 @@ pub(super) fn recorded(
         "timescale": decision.timescale, "consensus": consensus, "memberViews": decision.dissent,
         "chairDecision": sent.chair_decision, "decidedBy": sent.decided_by, "carers": carers,
         "decidedOn": Some(decision.decided_on).filter(|on| *on != item.sitting.held_on),
-        "actions": follow_ups.iter().filter(is_typed).map(action).collect_vec(),
+        "actions": tasks.iter().filter(is_typed).map(action).collect_vec(),
         "onBehalfOf": on_behalf_of(decision), "reviewOn": details.review_on,
     });
     remove_nulls(&mut body);

@@ -14,9 +14,9 @@ pub(super) async fn schema(context: &CouncilContext, room: &Room) -> Result<Valu
     let sitting = &room.attended.sitting;
     let policy = context.policy(sitting.held_on)?;
     let panel = context.panel(sitting.held_on, Some(sitting.panel.as_str()))?;
-    let choice = |it: &Attendee| {
-        let post = label(policy, it.model.role.as_str());
-        json!({ "const": it.id, "title": it.name.iter().chain([&post]).join(", ") })
+    let choice = |attendee: &Attendee| {
+        let post = label(policy, attendee.model.role.as_str());
+        json!({ "const": attendee.id, "title": attendee.name.iter().chain([&post]).join(", ") })
     };
     let person = json!({ "type": "string", "oneOf": room.offered().map(choice).collect_vec() });
     let here = room.offered().filter(|it| it.is_at(&room.item)).map(|it| it.id).collect_vec();

@@ -20,7 +20,7 @@ use crate::bookings::offers::takes_advice;
 use crate::bookings::record::Booking;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
-use crate::minutes::service::Shown;
+use crate::minutes::service::VisibleMinutes;
 use crate::posts::record::check_posts;
 use crate::posts::record::on_behalf_sentence;
 use crate::posts::service::Posts;
@@ -140,7 +140,7 @@ pub(crate) async fn record_attempt(
 pub(crate) async fn add_to_minutes(
     context: &CouncilContext,
     scope: Option<&CaseScope>,
-    shown: &mut Shown,
+    shown: &mut VisibleMinutes,
 ) -> Result<(), ServiceError> {
     let Some(scope) = scope else { return Ok(()) };
     let (council, policy) = (&context.caller.council, context.policy(context.services.today())?);

@@ -13,7 +13,7 @@ use permanence_service::case_people::is_same_post;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Map;
 
-use crate::bookings::carers::{Request, names, present};
+use crate::bookings::carers::{RequestSubject, names, present};
 use crate::bookings::record::{Booking, about_in};
 use crate::decisions::record::Decision;
 
@@ -31,10 +31,10 @@ const POSTS: [&str; 9] = [
 ];
 
 /// The names that the records give each role.
-type Named = BTreeMap<String, Vec<String>>;
+type NamesByRole = BTreeMap<String, Vec<String>>;
 
 /// The carers of a decision.
-pub(super) struct Heard {
+pub(super) struct DecisionCarers {
     names: Vec<String>,
     are_adopters: bool,
     are_foster_carers: bool,
@@ -43,7 +43,7 @@ pub(super) struct Heard {
     have_child: bool,
 }
 
-impl Heard {
+impl DecisionCarers {
     /// Finds the carers of a decision; `None` if it is not about carers. `placed_on` is the day of the child's last move.
     pub(super) async fn of(
         context: &CouncilContext,
@@ -59,7 +59,8 @@ impl Heard {
             details.facts.as_ref().unwrap_or(&none),
             booking.map_or(&none, |it| &it.facts),
         );
-        let request = Request::new(context.policy(decision.decided_on)?, kind, about.as_ref());
+        let request =
+            RequestSubject::new(context.policy(decision.decided_on)?, kind, about.as_ref());
         if !request.is_about_carers() {
             return Ok(None);
         }
@@ -92,8 +93,8 @@ impl Heard {
         policy: &Policy,
         addressees: &[Code],
         copies: &[Code],
-        attended: &Named,
-        named: &mut Named,
+        attended: &NamesByRole,
+        named: &mut NamesByRole,
     ) -> Vec<String> {
         let is_theirs = |role: &Code| self.is_their_role(policy, role.as_str());
         let is_staff = |role: &Code| role.as_str().split('_').any(|word| POSTS.contains(&word));

@@ -27,7 +27,7 @@ use crate::tasks::completion::{Completion, apply_move, load_in_txn, store_change
 use crate::tasks::corrections::due_after;
 use crate::tasks::distribution::roles_in;
 use crate::tasks::engine::add_in_txn;
-use crate::tasks::judgement::{Known, known, load, only_about};
+use crate::tasks::judgement::{TaskDecision, known, load, only_about};
 use crate::tasks::record::{FollowUpKind, Task, joined};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::siblings::complete_twin_in_txn;
@@ -50,7 +50,7 @@ pub async fn draft(
     admits: Admits,
     draft: LetterDraft,
 ) -> Result<Task, ServiceError> {
-    let letter = load(context, (FollowUpKind::Letter, id)).await?;
+    let letter = load(context, FollowUpKind::Letter, id).await?;
     let kept = drafted(context, &letter, draft).await?;
     let work = context.work();
     work.write(async move |unit| {
@@ -87,16 +87,17 @@ pub(crate) async fn issue(
     context: &CouncilContext,
     id: TaskId,
     admits: Admits,
-    (mut done, sent_to): (Completion, Vec<Code>),
+    mut done: Completion,
+    sent_to: Vec<Code>,
     mut draft: Option<LetterDraft>,
 ) -> Result<Task, ServiceError> {
-    let mut letter = load(context, (FollowUpKind::Letter, id)).await?;
+    let mut letter = load(context, FollowUpKind::Letter, id).await?;
     done.sent_to(context, &sent_to)?;
     let mut done = done.for_post(context, &letter).await?;
     let mut theirs = None;
     if draft.is_none() && letter.details.draft.is_none() {
         let siblings = text::siblings(context, &letter).await?;
-        theirs = siblings.iter().find_map(|it| it.follow_up.details.draft.clone());
+        theirs = siblings.iter().find_map(|it| it.task.details.draft.clone());
         draft = theirs
             .clone()
             .map(for_sibling)
@@ -161,7 +162,7 @@ async fn for_siblings(
     }
     let joint = text::letter(context, letter, &siblings, today).await?;
     let mut copies = Vec::new();
-    for twin in siblings.into_iter().map(|it| it.follow_up) {
+    for twin in siblings.into_iter().map(|it| it.task) {
         let mut own = Task { details: letter.details.clone(), ..twin.clone() };
         if let Some(draft) = letter.details.draft.clone() {
             let text = draft.text.clone();
@@ -218,7 +219,7 @@ async fn ask(
     letter: &Task,
     facts: &Map<String, Value>,
 ) -> Result<Option<(Answer, Vec<Value>)>, ServiceError> {
-    let Some(Known { decision, facts: asked, .. }) = known(context, letter).await? else {
+    let Some(TaskDecision { decision, facts: asked, .. }) = known(context, letter).await? else {
         return Ok(None);
     };
     let as_of = decision.decided_on;

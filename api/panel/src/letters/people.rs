@@ -17,7 +17,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use serde_json::{Map, Value, json};
 
-use super::carers::Heard;
+use super::carers::DecisionCarers;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
@@ -28,6 +28,7 @@ use crate::tasks::distribution::roles_in;
 use crate::tasks::record::{FollowUpKind, TaskDetails};
 use crate::tasks::service::Draft;
 
+/// The names that one letter prints.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct People {
     pub(super) child: Option<String>,
@@ -60,7 +61,7 @@ impl People {
             let names = attendee_names(context, &item.attendance).await?;
             let there: Vec<&Attendance> = item.attended().collect();
             let chair =
-                chair_of(policy, (&item.sitting, item.booking.session.as_ref()), &there, &names);
+                chair_of(policy, &item.sitting, item.booking.session.as_ref(), &there, &names);
             if let Some((post, name)) = chair {
                 (people.chair_post, people.chair) = (Some(post), name);
             }
@@ -72,8 +73,9 @@ impl People {
                 siblings.iter().map(|it| it.case_id).collect(),
             )
             .await?;
-            let shares =
-                |it: &&Booking| cases.iter().any(|case| case.id == it.case_id && !case.restricted);
+            let shares = |booking: &&Booking| {
+                cases.iter().any(|case| case.id == booking.case_id && !case.restricted)
+            };
             let own: Vec<_> = siblings.iter().filter(shares).map(|it| it.id).chain([id]).collect();
             for entry in
                 item.attended().filter(|entry| entry.booking_id.is_some_and(|id| own.contains(&id)))
@@ -117,7 +119,8 @@ impl People {
         // A letter from an earlier release went to the case's carers.
         // It must be rebuilt the same way, so that it can be compared with what was sent.
         let is_earlier = is_of_earlier_version(details);
-        let heard = Heard::of(context, decision, booking.as_ref(), &child, placed_on).await?;
+        let heard =
+            DecisionCarers::of(context, decision, booking.as_ref(), &child, placed_on).await?;
         if let Some(heard) = heard.filter(|_| !is_earlier) {
             people.lacks_carers = heard.lacks(policy, &addressees);
             people.carers = heard.address(policy, &addressees, &copies, &attended, &mut by_role);

@@ -98,7 +98,7 @@ pub(crate) async fn page(
     context: &CouncilContext,
     id: TaskId,
 ) -> Result<(Vec<CaseId>, Document), ServiceError> {
-    let letter = load(context, (FollowUpKind::Letter, id)).await?;
+    let letter = load(context, FollowUpKind::Letter, id).await?;
     let (cases, mut page) = as_written(context, &letter).await?;
     if let Some(decision_id) = letter.decision_id {
         let read =
@@ -132,13 +132,13 @@ async fn as_written(
         let page = text::letter(context, letter, &siblings, context.services.today()).await?;
         return Ok((all, page));
     };
-    let lead = siblings.iter().map(|it| &it.follow_up).find(|it| !was_done_with_sibling(it));
+    let lead = siblings.iter().map(|it| &it.task).find(|it| !was_done_with_sibling(it));
     let (lead, others) = match lead {
         Some(lead) => (lead, text::siblings(context, lead).await?),
         None => (letter, siblings.clone()),
     };
     // The letter that went out can have what was typed for any of the children.
-    let typed_for = [lead].into_iter().chain(others.iter().map(|it| &it.follow_up));
+    let typed_for = [lead].into_iter().chain(others.iter().map(|it| &it.task));
     for draft in typed_for.map(|it| it.details.draft.clone()).filter(|_| !others.is_empty()) {
         let lead = with_draft(lead, draft);
         if let Ok(joint) = text::letter(context, &lead, &others, local_day(issued.issued_at)).await

@@ -22,7 +22,7 @@ use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
 use crate::tasks::record::{Task, TaskState};
-use crate::tasks::siblings::{Twin, twins, written_from};
+use crate::tasks::siblings::{SiblingTask, twins, written_from};
 use crate::wording::{Wording, listed};
 
 /// The template of a letter for which the council has none.
@@ -35,7 +35,7 @@ pub(super) fn standard<'a>(policy: &'a Policy, code: &Code) -> &'a str {
 
 /// What a letter is about.
 #[derive(Clone)]
-struct About {
+struct LetterSubject {
     decision: Option<Decision>,
     case: Option<Case>,
     sitting: Option<Sitting>,
@@ -43,10 +43,10 @@ struct About {
     template: Option<LetterTemplate>,
 }
 
-impl About {
+impl LetterSubject {
     /// Adds siblings to the letter.
     /// A reason or condition that is not the same for all children is prefixed with the child's name.
-    fn add(&mut self, siblings: &[Twin]) {
+    fn add(&mut self, siblings: &[SiblingTask]) {
         let (Some(case), Some(decision), false) =
             (&mut self.case, &mut self.decision, siblings.is_empty())
         else {
@@ -83,11 +83,11 @@ impl About {
 pub(crate) async fn siblings(
     context: &CouncilContext,
     letter: &Task,
-) -> Result<Vec<Twin>, ServiceError> {
+) -> Result<Vec<SiblingTask>, ServiceError> {
     let read = async |conn: &mut Conn| twins(conn, &context.caller, letter).await;
     let mut twins = context.services.store.read(read).await?;
     let joint = &letter.details.marks.joint_sha256;
-    twins.retain(|Twin { follow_up: it, .. }| match letter.status {
+    twins.retain(|SiblingTask { task: it, .. }| match letter.status {
         TaskState::Open => it.status == TaskState::Open,
         _ => joint.is_some() && it.details.marks.joint_sha256 == *joint,
     });
@@ -101,7 +101,7 @@ pub(crate) async fn siblings(
 pub(crate) async fn letter(
     context: &CouncilContext,
     letter: &Task,
-    siblings: &[Twin],
+    siblings: &[SiblingTask],
     today: NaiveDate,
 ) -> Result<Document, ServiceError> {
     let mut about = about(context, letter).await?;
@@ -121,7 +121,7 @@ pub(crate) async fn changes_words(
     letter.details.marks.issued_for = Some(old.id);
     let with = async |decision: Option<Decision>| {
         // A template that cannot be filled must not stop a correction.
-        match written(context, &letter, About { decision, ..sent.clone() }, today).await {
+        match written(context, &letter, LetterSubject { decision, ..sent.clone() }, today).await {
             Err(ServiceError::Conflict(_)) => Ok(None),
             page => page.map(Some),
         }
@@ -135,7 +135,7 @@ pub(crate) async fn changes_words(
 async fn written(
     context: &CouncilContext,
     letter: &Task,
-    about: About,
+    about: LetterSubject,
     today: NaiveDate,
 ) -> Result<Document, ServiceError> {
     let policy = context.policy(about.decision.as_ref().map_or(today, |it| it.decided_on))?;
@@ -143,7 +143,7 @@ async fn written(
         Some(decision) => People::load(context, decision, &letter.code, &letter.details).await?,
         None => People::default(),
     };
-    let values = values(context, policy, (letter, today), &about, people);
+    let values = values(context, policy, letter, today, &about, people);
     let stored = about.template.as_ref().map(|template| template.text.as_str());
     let template = stored.unwrap_or_else(|| standard(policy, &letter.code));
     let blocks = fill(template, &values).map_err(|error| {
@@ -176,7 +176,7 @@ pub(super) fn error_text(error: &TemplateError) -> String {
     }
 }
 
-async fn about(context: &CouncilContext, letter: &Task) -> Result<About, ServiceError> {
+async fn about(context: &CouncilContext, letter: &Task) -> Result<LetterSubject, ServiceError> {
     let (id, case_id, code) = (written_from(letter), letter.case_id, letter.code.clone());
     let work = context.work();
     work.list(async move |conn, caller| {
@@ -200,7 +200,7 @@ async fn about(context: &CouncilContext, letter: &Task) -> Result<About, Service
         let asked = decision.as_ref().and_then(|decision| decision.details.request_type.clone());
         let template = letter_template_get(conn, council, &code).await?;
         let request_type = booking.map(|booking| booking.request_type.clone()).or(asked);
-        Ok::<_, StoreError>(About { decision, case, sitting, request_type, template })
+        Ok::<_, StoreError>(LetterSubject { decision, case, sitting, request_type, template })
     })
     .await
 }
@@ -208,8 +208,9 @@ async fn about(context: &CouncilContext, letter: &Task) -> Result<About, Service
 fn values(
     context: &CouncilContext,
     policy: &Policy,
-    (letter, today): (&Task, NaiveDate),
-    about: &About,
+    letter: &Task,
+    today: NaiveDate,
+    about: &LetterSubject,
     mut people: People,
 ) -> Value {
     let text = |code: &str| label(policy, code);

@@ -8,14 +8,14 @@ use permanence_core::Code;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_service::rights::Role;
-use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
+use permanence_store::{CaseScope, Conn, StoreError};
 
-use super::news::{FRESH, News, Topic};
-use super::recipients::{Place, Recipient};
-use super::state::State;
+use super::news::{DueTask, FRESH, News, Topic};
+use super::recipients::{Recipient, RoleContext};
+use super::state::MailState;
 use crate::tasks::instruction::instruction;
 use crate::tasks::record::{FollowUpKind, OVERSEE_CHILD, Task, TaskFilter};
-use crate::tasks::store::task_list;
+use crate::tasks::store::{TaskPage, task_list};
 
 /// The tasks that have lately become overdue.
 pub(super) async fn load(
@@ -27,19 +27,21 @@ pub(super) async fn load(
     let late =
         TaskFilter { code: code.collect(), overdue_on: Some(today), ..TaskFilter::default() };
     let (all, kind) = (CaseScope::all(), FollowUpKind::Action);
-    let mut found = task_list(conn, council, &all, kind, &late, (None, ALL_ROWS)).await?;
+    let mut found = task_list(conn, council, &all, kind, &late, TaskPage::ALL).await?;
     found.retain(|it| it.due_key.checked_add_days(FRESH) >= Some(today));
     Ok(found)
 }
 
-pub(super) fn news<'a>(state: &'a State<'_>, task: &Task) -> Vec<News<'a>> {
+/// The reminder of one overdue task, for each head of service who is not excluded from its case.
+pub(super) fn news<'a>(state: &'a MailState<'_>, task: &Task) -> Vec<News<'a>> {
     let guard = task.case_id.and_then(|id| state.file.guards.get(&id));
     let is_excluded = |person: &Recipient| {
         guard.is_some_and(|it| it.current().any(|it| it.excluded && it.person == person.key))
     };
-    let place = Place { case: None, day: None, booking: None };
+    let place = RoleContext { case: None, day: None, booking: None };
     let heads = state.in_role(Role::HeadOfService.as_str(), place).into_iter();
-    let topic = Topic::Overdue((task.due_on, instruction(state.policy, task)));
+    let topic =
+        Topic::Overdue(DueTask { due_on: task.due_on, name: instruction(state.policy, task) });
     let about = format!("access:{}", task.id);
     heads
         .filter(|it| !is_excluded(it))

@@ -9,7 +9,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
 use super::recipients::Recipient;
-use super::state::State;
+use super::state::MailState;
 use crate::tasks::engine::{self, Lock};
 use crate::tasks::record::{Cause, Task, TaskState, Verdict, WantedTask};
 use crate::tasks::service::{Draft, Origin};
@@ -23,12 +23,12 @@ const RECIPIENT: &str = "recipient";
 const REFUSED: &str = "refusedAddress";
 
 /// The tasks about addresses.
-pub(super) struct Tasks {
+pub(super) struct AddressTasks {
     all: Vec<Task>,
     today: NaiveDate,
 }
 
-impl Tasks {
+impl AddressTasks {
     pub(super) async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
         let list = context.work().list(async move |conn, caller| {
             actions_with_code(conn, &caller.council, CORRECT_ADDRESS).await
@@ -57,7 +57,7 @@ impl Tasks {
     /// The task ends when they can be reached, or have left.
     pub(super) async fn settle<'a>(
         &self,
-        state: &State<'_>,
+        state: &MailState<'_>,
         waiting: impl Iterator<Item = &'a Recipient>,
     ) -> Result<(), ServiceError> {
         let each = waiting.unique_by(|to| &to.key);

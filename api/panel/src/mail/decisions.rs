@@ -6,8 +6,8 @@ use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::news::{FRESH, News, Topic};
-use super::recipients::Place;
-use super::state::State;
+use super::recipients::RoleContext;
+use super::state::MailState;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use crate::decisions::store_list::decision_list;
 
@@ -25,10 +25,11 @@ pub(super) async fn load(
     Ok(found)
 }
 
-pub(super) fn news<'a>(state: &'a State<'_>, decision: &Decision) -> Vec<News<'a>> {
+pub(super) fn news<'a>(state: &'a MailState<'_>, decision: &Decision) -> Vec<News<'a>> {
     let Some(sitting) = decision.sitting_id else { return Vec::new() };
     let (case, about) = (Some(decision.case_id), format!("decision:{}", decision.id));
-    let workers = state.in_role(SOCIAL_WORKER, Place { case, ..Place::default() }).into_iter();
+    let workers =
+        state.in_role(SOCIAL_WORKER, RoleContext { case, ..RoleContext::default() }).into_iter();
     workers
         .filter(|it| state.may_read_record(it, case, decision.id.untyped()))
         .map(|to| News::new(to, &about, Topic::Decided(sitting), None))

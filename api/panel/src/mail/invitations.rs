@@ -13,9 +13,9 @@ use permanence_store::ids::BookingId;
 use serde::{Deserialize, Serialize};
 
 use super::news::{BOOKING_EMAIL, INVITE_TO_PANEL, News, PAPERS_REMINDER, Topic, roles_of};
-use super::recipients::{Place, Recipient};
-use super::sent::Memory;
-use super::state::{Day, State};
+use super::recipients::{Recipient, RoleContext};
+use super::sent::SentLog;
+use super::state::{MailState, SittingDay};
 use super::{Invitation, Sender, text};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::calendars::entries::of_sitting;
@@ -32,7 +32,7 @@ const ENTRY: &str = "invitation:";
 
 /// When and where a person is expected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Seat {
+pub(super) struct ExpectedAttendance {
     pub(super) day: NaiveDate,
     pub(super) starts: Option<NaiveTime>,
     pub(super) ends: Option<NaiveTime>,
@@ -41,7 +41,7 @@ pub(super) struct Seat {
     bookings: Vec<BookingId>,
 }
 
-impl Seat {
+impl ExpectedAttendance {
     fn has_entry_of(&self, other: &Self) -> bool {
         (self.day, self.starts, self.ends, &self.place)
             == (other.day, other.starts, other.ends, &other.place)
@@ -50,14 +50,14 @@ impl Seat {
 
 /// One version of a person's calendar entry, or of the list of their items.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Offer {
+pub(super) struct InvitationVersion {
     pub(super) sequence: i64,
-    pub(super) seat: Seat,
+    pub(super) seat: ExpectedAttendance,
     pub(super) cancelled: bool,
 }
 
 /// The two keys under which a sitting's news is remembered: one for a person's calendar entry, and one for their items.
-pub(super) fn abouts(day: &Day) -> [String; 2] {
+pub(super) fn abouts(day: &SittingDay) -> [String; 2] {
     [ENTRY, "items:"].map(|name| format!("{name}{}", day.sitting.id))
 }
 
@@ -66,7 +66,7 @@ pub(super) fn changes_entry(news: &News<'_>) -> bool {
 }
 
 /// The invitations, updates and cancellations that are due, and the news about each person's items.
-pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>> {
+pub(super) fn changes<'a>(state: &'a MailState<'_>, memory: &SentLog) -> Vec<News<'a>> {
     let mut all = Vec::new();
     for day in state.upcoming() {
         let ([entry, items], members, guests) =
@@ -90,21 +90,21 @@ pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>
             };
             // If the person's address has changed, the invitation is sent again.
             let sent = sent.filter(|_| !is_expected || !memory.went_elsewhere(&entry, to));
-            let news = |about: &str, topic: Topic, seat: Seat| {
+            let news = |about: &str, topic: Topic, seat: ExpectedAttendance| {
                 let next = last(about).map_or(0, |last| last.sequence + 1);
                 let sequence = next.max(day.sitting.version);
                 let mut news = News::new(to, about, topic, Some(day));
-                news.offer = Some(Offer { sequence, seat, cancelled: !is_expected });
+                news.offer = Some(InvitationVersion { sequence, seat, cancelled: !is_expected });
                 news
             };
-            let change = entry_topic(state, (day, to), &before, sent, wanted.as_ref());
-            let mut topics = item_topics(state, (day, to), &before, &own);
+            let change = entry_topic(state, day, to, &before, sent, wanted.as_ref());
+            let mut topics = item_topics(state, day, to, &before, &own);
             if topics.is_empty() {
                 // With no news about the items, their list is stored with the message about the calendar entry.
                 topics.extend(change.clone());
             }
             all.extend(topics.into_iter().map(|topic| news(&items, topic, seat.clone())));
-            let seat = Seat { bookings: before, ..seat.clone() };
+            let seat = ExpectedAttendance { bookings: before, ..seat.clone() };
             all.extend(change.map(|topic| news(&entry, topic, seat)));
         }
     }
@@ -120,12 +120,12 @@ struct Guest<'a> {
 }
 
 /// Whether the policy says who is invited for a case, and on which day.
-fn is_prescribed(state: &State<'_>) -> bool {
+fn is_prescribed(state: &MailState<'_>) -> bool {
     state.prescribes(BOOKING_EMAIL) || state.prescribes(PAPERS_REMINDER)
 }
 
 /// The posts that attend for each item, unless the policy has its own notices.
-pub(super) fn invited_posts<'a>(state: &State<'a>, day: &Day) -> Vec<&'a str> {
+pub(super) fn invited_posts<'a>(state: &MailState<'a>, day: &SittingDay) -> Vec<&'a str> {
     let posts = state.policy.panel(Some(day.sitting.panel.as_str())).map(|panel| &panel.members);
     let invited = posts.into_iter().flatten().filter(|post| post.part == PostKind::Invited);
     let all = invited.map(|post| post.role.as_str()).chain([SOCIAL_WORKER]).unique();
@@ -134,20 +134,21 @@ pub(super) fn invited_posts<'a>(state: &State<'a>, day: &Day) -> Vec<&'a str> {
 
 /// The holders of a post to invite for a child: the people whom the case names, or else the post's only holder.
 pub(super) fn invited<'a>(
-    state: &'a State<'_>,
+    state: &'a MailState<'_>,
     role: &str,
-    place: Place<'_>,
+    place: RoleContext<'_>,
 ) -> Vec<&'a Recipient> {
     let people = state.in_role(role, place);
     let is_known = people.len() == 1 || role == TEAM_MANAGER || state.names(place, role);
     if is_known { people } else { Vec::new() }
 }
 
-fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
+fn guests<'a>(state: &'a MailState<'_>, day: &'a SittingDay) -> Vec<Guest<'a>> {
     let (usual, mut all) = (invited_posts(state, day), Vec::new());
     let is_heard = |it: &&Booking| it.is_listed() || it.status == BookingStatus::Decided;
     for booking in day.bookings.iter().filter(is_heard) {
-        let people = usual.iter().flat_map(|role| invited(state, role, Place::of(day, booking)));
+        let people =
+            usual.iter().flat_map(|role| invited(state, role, RoleContext::of(day, booking)));
         all.extend(people.map(|to| Guest { to, booking, is_due: true }));
         let mut roles: Vec<(&str, bool)> = Vec::new();
         for one in state.file.tasks(booking.case_id) {
@@ -156,7 +157,7 @@ fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
             }
         }
         for (role, is_due) in roles {
-            let people = state.in_role(role, Place::of(day, booking));
+            let people = state.in_role(role, RoleContext::of(day, booking));
             all.extend(people.into_iter().map(|to| Guest { to, booking, is_due }));
         }
         let named = state.attending(day, |entry| entry.booking_id == Some(booking.id));
@@ -167,27 +168,27 @@ fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
 }
 
 /// Whether a task invites people to this item. `None` if it does not; `Some(false)` if it did, and no new invitation is due.
-fn invites(one: &Task, day: &Day, booking: &Booking) -> Option<bool> {
-    if one.kind == FollowUpKind::Action && one.code == *INVITE_TO_PANEL {
-        let details = &one.details;
+fn invites(task: &Task, day: &SittingDay, booking: &Booking) -> Option<bool> {
+    if task.kind == FollowUpKind::Action && task.code == *INVITE_TO_PANEL {
+        let details = &task.details;
         let is_about_it = details.occasion_on?.checked_add_days(INVITED_FOR)? >= booking.booked_on;
         return (is_about_it && details.cancelled_by.is_none()).then_some(true);
     }
-    let is_invitation = one.kind == FollowUpKind::Notice
-        && [BOOKING_EMAIL, PAPERS_REMINDER].contains(&one.code.as_str())
-        && (one.booking_id, one.sitting_id) == (Some(booking.id), Some(day.sitting.id));
-    is_invitation.then(|| match one.status {
+    let is_invitation = task.kind == FollowUpKind::Notice
+        && [BOOKING_EMAIL, PAPERS_REMINDER].contains(&task.code.as_str())
+        && (task.booking_id, task.sitting_id) == (Some(booking.id), Some(day.sitting.id));
+    is_invitation.then(|| match task.status {
         TaskState::Open => true,
         // What a user has sent is not repeated, unless the date has changed.
         TaskState::Completed => {
-            one.completed_by.as_deref() == Some(JOBS_ACTOR) || day.sitting.moved_from.is_some()
+            task.completed_by.as_deref() == Some(JOBS_ACTOR) || day.sitting.moved_from.is_some()
         }
         TaskState::Cancelled => false,
     })
 }
 
 /// A member is expected for the whole sitting, and others for the slots of their items.
-fn seat(day: &Day, own: &[&Booking], is_member: bool) -> Seat {
+fn seat(day: &SittingDay, own: &[&Booking], is_member: bool) -> ExpectedAttendance {
     let sitting = &day.sitting;
     let slot = |booking: &&Booking| {
         let hours = Hours::of(sitting, sitting.session(booking.session.as_ref()));
@@ -204,16 +205,23 @@ fn seat(day: &Day, own: &[&Booking], is_member: bool) -> Seat {
         ),
     };
     let bookings: Vec<BookingId> = own.iter().map(|booking| booking.id).sorted().dedup().collect();
-    Seat { day: sitting.held_on, starts, ends, place: sitting.location.clone(), bookings }
+    ExpectedAttendance {
+        day: sitting.held_on,
+        starts,
+        ends,
+        place: sitting.location.clone(),
+        bookings,
+    }
 }
 
 /// Why a person's calendar entry changes, if it does.
 fn entry_topic(
-    state: &State<'_>,
-    (day, to): (&Day, &Recipient),
+    state: &MailState<'_>,
+    day: &SittingDay,
+    to: &Recipient,
     before: &[BookingId],
-    sent: Option<&Seat>,
-    wanted: Option<&Seat>,
+    sent: Option<&ExpectedAttendance>,
+    wanted: Option<&ExpectedAttendance>,
 ) -> Option<Topic> {
     let is_hidden =
         |id: &BookingId| !state.may_know(to, day.booking(Some(*id)).map(|it| it.case_id));
@@ -230,15 +238,16 @@ fn entry_topic(
 }
 
 /// The topic for a person's new item. If the policy only sends a reminder, the message does not ask them to attend.
-fn new_item(state: &State<'_>) -> Topic {
+fn new_item(state: &MailState<'_>) -> Topic {
     let only_reminds = is_prescribed(state) && !state.prescribes(BOOKING_EMAIL);
     if only_reminds { Topic::CaseListed } else { Topic::CaseToAttend }
 }
 
 /// Which items a person has gained or lost.
 fn item_topics(
-    state: &State<'_>,
-    (day, to): (&Day, &Recipient),
+    state: &MailState<'_>,
+    day: &SittingDay,
+    to: &Recipient,
     before: &[BookingId],
     after: &[&Booking],
 ) -> Vec<Topic> {

@@ -26,13 +26,13 @@ use permanence_store::ids::{PersonId, SittingId};
 use sha2::{Digest as _, Sha256};
 
 use crate::due_work::{About, Extent, catch_up};
+use addresses::AddressTasks;
 pub use addresses::CORRECT_ADDRESS;
-use addresses::Tasks;
 use news::News;
 use recipients::Recipient;
 pub use sent::accepted;
-use sent::{Memory, Reach, Receipt};
-use state::State;
+use sent::{Receipt, SentLog, TaskRecipients};
+use state::MailState;
 pub use unsent::CASE_HIDDEN;
 
 /// The settings that the text of a message depends on.
@@ -62,7 +62,7 @@ pub struct Message {
     /// Whether the message only mentions tasks without a due date.
     is_only_undated: bool,
     receipts: Vec<Receipt>,
-    reaches: Vec<Reach>,
+    reaches: Vec<TaskRecipients>,
 }
 
 /// A calendar invitation, its update or its cancellation (RFC 5546).
@@ -87,22 +87,22 @@ impl std::fmt::Debug for Message {
 /// A person without a usable address gets no message, and the administrator gets a task instead.
 pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Message>, ServiceError> {
     catch_up(context, About::Council, Extent::All).await?;
-    let state = State::load(context).await?;
+    let state = MailState::load(context).await?;
     unsent::settle(&state).await?;
     let summary = format!("summary:{}", state.today);
     let mention = undated::of_day(state.today);
     let mut all = news::of(&state);
     let abouts = all.iter().map(|one| one.about.clone()).chain([summary.clone(), mention.clone()]);
     let abouts = abouts.chain(state.upcoming().flat_map(invitations::abouts));
-    let memory = Memory::load(context, abouts.collect()).await?;
-    let reaches = Reach::all(&all);
+    let memory = SentLog::load(context, abouts.collect()).await?;
+    let reaches = TaskRecipients::all(&all);
     sent::complete_reached(context, &reaches, &memory).await?;
     all.retain(|one| one.to.id.is_none_or(|id| !memory.has(&one.about, id)));
     all.retain(|one| !one.is_undated() || one.to.id.is_none_or(|id| !memory.has(&mention, id)));
     let mut all = reminders::without_complete_papers(context, all).await?;
     all.extend(invitations::changes(&state, &memory));
 
-    let tasks = Tasks::load(context).await?;
+    let tasks = AddressTasks::load(context).await?;
     let (all, unreachable): (Vec<News<'_>>, Vec<News<'_>>) =
         all.into_iter().partition(|one| tasks.can_reach(one.to));
     let waiting = unreachable.iter().filter(|one| !one.is_undated());
@@ -122,7 +122,7 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
         receipts.extend(mentions.then(|| Receipt { about: mention.clone(), offer: None }));
         receipts.sort_by(|one, other| one.about.cmp(&other.about));
         receipts.dedup_by(|one, other| one.about == other.about);
-        let is_in = |reach: &&Reach| receipts.iter().any(|one| one.about == reach.about);
+        let is_in = |reach: &&TaskRecipients| receipts.iter().any(|one| one.about == reach.about);
         let address = to.email.as_deref().unwrap_or_default().trim().to_owned();
         let written = text::write(context, sender, &group, is_summary);
         let invitation = invitations::write(context, sender, &group, &address);
@@ -181,7 +181,7 @@ pub async fn refused(context: &CouncilContext, message: &Message) -> Result<(), 
     if message.is_only_undated {
         return accepted(context, message).await;
     }
-    Tasks::load(context).await?.refuse(context, &message.to).await
+    AddressTasks::load(context).await?.refuse(context, &message.to).await
 }
 
 /// Ignores a collision with another request, because the next round looks again.

@@ -14,16 +14,16 @@ use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::{BookingId, SittingId, TaskId};
 use permanence_store::of_cases::distinct;
 
-use super::invitations::Offer;
-use super::recipients::{Place, Recipient};
-use super::state::{Day, State};
+use super::invitations::InvitationVersion;
+use super::recipients::{Recipient, RoleContext};
+use super::state::{MailState, SittingDay};
 use super::{access, decisions, undated};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::tasks::instruction::instruction;
-use crate::tasks::minutes_steps::{Progress, Step};
+use crate::tasks::minutes_steps::{MinutesProgress, MinutesStep};
 use crate::tasks::of_council::is_of_council;
 use crate::tasks::record::{FollowUpKind, OVERDUE, REMINDER, Task, TaskState};
 
@@ -75,26 +75,36 @@ pub(super) enum Topic {
     Undated(NaiveDate, String),
 }
 
-/// A task by its due date and its label.
-pub(super) type DueTask = (Option<NaiveDate>, String);
+/// A task as a message mentions it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct DueTask {
+    pub(super) due_on: Option<NaiveDate>,
+    pub(super) name: String,
+}
 
+/// One thing that one person is to be told.
 #[derive(Clone)]
 pub(super) struct News<'a> {
     pub(super) to: &'a Recipient,
     /// The key under which the news is remembered. A person gets the news with one key only once.
     pub(super) about: String,
     pub(super) topic: Topic,
-    pub(super) day: Option<&'a Day>,
+    pub(super) day: Option<&'a SittingDay>,
     /// The task that is completed once all its recipients have had this news.
     pub(super) completes: Option<&'a Task>,
     /// The change to the person's calendar entry, or to their items.
-    pub(super) offer: Option<Offer>,
+    pub(super) offer: Option<InvitationVersion>,
     /// The booking whose papers this news asks for. `reminders.rs` checks that they are still missing.
     pub(super) if_papers_missing: Option<BookingId>,
 }
 
 impl<'a> News<'a> {
-    pub(super) fn new(to: &'a Recipient, about: &str, topic: Topic, day: Option<&'a Day>) -> Self {
+    pub(super) fn new(
+        to: &'a Recipient,
+        about: &str,
+        topic: Topic,
+        day: Option<&'a SittingDay>,
+    ) -> Self {
         let about = about.to_owned();
         Self { to, about, topic, day, completes: None, offer: None, if_papers_missing: None }
     }
@@ -105,10 +115,10 @@ impl<'a> News<'a> {
 }
 
 /// All of today's news, including what has already been sent.
-pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
+pub(super) fn of<'a>(state: &'a MailState<'_>) -> Vec<News<'a>> {
     let mut all = Vec::new();
     for one in &state.to_send {
-        all.extend(of_follow_up(state, one).unwrap_or_default());
+        all.extend(of_task(state, one).unwrap_or_default());
     }
     all.extend(state.undated.iter().flat_map(|task| of_undated(state, task)));
     all.extend(state.about_access.iter().flat_map(|task| access::news(state, task)));
@@ -127,26 +137,26 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
 }
 
 /// The roles to which a task goes.
-pub(super) fn roles_of(one: &Task) -> Vec<&str> {
-    if one.kind == FollowUpKind::Notice {
-        return one.responsible_role.iter().map(|role| role.as_str()).collect();
+pub(super) fn roles_of(task: &Task) -> Vec<&str> {
+    if task.kind == FollowUpKind::Notice {
+        return task.responsible_role.iter().map(|role| role.as_str()).collect();
     }
-    let listed = one.details.other.get("to").and_then(|to| to.as_array()).into_iter().flatten();
+    let listed = task.details.other.get("to").and_then(|to| to.as_array()).into_iter().flatten();
     listed.filter_map(|role| role.as_str()).collect()
 }
 
 /// The news for a notice or an invitation task. `None` if it needs no message today.
-fn of_follow_up<'a>(state: &'a State<'_>, one: &'a Task) -> Option<Vec<News<'a>>> {
+fn of_task<'a>(state: &'a MailState<'_>, one: &'a Task) -> Option<Vec<News<'a>>> {
     let (details, day) = (&one.details, state.day(one.sitting_id));
     let booking = day.and_then(|day| day.booking(one.booking_id));
-    let place = Place { case: one.case_id, day, booking };
+    let place = RoleContext { case: one.case_id, day, booking };
     let by_role: Vec<Vec<&Recipient>> =
         roles_of(one).into_iter().map(|role| readers(state, one, role, place)).collect();
     // If a role has no known person, the email cannot complete the task, and a user has to.
     let completes = by_role.iter().all(|people| !people.is_empty()).then_some(one);
     let (mut people, due_on) = (by_role.concat(), one.due_on.unwrap_or(local_day(one.created_at)));
     let (topics, day, completes) = if one.kind == FollowUpKind::Action {
-        let has_case = |day: &&Day| day.listed().any(|it| Some(it.case_id) == one.case_id);
+        let has_case = |day: &&SittingDay| day.listed().any(|it| Some(it.case_id) == one.case_id);
         match state.upcoming().filter(|day| day.takes_place()).find(has_case) {
             Some(day) => (vec![Topic::CaseToAttend], Some(day), completes),
             None => (vec![Topic::CaseToPresent(one.id)], None, completes),
@@ -183,10 +193,10 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a Task) -> Option<Vec<News<'a>>
     Some(all)
 }
 
-fn of_undated<'a>(state: &'a State<'_>, task: &Task) -> Vec<News<'a>> {
+fn of_undated<'a>(state: &'a MailState<'_>, task: &Task) -> Vec<News<'a>> {
     let day = state.day(task.sitting_id);
     let booking = day.and_then(|day| day.booking(task.booking_id));
-    let owners = in_charge(state, task, Place { case: task.case_id, day, booking });
+    let owners = in_charge(state, task, RoleContext { case: task.case_id, day, booking });
     let topic = Topic::Undated(local_day(task.created_at), name_of(state, task));
     let about = undated::about(task);
     owners.into_iter().map(|to| News::new(to, &about, topic.clone(), None)).collect()
@@ -194,30 +204,34 @@ fn of_undated<'a>(state: &'a State<'_>, task: &Task) -> Vec<News<'a>> {
 
 /// The people in a role who may read a task.
 fn readers<'a>(
-    state: &'a State<'_>,
-    one: &Task,
+    state: &'a MailState<'_>,
+    task: &Task,
     role: &str,
-    place: Place<'_>,
+    place: RoleContext<'_>,
 ) -> Vec<&'a Recipient> {
-    state.in_role(role, place).into_iter().filter(|it| state.may_read(it, one)).collect()
+    state.in_role(role, place).into_iter().filter(|it| state.may_read(it, task)).collect()
 }
 
 /// The assignee and their cover, or else the people in the responsible role, or else the administrators.
-fn in_charge<'a>(state: &'a State<'_>, one: &Task, place: Place<'_>) -> Vec<&'a Recipient> {
-    let assignees = state.assignees(one, place);
+fn in_charge<'a>(
+    state: &'a MailState<'_>,
+    task: &Task,
+    place: RoleContext<'_>,
+) -> Vec<&'a Recipient> {
+    let assignees = state.assignees(task, place);
     if !assignees.is_empty() {
         return assignees;
     }
     // Some posts give access only to cases that name their holder. Any other holder could not open the task.
     let can_open =
-        |role: &&str| is_of_council(one) || !needs_naming(role) || state.names(place, role);
-    let role = one.responsible_role.as_ref().map(Code::as_str).filter(can_open);
-    let in_role = role.map(|role| readers(state, one, role, place)).unwrap_or_default();
-    if in_role.is_empty() { readers(state, one, PANEL_ADMINISTRATOR, place) } else { in_role }
+        |role: &&str| is_of_council(task) || !needs_naming(role) || state.names(place, role);
+    let role = task.responsible_role.as_ref().map(Code::as_str).filter(can_open);
+    let in_role = role.map(|role| readers(state, task, role, place)).unwrap_or_default();
+    if in_role.is_empty() { readers(state, task, PANEL_ADMINISTRATOR, place) } else { in_role }
 }
 
 /// The name of a task in an email. Actions that users set get a fixed name, because typed text could name a child.
-fn name_of(state: &State<'_>, task: &Task) -> String {
+fn name_of(state: &MailState<'_>, task: &Task) -> String {
     match task.details.set_by_panel {
         Some(true) => "An action that the panel set".to_owned(),
         _ if task.code == *OTHER_ACTION => {
@@ -227,19 +241,19 @@ fn name_of(state: &State<'_>, task: &Task) -> String {
     }
 }
 
-fn about_task(state: &State<'_>, notice: &Task, task: &Task) -> Option<Topic> {
-    let name = name_of(state, task);
+fn about_task(state: &MailState<'_>, notice: &Task, task: &Task) -> Option<Topic> {
+    let due = DueTask { due_on: task.due_on, name: name_of(state, task) };
     let is_late = task.due_on.is_some_and(|day| day < state.today);
     match notice.code.as_str() {
         _ if task.status != TaskState::Open => None,
-        OVERDUE | REMINDER if is_late => Some(Topic::Overdue((task.due_on, name))),
+        OVERDUE | REMINDER if is_late => Some(Topic::Overdue(due)),
         OVERDUE => None,
-        REMINDER => Some(Topic::Reminder((task.due_on, name))),
-        _ => Some(Topic::Escalated((task.due_on, name))),
+        REMINDER => Some(Topic::Reminder(due)),
+        _ => Some(Topic::Escalated(due)),
     }
 }
 
-fn about_item(state: &State<'_>, notice: &Task, day: &Day) -> Option<Vec<Topic>> {
+fn about_item(state: &MailState<'_>, notice: &Task, day: &SittingDay) -> Option<Vec<Topic>> {
     let status = day.booking(notice.booking_id).map(|booking| booking.status);
     Some(match notice.code.as_str() {
         task::SITTING_CANCELLED => vec![Topic::Cancelled],
@@ -262,8 +276,8 @@ fn about_item(state: &State<'_>, notice: &Task, day: &Day) -> Option<Vec<Topic>>
 
 /// The deadline for the papers of a booking, or of the sitting as a whole.
 fn papers_due(
-    state: &State<'_>,
-    day: &Day,
+    state: &MailState<'_>,
+    day: &SittingDay,
     booking: Option<&Booking>,
 ) -> Option<(NaiveDate, Option<NaiveTime>)> {
     let due = match booking {
@@ -276,7 +290,7 @@ fn papers_due(
 }
 
 /// The messages about papers that every council has, except where the policy has its own notice.
-fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
+fn of_papers<'a>(state: &'a MailState<'_>, day: &'a SittingDay) -> Vec<News<'a>> {
     let (due, held_on) = (papers_due(state, day, None), day.sitting.held_on);
     let last = due.map_or(held_on, |(on, _)| on);
     let is_near = last.checked_sub_days(A_WEEK).is_some_and(|from| from <= state.today);
@@ -292,7 +306,7 @@ fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
             _ => continue,
         };
         let about = format!("{name}:{}:{held_on}", booking.id);
-        for to in state.in_role(SOCIAL_WORKER, Place::of(day, booking)) {
+        for to in state.in_role(SOCIAL_WORKER, RoleContext::of(day, booking)) {
             all.push(News { if_papers_missing, ..News::new(to, &about, topic.clone(), Some(day)) });
         }
     }
@@ -300,7 +314,7 @@ fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
         let chairs: Vec<&Recipient> = match state.prescribes(PAPERS_TO_CHAIR) {
             true => day
                 .listed()
-                .flat_map(|booking| state.in_role(PANEL_CHAIR, Place::of(day, booking)))
+                .flat_map(|booking| state.in_role(PANEL_CHAIR, RoleContext::of(day, booking)))
                 .collect(),
             false => Vec::new(),
         };
@@ -315,11 +329,11 @@ fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
 }
 
 /// Tells the roles that were notified of a removal that the case is back on the agenda.
-fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
-    let was_sent = |one: &&Task| {
-        one.status == TaskState::Completed
-            && one.sitting_id == Some(day.sitting.id)
-            && one.is_about_removal()
+fn of_returns<'a>(state: &'a MailState<'_>, day: &'a SittingDay) -> Vec<News<'a>> {
+    let was_sent = |task: &&Task| {
+        task.status == TaskState::Completed
+            && task.sitting_id == Some(day.sitting.id)
+            && task.is_about_removal()
     };
     let mut all = Vec::new();
     let cases = distinct(day.bookings.iter().map(|it| it.case_id));
@@ -330,7 +344,7 @@ fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
         };
         let about = format!("returned:{}", one.id);
         for role in roles_of(one) {
-            let people = state.in_role(role, Place::of(day, booking)).into_iter();
+            let people = state.in_role(role, RoleContext::of(day, booking)).into_iter();
             all.extend(people.map(|to| News::new(to, &about, Topic::ListedAgain, Some(day))));
         }
     }
@@ -338,17 +352,17 @@ fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
 }
 
 fn of_minutes<'a>(
-    state: &'a State<'_>,
-    day: &'a Day,
+    state: &'a MailState<'_>,
+    day: &'a SittingDay,
     minutes: &Minutes,
-    progress: &'a Progress,
+    progress: &'a MinutesProgress,
 ) -> Vec<News<'a>> {
     let is_written = progress.with_chair_on().is_some();
     let changed_on =
         local_day(minutes.updated_at).max(progress.with_chair_on().unwrap_or_default());
     // This email counts as sending the draft to the chair, and completes that task, unless a user has reopened it.
     let completes = progress
-        .task(Step::Write)
+        .task(MinutesStep::Write)
         .filter(|it| it.status == TaskState::Open && it.details.reopened_on.is_none());
     let sent_back = minutes.details.sent_back.as_ref();
     let sent_to: Vec<&str> = minutes.details.sent_to.iter().map(|role| role.as_str()).collect();
@@ -360,13 +374,16 @@ fn of_minutes<'a>(
         MinutesStatus::Distributed => ("minutes", Topic::MinutesReady, sent_to),
         _ => return Vec::new(),
     };
-    let items = minutes.content.items.iter().map(|item| Place {
+    let items = minutes.content.items.iter().map(|item| RoleContext {
         case: Some(item.case_id),
         day: Some(day),
         booking: day.booking(Some(item.booking_id)),
     });
-    let whole =
-        minutes.content.items.is_empty().then(|| Place { day: Some(day), ..Place::default() });
+    let whole = minutes
+        .content
+        .items
+        .is_empty()
+        .then(|| RoleContext { day: Some(day), ..RoleContext::default() });
     let mut people: Vec<&Recipient> = Vec::new();
     for place in items.chain(whole) {
         let hears = |entry: &Attendance| place.booking.is_none_or(|it| day.hears(entry, it));

@@ -11,14 +11,14 @@ use permanence_service::access::terms::{Term, has_lapsed};
 use permanence_service::case_people::{self, CasePerson, needs_naming};
 use permanence_store::ids::{AnyId, CaseId, PersonId};
 
-use super::state::{Day, State};
+use super::state::{MailState, SittingDay};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
 use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::{Person, PersonKind};
 use crate::posts::chair::Chair;
-use crate::posts::holders::{Candidate, Holders, Setting, cover_for, holders};
+use crate::posts::holders::{Candidate, Holders, PostContext, cover_for, holders};
 use crate::tasks::record::Task;
 
 /// A person whom a case, an appointment or an attendance list names. The council need not have a record of them.
@@ -36,7 +36,7 @@ pub(super) struct Recipient {
 }
 
 impl Recipient {
-    pub(super) fn all(file: &PanelFile, days: &[Day], today: NaiveDate) -> Vec<Self> {
+    pub(super) fn all(file: &PanelFile, days: &[SittingDay], today: NaiveDate) -> Vec<Self> {
         let mut all: Vec<Self> =
             file.people.iter().filter(|person| !person.has_left(today)).map(Self::from).collect();
         let attending = days.iter().flat_map(|day| &day.attendance).flat_map(|it| &it.person_ref);
@@ -86,19 +86,19 @@ fn key_of(term: &PanelMember) -> String {
 
 /// The case, sitting and booking for which the holders of a role are looked up.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Place<'a> {
+pub(super) struct RoleContext<'a> {
     pub(super) case: Option<CaseId>,
-    pub(super) day: Option<&'a Day>,
+    pub(super) day: Option<&'a SittingDay>,
     pub(super) booking: Option<&'a Booking>,
 }
 
-impl<'a> Place<'a> {
-    pub(super) fn of(day: &'a Day, booking: &'a Booking) -> Self {
+impl<'a> RoleContext<'a> {
+    pub(super) fn of(day: &'a SittingDay, booking: &'a Booking) -> Self {
         Self { case: Some(booking.case_id), day: Some(day), booking: Some(booking) }
     }
 }
 
-impl State<'_> {
+impl MailState<'_> {
     pub(super) fn may_know(&self, person: &Recipient, case: Option<CaseId>) -> bool {
         let Some(id) = case else { return true };
         let guard = self.file.guards.get(&id);
@@ -127,14 +127,14 @@ impl State<'_> {
         self.people.iter().find(|person| Some(&person.key) == key)
     }
 
-    pub(super) fn in_role(&self, role: &str, place: Place<'_>) -> Vec<&Recipient> {
+    pub(super) fn in_role(&self, role: &str, place: RoleContext<'_>) -> Vec<&Recipient> {
         let mut found = self.all_in_role(role, place);
         found.retain(|person| self.may_know(person, place.case));
         found
     }
 
     /// Whether a role has people, but the case is hidden from all of them.
-    pub(super) fn is_hidden_from(&self, role: &str, place: Place<'_>) -> bool {
+    pub(super) fn is_hidden_from(&self, role: &str, place: RoleContext<'_>) -> bool {
         let found = self.all_in_role(role, place);
         !found.is_empty() && !found.iter().any(|person| self.may_know(person, place.case))
     }
@@ -145,7 +145,7 @@ impl State<'_> {
     }
 
     /// The people whom the case or the attendance list names in a role, or else the role's other holders.
-    fn all_in_role(&self, role: &str, place: Place<'_>) -> Vec<&Recipient> {
+    fn all_in_role(&self, role: &str, place: RoleContext<'_>) -> Vec<&Recipient> {
         let found = self.holders(role, place);
         let named = self.named(role, &found);
         if !named.is_empty() || (role == SOCIAL_WORKER && place.case.is_some()) {
@@ -157,7 +157,7 @@ impl State<'_> {
         if place.case.is_some() && needs_naming(role) && all.len() > 1 { Vec::new() } else { all }
     }
 
-    fn holders(&self, role: &str, place: Place<'_>) -> Holders<'_> {
+    fn holders(&self, role: &str, place: RoleContext<'_>) -> Holders<'_> {
         let day = place.day.filter(|_| means_the_chair(role));
         let mut chair = match (day, place.booking) {
             (None, _) => Chair::general(),
@@ -176,12 +176,12 @@ impl State<'_> {
             });
         }
         let on = day.map_or(self.today, |day| day.sitting.held_on);
-        let at = Setting { on, ..self.setting(place, &chair) };
+        let at = PostContext { on, ..self.setting(place, &chair) };
         holders(role, at, self.people.iter().map(|it| &it.candidate))
     }
 
-    fn setting<'b>(&'b self, place: Place<'_>, chair: &'b Chair) -> Setting<'b> {
-        Setting {
+    fn setting<'b>(&'b self, place: RoleContext<'_>, chair: &'b Chair) -> PostContext<'b> {
+        PostContext {
             policy: self.policy,
             on: self.today,
             case: place.case.and_then(|id| self.file.cases.get(&id)),
@@ -194,7 +194,7 @@ impl State<'_> {
     }
 
     /// The assignee of a task, and the colleague who covers for them, if they may read it.
-    pub(super) fn assignees(&self, task: &Task, place: Place<'_>) -> Vec<&Recipient> {
+    pub(super) fn assignees(&self, task: &Task, place: RoleContext<'_>) -> Vec<&Recipient> {
         let assignee = self.people.iter().find(|it| it.id.is_some() && it.id == task.assignee_id);
         let chair = Chair::default();
         let cover = assignee.and_then(|it| cover_for(&it.key, self.setting(place, &chair)));
@@ -202,7 +202,7 @@ impl State<'_> {
         assignee.into_iter().chain(cover).filter(|it| self.may_read(it, task)).collect()
     }
 
-    pub(super) fn approving(&self, day: &Day) -> Chair {
+    pub(super) fn approving(&self, day: &SittingDay) -> Chair {
         Chair::approving(self.policy, &self.file, &day.sitting, self.today)
     }
 
@@ -214,13 +214,13 @@ impl State<'_> {
     }
 
     /// Whether the case names a member of staff in a role.
-    pub(super) fn names(&self, place: Place<'_>, role: &str) -> bool {
-        let of_case = Place { case: place.case, ..Place::default() };
+    pub(super) fn names(&self, place: RoleContext<'_>, role: &str) -> bool {
+        let of_case = RoleContext { case: place.case, ..RoleContext::default() };
         !self.named(role, &self.holders(role, of_case)).is_empty()
     }
 
     /// The members in office on the day, and those whom the attendance list has for the whole sitting.
-    pub(super) fn members(&self, day: &Day) -> Vec<&Recipient> {
+    pub(super) fn members(&self, day: &SittingDay) -> Vec<&Recipient> {
         let sits = |term: &&PanelMember| {
             term.panel == day.sitting.panel
                 && term.includes(day.sitting.held_on)
@@ -236,13 +236,13 @@ impl State<'_> {
     /// The attendees who hold a post, by their records or by their seat at this sitting.
     pub(super) fn attending_in_post(
         &self,
-        day: &Day,
+        day: &SittingDay,
         post: &str,
         is_wanted: impl Fn(&Attendance) -> bool,
     ) -> Vec<&Recipient> {
         let chair = Chair::general();
         let on = day.sitting.held_on;
-        let at = Setting { on, ..self.setting(Place::default(), &chair) };
+        let at = PostContext { on, ..self.setting(RoleContext::default(), &chair) };
         let holds = |entry: &Attendance| {
             let Some(person) = self.person(entry.person_ref.as_ref()) else { return false };
             let mut seated = person.candidate.clone();
@@ -256,7 +256,7 @@ impl State<'_> {
 
     pub(super) fn attending(
         &self,
-        day: &Day,
+        day: &SittingDay,
         is_wanted: impl Fn(&Attendance) -> bool,
     ) -> Vec<&Recipient> {
         let terms: Vec<Term> = self.file.terms.iter().map(Term::from).collect();

@@ -13,7 +13,7 @@ use permanence_store::ids::{PersonId, TaskId};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::invitations::Offer;
+use super::invitations::InvitationVersion;
 use super::news::{News, roles_of};
 use super::recipients::Recipient;
 use super::store::job_run_details;
@@ -27,7 +27,7 @@ use crate::tasks::store_job_runs::job_run_claim_in_txn;
 #[derive(Debug, Clone, Serialize)]
 pub(super) struct Receipt {
     pub(super) about: String,
-    pub(super) offer: Option<Offer>,
+    pub(super) offer: Option<InvitationVersion>,
 }
 
 impl From<&News<'_>> for Receipt {
@@ -38,9 +38,9 @@ impl From<&News<'_>> for Receipt {
 
 /// The details that a row of `job_runs` stores about one delivery.
 #[derive(Serialize, Deserialize)]
-struct Run {
+struct Delivery {
     person: PersonId,
-    offer: Option<Offer>,
+    offer: Option<InvitationVersion>,
     /// The digest of the address to which the news was sent.
     address: Option<String>,
     /// The day on which the news was sent. Earlier releases did not store it.
@@ -56,16 +56,16 @@ fn job(about: &str) -> String {
 }
 
 /// The past deliveries of some pieces of news, by the name of their job.
-pub(super) struct Memory(HashMap<String, Vec<Run>>);
+pub(super) struct SentLog(HashMap<String, Vec<Delivery>>);
 
-impl Memory {
+impl SentLog {
     pub(super) async fn load(
         context: &CouncilContext,
         abouts: BTreeSet<String>,
     ) -> Result<Self, ServiceError> {
         let jobs: Vec<String> = abouts.iter().map(|about| job(about)).collect();
         let read = context.work().list(async move |conn, caller| {
-            let mut runs: HashMap<String, Vec<Run>> = HashMap::new();
+            let mut runs: HashMap<String, Vec<Delivery>> = HashMap::new();
             for (job, details) in job_run_details(conn, &caller.council, &jobs).await? {
                 runs.entry(job).or_default().push(serde_json::from_value(details)?);
             }
@@ -74,7 +74,7 @@ impl Memory {
         read.await
     }
 
-    fn runs(&self, about: &str) -> &[Run] {
+    fn runs(&self, about: &str) -> &[Delivery] {
         self.0.get(&job(about)).map_or(&[], Vec::as_slice)
     }
 
@@ -87,7 +87,7 @@ impl Memory {
         self.runs(about).iter().filter_map(|run| run.on).min()
     }
 
-    pub(super) fn last_offer(&self, about: &str, person: PersonId) -> Option<&Offer> {
+    pub(super) fn last_offer(&self, about: &str, person: PersonId) -> Option<&InvitationVersion> {
         self.last(about, person)?.offer.as_ref()
     }
 
@@ -97,7 +97,7 @@ impl Memory {
         old.zip(to.email.as_deref()).is_some_and(|(old, new)| *old != digest(new))
     }
 
-    fn last(&self, about: &str, person: PersonId) -> Option<&Run> {
+    fn last(&self, about: &str, person: PersonId) -> Option<&Delivery> {
         let own = self.runs(about).iter().filter(|run| run.person == person);
         own.max_by_key(|run| run.offer.as_ref().map(|offer| offer.sequence))
     }
@@ -105,25 +105,25 @@ impl Memory {
 
 /// A task that email completes, with all the people who have to get that email.
 #[derive(Debug, Clone)]
-pub(super) struct Reach {
+pub(super) struct TaskRecipients {
     pub(super) about: String,
-    follow_up: TaskId,
+    task: TaskId,
     /// The recipients. `None` stands for a person of whom the council has no record.
     people: Vec<Option<PersonId>>,
 }
 
-impl Reach {
+impl TaskRecipients {
     pub(super) fn all(news: &[News<'_>]) -> Vec<Self> {
         let mut all: BTreeMap<TaskId, Self> = BTreeMap::new();
         for one in news {
-            let Some(follow_up) = one.completes.map(|it| it.id) else { continue };
-            let new = || Self { about: one.about.clone(), follow_up, people: Vec::new() };
-            all.entry(follow_up).or_insert_with(new).people.push(one.to.id);
+            let Some(task) = one.completes.map(|it| it.id) else { continue };
+            let new = || Self { about: one.about.clone(), task, people: Vec::new() };
+            all.entry(task).or_insert_with(new).people.push(one.to.id);
         }
         all.into_values().collect()
     }
 
-    fn is_whole(&self, memory: &Memory) -> bool {
+    fn is_whole(&self, memory: &SentLog) -> bool {
         self.people.iter().all(|id| id.is_some_and(|id| memory.has(&self.about, id)))
     }
 
@@ -132,7 +132,7 @@ impl Reach {
         unit: &mut Unit<'_>,
         today: NaiveDate,
     ) -> Result<(), ServiceError> {
-        let found = task_get(unit.tx, unit.council, self.follow_up).await?;
+        let found = task_get(unit.tx, unit.council, self.task).await?;
         let Some(one) = found.filter(|one| one.status == TaskState::Open) else {
             return Ok(());
         };
@@ -150,11 +150,12 @@ impl Reach {
 /// This can also happen without a message, when the last recipient leaves.
 pub(super) async fn complete_reached(
     context: &CouncilContext,
-    reaches: &[Reach],
-    memory: &Memory,
+    reaches: &[TaskRecipients],
+    memory: &SentLog,
 ) -> Result<(), ServiceError> {
     let today = context.services.today();
-    let whole: Vec<Reach> = reaches.iter().filter(|it| it.is_whole(memory)).cloned().collect();
+    let whole: Vec<TaskRecipients> =
+        reaches.iter().filter(|it| it.is_whole(memory)).cloned().collect();
     for reach in whole {
         let write =
             context.work().write(async move |unit| reach.complete_in_txn(unit, today).await);
@@ -179,7 +180,7 @@ pub async fn accepted(context: &CouncilContext, message: &Message) -> Result<(),
                 as_of: today,
                 ran_at: unit.now,
                 outcome: "done",
-                details: json!(Run {
+                details: json!(Delivery {
                     person,
                     offer,
                     address: Some(address.clone()),
@@ -191,5 +192,5 @@ pub async fn accepted(context: &CouncilContext, message: &Message) -> Result<(),
         Ok(())
     });
     write.await?;
-    complete_reached(context, &reaches, &Memory::load(context, abouts).await?).await
+    complete_reached(context, &reaches, &SentLog::load(context, abouts).await?).await
 }

@@ -18,28 +18,28 @@ use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
 use crate::minutes::record::Minutes;
 use crate::minutes::store::minutes_get;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
-use crate::tasks::minutes_steps::Progress;
+use crate::tasks::minutes_steps::MinutesProgress;
 use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter};
-use crate::tasks::store::{task_get, task_list};
+use crate::tasks::store::{TaskPage, task_get, task_list};
 
 /// There are no messages about the minutes of older sittings.
 const LOOK_BACK: Days = Days::new(90);
 
 /// A sitting with its records.
-pub(super) struct Day {
+pub(super) struct SittingDay {
     pub(super) sitting: Sitting,
     /// Whether the sitting has not begun yet. A cancelled sitting counts too.
     pub(super) is_upcoming: bool,
     pub(super) bookings: Vec<Booking>,
     pub(super) attendance: Vec<Attendance>,
     /// The latest revision of the minutes, with the tasks on them.
-    pub(super) minutes: Option<(Minutes, Progress)>,
+    pub(super) minutes: Option<(Minutes, MinutesProgress)>,
 }
 
-impl Day {
+impl SittingDay {
     /// Whether an entry of the attendance list takes part in the item of a booking.
     pub(super) fn hears(&self, entry: &Attendance, booking: &Booking) -> bool {
         self.at(booking).iter().any(|it| it.id == entry.id)
@@ -63,13 +63,14 @@ impl Day {
     }
 }
 
-pub(super) struct State<'a> {
+/// The records for one round of email.
+pub(super) struct MailState<'a> {
     pub(super) context: &'a CouncilContext,
     pub(super) policy: &'a Policy,
     pub(super) today: NaiveDate,
     /// The cases, people and appointments. Tasks are loaded only for the cases on coming sittings.
     pub(super) file: PanelFile,
-    pub(super) days: Vec<Day>,
+    pub(super) days: Vec<SittingDay>,
     /// The open notices, and the open actions that a message carries out.
     pub(super) to_send: Vec<Task>,
     /// The tasks that those notices are about.
@@ -84,7 +85,7 @@ pub(super) struct State<'a> {
     pub(super) people: Vec<Recipient>,
 }
 
-impl<'a> State<'a> {
+impl<'a> MailState<'a> {
     pub(super) async fn load(context: &'a CouncilContext) -> Result<Self, ServiceError> {
         let work = context.work();
         let (now, today) = (work.now, london::local(work.now).date());
@@ -102,8 +103,8 @@ impl<'a> State<'a> {
             let decided = decisions::load(conn, &caller.council, today).await?;
             cases.extend(decided.iter().map(|it| it.case_id));
             cases.extend(to_send.iter().filter_map(|it| it.case_id));
-            let about = (days.as_slice(), cases);
-            let file = with_cases(conn, &caller.council, file, about, (now, as_of)).await?;
+
+            let file = with_cases(conn, &caller.council, file, &days, cases, now, as_of).await?;
             Ok::<_, StoreError>((file, days, to_send, chased, undated, about_access, decided))
         });
         let (file, days, to_send, chased, undated, about_access, decided) = read.await?;
@@ -127,11 +128,11 @@ impl<'a> State<'a> {
         self.chased.iter().find(|task| task.id == id)
     }
 
-    pub(super) fn upcoming(&self) -> impl Iterator<Item = &Day> {
+    pub(super) fn upcoming(&self) -> impl Iterator<Item = &SittingDay> {
         self.days.iter().filter(|day| day.is_upcoming)
     }
 
-    pub(super) fn day(&self, id: Option<SittingId>) -> Option<&Day> {
+    pub(super) fn day(&self, id: Option<SittingId>) -> Option<&SittingDay> {
         self.days.iter().find(|day| Some(day.sitting.id) == id)
     }
 
@@ -152,7 +153,7 @@ async fn notices(
         TaskFilter { code: Code::new(INVITE_TO_PANEL).into_iter().collect(), ..open.clone() };
     let (all, mut to_send, mut chased) = (CaseScope::all(), Vec::<Task>::new(), Vec::new());
     for (kind, filter) in [(FollowUpKind::Notice, open), (FollowUpKind::Action, invitations)] {
-        let found = task_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?;
+        let found = task_list(conn, council, &all, kind, &filter, TaskPage::ALL).await?;
         to_send.extend(found);
     }
     for id in distinct(to_send.iter().filter_map(|notice| notice.details.follow_up_id)) {
@@ -168,7 +169,7 @@ async fn days(
     council: &CouncilCode,
     now: NaiveDateTime,
     of_tasks: &[SittingId],
-) -> Result<(PanelFile, Vec<Day>), StoreError> {
+) -> Result<(PanelFile, Vec<SittingDay>), StoreError> {
     let is_upcoming = |sitting: &Sitting| {
         let has_begun = match sitting.starts_at {
             Some(time) => sitting.held_on.and_time(time) <= now,
@@ -182,23 +183,23 @@ async fn days(
     let mut sittings = sitting_list(conn, council, &filter, page).await?;
     let past =
         PanelFile::of_sittings(sittings.iter().filter(|it| !is_upcoming(it)).map(|it| it.id));
-    let file = past.load(conn, council, [Part::Minutes]).await?;
+    let file = past.load(conn, council, [FilePart::Minutes]).await?;
     sittings.retain(|it| {
         is_upcoming(it) || !file.revisions(it.id).is_empty() || of_tasks.contains(&it.id)
     });
     let file = file.for_sittings(sittings.iter().map(|it| it.id));
-    let file = file.load(conn, council, [Part::Agendas, Part::Attendance]).await?;
+    let file = file.load(conn, council, [FilePart::Agendas, FilePart::Attendance]).await?;
     let mut days = Vec::new();
     for sitting in sittings {
         let (id, mut minutes) = (sitting.id, None);
         if let Some(latest) = file.revisions(id).last() {
             minutes = minutes_get(conn, council, latest.id).await?;
         }
-        days.push(Day {
+        days.push(SittingDay {
             is_upcoming: is_upcoming(&sitting),
             bookings: file.agenda(id).to_vec(),
             attendance: file.attendance(id).to_vec(),
-            minutes: minutes.map(|it| (it, Progress::in_file(&file, id))),
+            minutes: minutes.map(|it| (it, MinutesProgress::in_file(&file, id))),
             sitting,
         });
     }
@@ -210,16 +211,19 @@ async fn with_cases(
     conn: &mut Conn,
     council: &CouncilCode,
     file: PanelFile,
-    (days, of_tasks): (&[Day], Vec<CaseId>),
-    (now, as_of): (DateTime<Utc>, NaiveDate),
+    days: &[SittingDay],
+    of_tasks: Vec<CaseId>,
+    now: DateTime<Utc>,
+    as_of: NaiveDate,
 ) -> Result<PanelFile, StoreError> {
-    let cases_of = |day: &Day| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
+    let cases_of =
+        |day: &SittingDay| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
     let file = file.for_cases(days.iter().filter(|day| day.is_upcoming).flat_map(cases_of));
-    let file = file.load(conn, council, [Part::Tasks]).await?;
+    let file = file.load(conn, council, [FilePart::Tasks]).await?;
     let all = days.iter().flat_map(cases_of).chain(of_tasks);
-    let parts = [Part::Cases, Part::Guards(now), Part::Terms, Part::People];
+    let parts = [FilePart::Cases, FilePart::Guards(now), FilePart::Terms, FilePart::People];
     let file = file.for_cases(all).load(conn, council, parts).await?;
     let naming = file.cases.values().filter(|it| case_people::search_key(it).is_some());
     let naming: Vec<CaseId> = naming.map(|it| it.id).collect();
-    file.for_cases(naming).load(conn, council, [Part::Claims(as_of)]).await
+    file.for_cases(naming).load(conn, council, [FilePart::Claims(as_of)]).await
 }

@@ -6,14 +6,14 @@ use permanence_service::CouncilContext;
 
 use super::Sender;
 use super::news::{DueTask, News, Topic};
-use super::state::Day;
+use super::state::SittingDay;
 use crate::calendars::entries::text as label;
 use crate::sittings::page::day_text;
 
 /// A message lists no more tasks than this.
 const MAX_TASKS: usize = 20;
 
-pub(super) struct Written {
+pub(super) struct MessageText {
     pub(super) code: &'static str,
     pub(super) subject: String,
     pub(super) text: String,
@@ -29,7 +29,7 @@ pub(super) fn write(
     sender: &Sender,
     group: &[News<'_>],
     is_summary: bool,
-) -> Written {
+) -> MessageText {
     let today = context.services.today();
     let (code, subject) = match group.first().filter(|_| !is_summary) {
         Some(News { topic, day: Some(day), .. }) => {
@@ -41,12 +41,12 @@ pub(super) fn write(
     };
     let mut parts: Vec<String> = Vec::new();
     parts.extend(group.first().map(|one| format!("Dear {},", one_line(&one.to.name))));
-    let mut days: Vec<&Day> = group.iter().filter_map(|one| one.day).collect();
+    let mut days: Vec<&SittingDay> = group.iter().filter_map(|one| one.day).collect();
     days.sort_by_key(|day| (day.sitting.held_on, day.sitting.id));
     days.dedup_by_key(|day| day.sitting.id);
     for day in days {
         let is_about_it =
-            |one: &&News<'_>| one.day.is_some_and(|it| it.sitting.id == day.sitting.id);
+            |news: &&News<'_>| news.day.is_some_and(|it| it.sitting.id == day.sitting.id);
         let own: Vec<&News<'_>> = group.iter().filter(is_about_it).collect();
         parts.extend(of_sitting(context, sender, day, &own));
     }
@@ -81,7 +81,7 @@ pub(super) fn write(
     parts.push(format!(
         "This is an automatic message from {council}. Emails never name a child, so please sign in to see the details."
     ));
-    Written { code, subject, text: parts.join("\n\n") + "\n" }
+    MessageText { code, subject, text: parts.join("\n\n") + "\n" }
 }
 
 fn task_list(tasks: &[(String, usize)]) -> String {
@@ -99,7 +99,7 @@ fn task_list(tasks: &[(String, usize)]) -> String {
 fn of_sitting(
     context: &CouncilContext,
     sender: &Sender,
-    day: &Day,
+    day: &SittingDay,
     news: &[&News<'_>],
 ) -> [String; 3] {
     let (sitting, today) = (&day.sitting, context.services.today());
@@ -216,7 +216,7 @@ fn sentence(topic: &Topic, today: NaiveDate) -> String {
     fixed.to_owned()
 }
 
-fn task(why: &str, (due_on, name): &DueTask, today: NaiveDate) -> String {
+fn task(why: &str, DueTask { due_on, name }: &DueTask, today: NaiveDate) -> String {
     match due_on {
         Some(day) if *day < today => format!("{why}: {name}. It was due on {}.", day_text(*day)),
         Some(day) => format!("{why}: {name}. It is due on {}.", day_text(*day)),

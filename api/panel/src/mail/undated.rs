@@ -5,11 +5,14 @@ use chrono::{Days, NaiveDate};
 use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
 
-use super::sent::Memory;
+use super::sent::SentLog;
 use crate::tasks::engine::own_work;
 use crate::tasks::record::Task;
-use crate::tasks::siblings::once;
-use crate::tasks::stand_ins::{LetterActions, MinutesOf, letters_once, minutes_once, reviews_once};
+use crate::tasks::siblings::without_twins;
+use crate::tasks::stand_ins::{
+    LetterActions, MinutesOf, without_covered_actions, without_covered_reviews,
+    without_duplicate_minutes,
+};
 use crate::tasks::store::task_list_undated;
 
 /// How long after the first owner the other owners can still get the reminder. Each person gets at most one such email a day.
@@ -36,17 +39,17 @@ pub(super) async fn load(
     if all.is_empty() {
         return Ok(all);
     }
-    let memory = Memory::load(context, all.iter().map(about).collect()).await?;
+    let memory = SentLog::load(context, all.iter().map(about).collect()).await?;
     all.retain(|it| {
         let first = memory.first_day(&about(it));
         first.is_none_or(|on| on.checked_add_days(FOR_OTHER_OWNERS) >= Some(today))
     });
     let letters = LetterActions::of(policy);
     let read = own_work(context).list(async move |conn, caller| {
-        let all = minutes_once(conn, (caller, None), all, MinutesOf::Sitting).await?;
-        let all = reviews_once(conn, caller, all).await?;
-        let all = once(conn, caller, all).await?;
-        letters_once(conn, caller, all, &letters).await
+        let all = without_duplicate_minutes(conn, caller, None, all, MinutesOf::Sitting).await?;
+        let all = without_covered_reviews(conn, caller, all).await?;
+        let all = without_twins(conn, caller, all).await?;
+        without_covered_actions(conn, caller, all, &letters).await
     });
     read.await
 }

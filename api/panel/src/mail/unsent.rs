@@ -11,8 +11,8 @@ use serde_json::json;
 
 use super::invitations::{invited, invited_posts};
 use super::news::roles_of;
-use super::recipients::{Place, Recipient};
-use super::state::{Day, State};
+use super::recipients::{Recipient, RoleContext};
+use super::state::{MailState, SittingDay};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::tasks::engine::{self, Lock};
 use crate::tasks::record::{Cause, FollowUpKind, Plan, Task, Verdict, WantedTask};
@@ -25,7 +25,7 @@ pub const CASE_HIDDEN: &str = "case_hidden_from_recipient";
 const ROLE: &str = "hiddenFrom";
 
 /// Cancels the notices of items that are off the list, and keeps one task for each role from which a listed case is hidden.
-pub(super) async fn settle(state: &State<'_>) -> Result<(), ServiceError> {
+pub(super) async fn settle(state: &MailState<'_>) -> Result<(), ServiceError> {
     let items = state.upcoming().flat_map(|day| day.bookings.iter().map(move |it| (day, it)));
     for (case, own) in items.into_group_map_by(|(_, booking)| booking.case_id) {
         let stored = state.file.tasks(case).iter().cloned();
@@ -36,11 +36,11 @@ pub(super) async fn settle(state: &State<'_>) -> Result<(), ServiceError> {
     Ok(())
 }
 
-fn decide(state: &State<'_>, day: &Day, booking: &Booking, plan: &mut Plan) {
+fn decide(state: &MailState<'_>, day: &SittingDay, booking: &Booking, plan: &mut Plan) {
     let is_own = |task: &Task| task.booking_id == Some(booking.id);
     let notices = plan.tasks().iter().filter(|it| is_own(it) && waits(it));
     let roles = notices.flat_map(|it| roles_of(it)).chain([SOCIAL_WORKER]).sorted().dedup();
-    let place = Place::of(day, booking);
+    let place = RoleContext::of(day, booking);
     let hidden = roles.filter(|role| booking.is_listed() && state.is_hidden_from(role, place));
     let mut wanted: Vec<WantedTask> =
         hidden.filter_map(|role| wanted(state, booking, role)).collect();
@@ -55,11 +55,11 @@ fn decide(state: &State<'_>, day: &Day, booking: &Booking, plan: &mut Plan) {
 }
 
 /// The task to invite the posts for which the records show no person. The social worker and their manager follow from the allocation.
-fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<WantedTask> {
+fn to_invite(state: &MailState<'_>, day: &SittingDay, booking: &Booking) -> Option<WantedTask> {
     let mut posts = invited_posts(state, day);
     posts.retain(|role| {
         ![SOCIAL_WORKER, TEAM_MANAGER].contains(role)
-            && invited(state, role, Place::of(day, booking)).is_empty()
+            && invited(state, role, RoleContext::of(day, booking)).is_empty()
     });
     let names = posts.iter().map(|role| label(state.policy, role)).join(", ");
     let draft = Draft::own(INVITE_POST, PANEL_ADMINISTRATOR, day.sitting.held_on)?;
@@ -71,17 +71,17 @@ fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<WantedTa
 }
 
 /// Whether a task is an open notice that is sent only while its item is on the agenda.
-fn waits(one: &Task) -> bool {
-    one.kind == FollowUpKind::Notice
-        && one.is_open()
-        && one.cause() == Cause::Booking
-        && !one.is_about_removal()
+fn waits(task: &Task) -> bool {
+    task.kind == FollowUpKind::Notice
+        && task.is_open()
+        && task.cause() == Cause::Booking
+        && !task.is_about_removal()
 }
 
 /// The task for a role from which a case is hidden.
 /// It is hidden along with the case, so if no administrator can see it, it is assigned to a person who can.
-fn wanted(state: &State<'_>, booking: &Booking, role: &str) -> Option<WantedTask> {
-    let place = Place { case: Some(booking.case_id), ..Place::default() };
+fn wanted(state: &MailState<'_>, booking: &Booking, role: &str) -> Option<WantedTask> {
+    let place = RoleContext { case: Some(booking.case_id), ..RoleContext::default() };
     let sees = |it: &&Recipient| it.id.is_some() && state.may_know(it, place.case);
     let is_restricted = state.file.cases.get(&booking.case_id).is_some_and(|it| it.restricted);
     let assignee = match is_restricted && state.in_role(PANEL_ADMINISTRATOR, place).is_empty() {

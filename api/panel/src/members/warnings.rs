@@ -26,14 +26,14 @@ const USUAL_NOTICE: Months = Months::new(12);
 
 /// What the records show about a person who is given a seat on a panel.
 /// Their roles may be incomplete, because only their token has them for certain.
-pub(crate) struct Seated {
+pub(crate) struct SeatHolder {
     record: Option<Person>,
     pub(crate) terms: Vec<PanelMember>,
     /// The roles on the person's record, and those in which they have used this service.
     roles: Vec<Role>,
 }
 
-impl Seated {
+impl SeatHolder {
     pub(crate) async fn load(
         conn: &mut Conn,
         council: &CouncilCode,
@@ -119,7 +119,7 @@ pub(super) async fn on_term(
         let is_new = |_: &_| !is_over && before.is_none_or(|it| it.person_ref != term.person_ref);
         if let Some(person) = term.person_ref.as_ref().filter(is_new) {
             found.extend(
-                Seated::load(conn, council, person).await?.warning(term.from_on.max(today)),
+                SeatHolder::load(conn, council, person).await?.warning(term.from_on.max(today)),
             );
         }
         if today < term.from_on && before.is_none_or(|it| it.from_on != term.from_on) {
@@ -140,8 +140,12 @@ pub(crate) fn stop_on(warnings: &[RecordWarning], stops: bool) -> Result<(), Ser
     if !stops || warnings.is_empty() {
         return Ok(());
     }
-    let fault = |it: &RecordWarning| {
-        Fault::new("/refuseIfUnusual", "unusual", format!("{} {}", it.message, it.next_step))
+    let fault = |warning: &RecordWarning| {
+        Fault::new(
+            "/refuseIfUnusual",
+            "unusual",
+            format!("{} {}", warning.message, warning.next_step),
+        )
     };
     Err(ServiceError::Invalid(warnings.iter().map(fault).collect()))
 }

@@ -11,12 +11,12 @@ use permanence_store::ids::{CaseId, SittingId, TaskId};
 
 use super::draft::{drafted, up_to_date};
 use super::record::{Minutes, MinutesContent, MinutesItem};
-use super::service::{Shown, shown};
+use super::service::{VisibleMinutes, shown};
 use super::store::minutes_list_of_sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::corrections::due_after;
 use crate::tasks::engine::{self, own_work};
-use crate::tasks::minutes_steps::Step;
+use crate::tasks::minutes_steps::MinutesStep;
 use crate::tasks::record::{Task, Verdict};
 use crate::tasks::service::{Draft, Origin, get};
 use crate::tasks::store::task_list_of_sittings;
@@ -55,7 +55,7 @@ pub(crate) async fn of_children(
 }
 
 /// One child's part of the minutes, without the ids and notes that would differ even if the text is the same.
-fn part(minutes: &Shown, id: CaseId) -> Option<MinutesContent> {
+fn part(minutes: &VisibleMinutes, id: CaseId) -> Option<MinutesContent> {
     let mut content = minutes.clone().only(Some(id)).ok()?.minutes.content;
     content.is_approved_by_successor = false;
     for item in &mut content.items {
@@ -116,7 +116,10 @@ pub(crate) async fn task_with_text(
     id: TaskId,
 ) -> Result<Task, ServiceError> {
     let task = Box::pin(get(context, id)).await?;
-    match task.sitting_id.filter(|_| Step::of(&task) == Some(Step::Approve) && task.is_open()) {
+    match task
+        .sitting_id
+        .filter(|_| MinutesStep::of(&task) == Some(MinutesStep::Approve) && task.is_open())
+    {
         Some(sitting_id) => Box::pin(refresh_draft(context, sitting_id)).await?,
         None => return Ok(task),
     }

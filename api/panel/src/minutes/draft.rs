@@ -42,22 +42,22 @@ use crate::tasks::record::{FollowUpKind, Task, TaskState};
 use crate::tasks::store::task_list_of_decision;
 
 /// A decision or recommendation with its tasks.
-type Made = (Decision, Vec<Task>);
+type DecisionAndTasks = (Decision, Vec<Task>);
 
 /// An item with what the panel decided and recommended on it.
-struct Heard {
+struct HeardItem {
     number: u32,
     /// The bookings that are heard together.
     item: Vec<BookingId>,
     booking: Booking,
-    decision: Option<Made>,
-    recommendation: Option<Made>,
+    decision: Option<DecisionAndTasks>,
+    recommendation: Option<DecisionAndTasks>,
     urgent: Option<UrgentDecision>,
     forms: Vec<FormSubmission>,
 }
 
 /// The sitting with those who attended, and their names.
-struct Attended {
+struct AttendanceRecords {
     sitting: Sitting,
     attendance: Vec<Attendance>,
     names: HashMap<AttendanceId, String>,
@@ -110,7 +110,7 @@ pub(super) async fn drafted(
     let (attendance, bookings) = read.await?;
     let without_quorum = without_quorum(context, &sitting, &attendance, &bookings).await?;
     let names = attendee_names(context, &attendance).await?;
-    let attended = Attended { sitting, attendance, names, without_quorum };
+    let attended = AttendanceRecords { sitting, attendance, names, without_quorum };
     let (mut heard, cases) = heard(context, &attended.sitting, bookings).await?;
     let sitting = &attended.sitting;
     heard.sort_by_key(|heard| (heard.number, heard.booking.id));
@@ -159,7 +159,7 @@ pub(super) async fn drafted(
 }
 
 /// Whether the case was closed before the panel came to it.
-fn had_left(heard: &Heard, case: &Case, sitting: &Sitting) -> bool {
+fn had_left(heard: &HeardItem, case: &Case, sitting: &Sitting) -> bool {
     let was_closed = case.closed_on.is_some_and(|on| on < sitting.held_on);
     heard.decision.is_none()
         && heard.recommendation.is_none()
@@ -171,7 +171,7 @@ async fn heard(
     context: &CouncilContext,
     sitting: &Sitting,
     bookings: Vec<Booking>,
-) -> Result<(Vec<Heard>, HashMap<CaseId, Case>), ServiceError> {
+) -> Result<(Vec<HeardItem>, HashMap<CaseId, Case>), ServiceError> {
     let policy = context.policy(sitting.held_on)?;
     context
         .read(async |conn, council| {
@@ -180,7 +180,7 @@ async fn heard(
             let cases = case_list_by_ids(conn, council, &ids).await?;
             let decisions = decisions_of(conn, council, &bookings).await?;
             let urgent = urgent_decisions(conn, council, &ids).await?;
-            let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
+            let mut heard: Vec<HeardItem> = Vec::with_capacity(bookings.len());
             for booking in bookings.iter().cloned() {
                 let Some(&number) = numbers.get(&booking.id) else { continue };
                 let decision_id = decisions.get(&booking.id).copied();
@@ -195,7 +195,7 @@ async fn heard(
                 let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
                 let item = booking.item_among(&bookings);
                 let forms = filled_in(conn, council, policy, &booking, sitting.held_on).await?;
-                heard.push(Heard {
+                heard.push(HeardItem {
                     number,
                     item,
                     booking,
@@ -216,18 +216,18 @@ async fn load_made(
     conn: &mut Conn,
     council: &CouncilCode,
     id: Option<DecisionId>,
-) -> Result<Option<Made>, StoreError> {
+) -> Result<Option<DecisionAndTasks>, StoreError> {
     let Some(id) = id else { return Ok(None) };
-    let follow_ups = task_list_of_decision(conn, council, id).await?;
-    Ok(decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups)))
+    let tasks = task_list_of_decision(conn, council, id).await?;
+    Ok(decision_get(conn, council, id).await?.map(|decision| (decision, tasks)))
 }
 
 /// The post that chaired a sitting.
 /// With several sessions, or only the general role `panel_chair` on the list, the planned post is used.
-fn post_in_chair(policy: &Policy, attended: &Attended) -> Option<Code> {
-    let Attended { sitting, attendance, names, .. } = attended;
+fn post_in_chair(policy: &Policy, attended: &AttendanceRecords) -> Option<Code> {
+    let AttendanceRecords { sitting, attendance, names, .. } = attended;
     let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
-    let found = chair_of(policy, (sitting, None), &there, names).map(|(post, _)| post);
+    let found = chair_of(policy, sitting, None, &there, names).map(|(post, _)| post);
     found
         .filter(|it| sitting.sessions.len() <= 1 && *it != *PANEL_CHAIR)
         .or_else(|| chair_role(sitting, None))
@@ -235,15 +235,15 @@ fn post_in_chair(policy: &Policy, attended: &Attended) -> Option<Code> {
 
 fn item(
     policy: &Policy,
-    attended: &Attended,
+    attended: &AttendanceRecords,
     case: &Case,
-    heard: Heard,
+    heard: HeardItem,
     known: Option<&MinutesItem>,
 ) -> MinutesItem {
     let booking = &heard.booking;
     let there = Attendance::of_item(&attended.attendance, &heard.item);
     let chair =
-        chair_of(policy, (&attended.sitting, booking.session.as_ref()), &there, &attended.names);
+        chair_of(policy, &attended.sitting, booking.session.as_ref(), &there, &attended.names);
     // The planned chair did not chair an item for which they left or stood down.
     let is_away = |post: &Code| {
         attended.attendance.iter().any(|it| it.role == *post)
@@ -255,7 +255,8 @@ fn item(
     let sent =
         heard.decision.as_ref().and_then(|it| it.0.details.facts.clone()).unwrap_or_default();
     let about = about_in(&sent, &booking.facts);
-    let minuted = |one: Made| made(policy, one, chair.as_ref());
+    let minuted =
+        |(decision, tasks): DecisionAndTasks| made(policy, decision, &tasks, chair.as_ref());
     let mut recommendation = heard.recommendation.map(minuted);
     let decision = heard.decision.map(minuted).or_else(|| recommendation.take());
     let adjourned = booking.details.adjournments.clone();
@@ -304,22 +305,23 @@ fn item(
 /// A decision as minutes and case notes have it: without legal advice and cancelled actions.
 pub(crate) fn made(
     policy: &Policy,
-    (decision, follow_ups): Made,
+    decision: Decision,
+    tasks: &[Task],
     chair: Option<&MinutesPerson>,
 ) -> MinutesDecision {
-    let is_open = |one: &&Task| {
-        one.kind == FollowUpKind::Action
-            && one.status != TaskState::Cancelled
-            && one.code != *CHECK_SENT_LETTER
+    let is_open = |task: &&Task| {
+        task.kind == FollowUpKind::Action
+            && task.status != TaskState::Cancelled
+            && task.code != *CHECK_SENT_LETTER
     };
-    let action = |one: &Task| MinutesAction {
-        action: one.code.clone(),
-        description: one.details.description.clone(),
-        responsible_role: one.responsible_role.clone(),
-        due_on: one.due_on,
+    let action = |task: &Task| MinutesAction {
+        action: task.code.clone(),
+        description: task.details.description.clone(),
+        responsible_role: task.responsible_role.clone(),
+        due_on: task.due_on,
     };
     // A decision that requires another decision is minuted as a recommendation.
-    let is_awaited = follow_ups.iter().any(|it| it.code == *OBTAIN_DECISION);
+    let is_awaited = tasks.iter().any(|it| it.code == *OBTAIN_DECISION);
     let details = &decision.details;
     let mut sent = details.facts.clone().unwrap_or_default();
     sent.retain(|_, value| value.as_str() != Some(decision.rationale.as_str()));
@@ -339,7 +341,7 @@ pub(crate) fn made(
         conditions: decision.conditions,
         timescale: decision.timescale,
         member_views: decision.dissent,
-        actions: follow_ups.iter().filter(is_open).map(action).collect(),
+        actions: tasks.iter().filter(is_open).map(action).collect(),
     }
 }
 

@@ -5,11 +5,11 @@ use permanence_core::contract::code::{MINUTES, is_about_carers};
 use permanence_core::vocabulary::Vocabulary;
 use permanence_service::{Caller, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
-use permanence_store::{ALL_ROWS, Conn, StoreError};
+use permanence_store::{Conn, StoreError};
 
-use super::service::Shown;
+use super::service::VisibleMinutes;
 use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter};
-use crate::tasks::store::task_list;
+use crate::tasks::store::{TaskPage, task_list};
 
 /// The tasks on minutes that the decisions of a sitting have, within the caller's scope.
 pub(super) async fn minutes_tasks(
@@ -25,14 +25,14 @@ pub(super) async fn minutes_tasks(
         status,
         ..TaskFilter::default()
     };
-    let page = (None, ALL_ROWS);
+    let page = TaskPage::ALL;
     let mut all = task_list(conn, &caller.council, &caller.scope, kind, &filter, page).await?;
     // The sitting's own distribution task is left out, because it only sums up those of the children.
     all.retain(|it| it.case_id.is_some() || kind == FollowUpKind::Record);
     Ok(all)
 }
 
-impl Shown {
+impl VisibleMinutes {
     /// The minutes on one case, if one is named. Text about the whole sitting is left out, because it can name any child.
     ///
     /// # Errors

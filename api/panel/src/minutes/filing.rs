@@ -27,6 +27,7 @@ use crate::tasks::store::task_list_of_sittings;
 /// The reason for cancelling a filing task whose text a later revision has changed.
 const MINUTES_CORRECTED: &str = "minutes_corrected";
 
+/// The filing that the approval of one revision requires.
 #[derive(Clone)]
 pub(super) struct MinutesToFile {
     sitting_id: SittingId,

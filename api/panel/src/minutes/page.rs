@@ -9,7 +9,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::facts;
 use super::presence::{Seat, joint_interests};
 use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
-use super::service::Shown;
+use super::service::VisibleMinutes;
 use crate::attendance::record::Capacity;
 use crate::bookings::carers;
 use crate::decisions::record::DecisionKind;
@@ -22,7 +22,7 @@ use crate::wording::{Wording, carers_line, to_ratify};
 pub(crate) fn minutes(
     context: &CouncilContext,
     sitting: &Sitting,
-    shown: &Shown,
+    shown: &VisibleMinutes,
     is_complete: bool,
     restricted: bool,
     is_extract: bool,
@@ -81,10 +81,10 @@ pub(crate) fn minutes(
     open.retain_present(|id, _| {
         !content.items.iter().any(|it| it.booking_id == id && is_restricted(it))
     });
-    let is_one_item = |one: &&MinutesItem, next: &&MinutesItem| {
-        one.is_heard_with(next)
+    let is_one_item = |item: &&MinutesItem, next: &&MinutesItem| {
+        item.is_heard_with(next)
             && !restricted
-            && (&one.request_type, &one.about) == (&next.request_type, &next.about)
+            && (&item.request_type, &item.about) == (&next.request_type, &next.about)
     };
     let mut number = 0;
     for together in all.chunk_by(is_one_item) {
@@ -118,7 +118,7 @@ pub(crate) fn minutes(
 
 /// The line that says whether the minutes are a draft, approved or replaced.
 /// An extract keeps its approval, because a later revision need not change that child's part.
-fn standing(shown: &Shown, is_extract: bool) -> Text {
+fn standing(shown: &VisibleMinutes, is_extract: bool) -> Text {
     let minutes = &shown.minutes;
     let is_for_chair = minutes.details.on_behalf.as_ref().is_some_and(|note| !note.permitted);
     let text = match (minutes.status, minutes.approved_on, &minutes.approved_by) {
@@ -298,7 +298,10 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, wh
 }
 
 /// The items in the main part of minutes, or in the restricted one.
-pub(super) fn items(shown: &Shown, restricted: bool) -> impl Iterator<Item = &MinutesItem> {
+pub(super) fn items(
+    shown: &VisibleMinutes,
+    restricted: bool,
+) -> impl Iterator<Item = &MinutesItem> {
     shown.minutes.content.items.iter().filter(move |item| {
         shown.restricted.contains(&item.case_id) == restricted
             || (restricted && item.privileged.is_some())

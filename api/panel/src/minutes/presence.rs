@@ -24,8 +24,8 @@ fn is_visitor(person: &MinutesPerson) -> bool {
         && matches!(person.capacity, Some(Capacity::Presenter | Capacity::Observer))
 }
 
-fn is_alike(one: &MinutesPerson, other: &MinutesPerson) -> bool {
-    (&one.role, &one.name, one.capacity) == (&other.role, &other.name, other.capacity)
+fn is_alike(person: &MinutesPerson, other: &MinutesPerson) -> bool {
+    (&person.role, &person.name, person.capacity) == (&other.role, &other.name, other.capacity)
 }
 
 impl MinutesContent {
@@ -35,8 +35,8 @@ impl MinutesContent {
         for entry in self.present_for(cases).into_iter().filter(|it| !is_visitor(it)) {
             // Two entries without a name are two people if they are at the same item.
             let is_theirs = |own: &&mut Vec<MinutesPerson>| {
-                let is_apart = |it: &MinutesPerson| {
-                    it.booking_id.zip(entry.booking_id).is_some_and(|(one, other)| one != other)
+                let is_apart = |person: &MinutesPerson| {
+                    person.booking_id.zip(entry.booking_id).is_some_and(|(one, other)| one != other)
                 };
                 own.iter().all(|it| is_alike(it, &entry) && (it.name.is_some() || is_apart(it)))
             };

@@ -129,6 +129,7 @@ pub struct MinutesPerson {
     pub capacity: Option<Capacity>,
 }
 
+/// One case in the minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesItem {
@@ -202,6 +203,7 @@ pub(crate) struct EarlierWording {
     pub replaced_at: DateTime<Utc>,
 }
 
+/// A decision or recommendation, as the minutes copied it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesDecision {

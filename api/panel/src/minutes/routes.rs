@@ -263,8 +263,7 @@ async fn update_minutes(
         closing: body.closing.into_change(),
         refresh: false,
     };
-    let changed =
-        service::update(&context, id, admits(version), (changes, for_siblings), privileged);
+    let changed = service::update(&context, id, admits(version), changes, for_siblings, privileged);
     Ok(tagged(&context, &changed.await?).await)
 }
 

@@ -126,7 +126,8 @@ async fn distribute_minutes(
         legal_advice_taken: body.legal_advice_taken,
         chair_consent: body.chair_consent,
     };
-    let sent = (on, sent_to, disclosure);
-    let shown = sign_off::distribute(&context, id, admits(version), sent, privileged);
+
+    let shown =
+        sign_off::distribute(&context, id, admits(version), on, sent_to, disclosure, privileged);
     Ok(tagged(&context, &shown.await?).await)
 }

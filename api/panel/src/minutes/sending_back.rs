@@ -7,7 +7,7 @@ use permanence_store::ids::MinutesId;
 use super::record::SentBack;
 use super::service::{MinutesForCaller, editable, load, shown};
 use crate::due_work::{About, follow_change};
-use crate::posts::approver::Approving;
+use crate::posts::approver::ApprovalCheck;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::reopening::write_again_in_txn;
 
@@ -29,7 +29,7 @@ pub(super) async fn send_back(
         return Err(ServiceError::invalid("/comment", "required", "Say what is to be changed."));
     }
     let sitting_id = minutes.sitting_id;
-    Approving::of_sitting(sitting_id, on, false).check(context).await?;
+    ApprovalCheck::of_sitting(sitting_id, on, false).check(context).await?;
     minutes.details.sent_back = Some(SentBack { on, comment });
     let write = context.work().write(async move |unit| {
         sitting_lock_in_txn(unit.tx, unit.council, sitting_id).await?;

@@ -33,13 +33,13 @@ use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::texts::SittingTexts;
-use crate::tasks::minutes_steps::Progress;
+use crate::tasks::minutes_steps::MinutesProgress;
 use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task};
 use crate::tasks::store::task_list_of_sittings;
 
 /// Minutes, reduced to the cases that the caller may see.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Shown {
+pub struct VisibleMinutes {
     /// The minutes, without the cases that the caller may not see.
     pub minutes: Minutes,
     /// The restricted cases among them.
@@ -50,13 +50,13 @@ pub struct Shown {
 
 /// The visible minutes, with the further information that a response gives about them.
 pub(crate) struct MinutesForCaller {
-    pub(crate) shown: Shown,
+    pub(crate) shown: VisibleMinutes,
     /// Whether the sitting has a draft revision.
     pub(super) has_draft: bool,
     /// Whether none of their cases is hidden from the caller.
     pub(super) is_complete: bool,
     /// The steps taken on the sitting's minutes. It is empty unless this is the latest revision.
-    pub(super) progress: Progress,
+    pub(super) progress: MinutesProgress,
     /// Whether a task asks to correct them.
     pub(super) is_out_of_date: bool,
     /// For a draft, the digest of what the caller reads.
@@ -245,12 +245,12 @@ pub(super) async fn shown(
     }
     let text =
         (minutes.status == MinutesStatus::Draft).then(|| digest(&minutes.content)).transpose()?;
-    let progress = Progress::load(conn, council, minutes.sitting_id).await?;
+    let progress = MinutesProgress::load(conn, council, minutes.sitting_id).await?;
     let has_draft = progress.revisions.iter().any(|it| it.status == MinutesStatus::Draft);
     let progress =
-        if progress.revision() == minutes.revision { progress } else { Progress::default() };
+        if progress.revision() == minutes.revision { progress } else { MinutesProgress::default() };
     Ok(MinutesForCaller {
-        shown: Shown { minutes, restricted, unsent },
+        shown: VisibleMinutes { minutes, restricted, unsent },
         has_draft,
         is_complete,
         progress,
@@ -301,7 +301,8 @@ pub(crate) async fn update(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
-    (changes, for_siblings): (MinutesChanges, Vec<Option<bool>>),
+    changes: MinutesChanges,
+    for_siblings: Vec<Option<bool>>,
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
@@ -334,8 +335,10 @@ pub(crate) async fn update(
                 item.privileged = text;
             }
             if let Some(text) = change.discussion {
-                let said = (text.as_ref(), for_siblings.get(index).copied().flatten());
-                content.discuss(change.booking_id, said, |from, to| may.shares(from, to));
+                let is_for_siblings = for_siblings.get(index).copied().flatten();
+                content.discuss(change.booking_id, text.as_ref(), is_for_siblings, |from, to| {
+                    may.shares(from, to)
+                });
             }
         }
         keep_wordings(unit, stored, &mut minutes.content.items).await?;

@@ -7,7 +7,7 @@ use permanence_store::ids::BookingId;
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::record::{MinutesContent, MinutesItem, MinutesPerson};
-use super::service::Shown;
+use super::service::VisibleMinutes;
 use crate::attendance::record::Capacity;
 
 /// What a reader gets in place of a discussion that is also about a child whom they may not see.
@@ -57,7 +57,8 @@ impl MinutesContent {
     pub(super) fn discuss(
         &mut self,
         id: BookingId,
-        (text, for_siblings): (Option<&String>, Option<bool>),
+        text: Option<&String>,
+        for_siblings: Option<bool>,
         shares: impl Fn(BookingId, BookingId) -> bool,
     ) {
         // A client may send back what it has read.
@@ -129,7 +130,7 @@ impl MinutesContent {
     }
 }
 
-impl Shown {
+impl VisibleMinutes {
     /// Whether a discussion typed for one booking may be shared with another. Text on a restricted case is never shared.
     pub(super) fn shares(&self, from: BookingId, to: BookingId) -> bool {
         let find = |id: BookingId| self.minutes.content.items.iter().find(|it| it.booking_id == id);

@@ -19,7 +19,7 @@ use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::due_work::{About, follow_change};
 use crate::people::names::Names;
-use crate::posts::approver::Approving;
+use crate::posts::approver::ApprovalCheck;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::approval::Approval;
@@ -27,7 +27,7 @@ use crate::tasks::completion::Completion;
 use crate::tasks::corrections::corrected_in_txn;
 use crate::tasks::distribution::Sending;
 use crate::tasks::judgement::{forbidden, is_approved, load_any};
-use crate::tasks::minutes_steps::{Progress, Step, revision_of};
+use crate::tasks::minutes_steps::{MinutesProgress, MinutesStep, revision_of};
 use crate::tasks::record::{Disclosure, FollowUpKind, FollowUpStanding, Task, TaskState};
 
 /// Records the chair's approval. `read` are the digests of the text that the caller has read, if they send any.
@@ -59,7 +59,7 @@ pub(crate) async fn approve(
     let me = context.caller.actor.id.clone();
     let named = on_behalf_of.filter(|name| !name.trim().is_empty());
     let approver =
-        Approving::of_sitting(minutes.sitting_id, on, named.is_some()).check(context).await?;
+        ApprovalCheck::of_sitting(minutes.sitting_id, on, named.is_some()).check(context).await?;
     minutes.details.on_behalf = approver.note;
     minutes.content.is_approved_by_successor = approver.is_successor;
     let by = match named {
@@ -114,7 +114,9 @@ pub(crate) async fn distribute(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
-    (on, sent_to, disclosure): (Option<NaiveDate>, Vec<Code>, Disclosure),
+    on: Option<NaiveDate>,
+    sent_to: Vec<Code>,
+    disclosure: Disclosure,
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &any_version()).await?;
@@ -134,7 +136,7 @@ pub(crate) async fn distribute(
     let on = dated(context, &minutes, on, "/distributedOn").await?;
     let mut done = Completion { on: Some(on), note: None, details: disclosure.details() };
     done.sent_to(context, &sent_to)?;
-    disclosure.check(context, (on, Some(minutes.sitting_id)), &sent_to).await?;
+    disclosure.check(context, on, Some(minutes.sitting_id), &sent_to).await?;
     open.retain(|one| one.status == TaskState::Open);
     refuse_early_sending(context, &open, on).await?;
     let mut sendings = Vec::new();
@@ -161,32 +163,36 @@ pub(crate) async fn take_step(
     context: &CouncilContext,
     task: &Task,
     admits: &Admits,
-    (done, sent_to): (&Completion, &[Code]),
+    done: &Completion,
+    sent_to: &[Code],
 ) -> Result<Option<Task>, ServiceError> {
-    let (Some(step), Some(sitting_id)) = (Step::of(task), task.sitting_id) else { return Ok(None) };
-    let may_take = step == Step::Distribute
-        || (step == Step::Approve && context.caller.rights.has(Right::PanelDecide));
+    let (Some(step), Some(sitting_id)) = (MinutesStep::of(task), task.sitting_id) else {
+        return Ok(None);
+    };
+    let may_take = step == MinutesStep::Distribute
+        || (step == MinutesStep::Approve && context.caller.rights.has(Right::PanelDecide));
     if !may_take || task.status != TaskState::Open {
         return Ok(None);
     }
-    let progress =
-        context.read(async |conn, council| Progress::load(conn, council, sitting_id).await).await?;
+    let progress = context
+        .read(async |conn, council| MinutesProgress::load(conn, council, sitting_id).await)
+        .await?;
     let latest = progress
         .revisions
         .last()
         .filter(|it| admits(task.version) && it.number == revision_of(task));
     let id = latest.ok_or(ServiceError::Stale)?.id;
     dated(context, &load(context, id, &any_version()).await?, done.on, "/completedOn").await?;
-    if step == Step::Approve {
+    if step == MinutesStep::Approve {
         approve(context, id, any_version(), &[], done.on, None, None).await?;
     } else {
-        let sent = (done.on, sent_to.to_vec(), Disclosure::of(done));
-        distribute(context, id, any_version(), sent, None).await?;
+        let disclosure = Disclosure::of(done);
+        distribute(context, id, any_version(), done.on, sent_to.to_vec(), disclosure, None).await?;
     }
     // The caller's note and evidence are stored on the task.
     let (task, mut done, today) =
         (load_any(context, task.id).await?, done.clone(), context.services.today());
-    if step == Step::Distribute {
+    if step == MinutesStep::Distribute {
         done.sent_to(context, sent_to)?;
     }
     let write = context.work().write(async move |unit| match task.status {

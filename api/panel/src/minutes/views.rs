@@ -17,7 +17,7 @@ use super::views_item::MinutesItemView;
 use crate::offers::Checks;
 use crate::posts::views::OnBehalfView;
 use crate::tasks::distribution::roles_in;
-use crate::tasks::minutes_steps::Step;
+use crate::tasks::minutes_steps::MinutesStep;
 
 /// A revision of a sitting's minutes in a list.
 #[dto(from(minutes: &Minutes, lacks_recipients: bool, has_draft: bool))]
@@ -252,7 +252,7 @@ impl MinutesView {
         {
             if missing.iter().all(|known| known.role != role.as_str()) {
                 let clauses = progress
-                    .of_children(Step::Distribute)
+                    .of_children(MinutesStep::Distribute)
                     .take(1)
                     .flat_map(|it| texts(&it.clauses))
                     .collect();

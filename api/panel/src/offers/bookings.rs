@@ -24,8 +24,8 @@ use crate::decisions::hearing::Hearing;
 use crate::decisions::judgement::not_before_sitting;
 use crate::decisions::outcomes::{outcomes_of, outcomes_of_request};
 use crate::decisions::recommendation::is_for_other_post;
-use crate::panel_file::record::{PanelFile, Part};
-use crate::papers::service::{Keeping, judge_keeping, keeping_posts};
+use crate::panel_file::record::{FilePart, PanelFile};
+use crate::papers::keeping::{KeepRequest, judge_keeping, keeping_posts};
 use crate::posts::record::check_posts;
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_get;
@@ -35,17 +35,17 @@ const ANY_REASON: &str = "Any reason.";
 
 /// The results of those checks for some bookings.
 #[derive(Default)]
-pub struct BookingOffers(HashMap<BookingId, Heard>);
+pub struct BookingOffers(HashMap<BookingId, RecordingChecks>);
 
 /// Whether the caller can record a recommendation or a decision on a booking.
 #[derive(Clone)]
-pub(super) struct Heard {
+pub(super) struct RecordingChecks {
     recommends: Check,
     decides: Check,
 }
 
 /// The checks of a decision on one booking, before its outcome is chosen.
-pub(super) struct Deciding<'a> {
+pub(super) struct DecisionChecks<'a> {
     context: &'a CouncilContext,
     hearing: Hearing<'a>,
     quorum: Answer,
@@ -80,8 +80,10 @@ impl BookingOffers {
         let (ids, for_posts) = (wanted.iter().map(|it| it.1), Posts::are_required(context));
         let (file, mut all) =
             (Hearing::file_of_sittings(context, ids, for_posts).await?, Self::default());
-        for hearing in wanted.into_iter().filter_map(|it| Hearing::in_file(&file, it)) {
-            all.0.insert(hearing.booking.id, Heard::at(context, hearing).await);
+        for hearing in
+            wanted.into_iter().filter_map(|(id, sitting)| Hearing::in_file(&file, id, sitting))
+        {
+            all.0.insert(hearing.booking.id, RecordingChecks::at(context, hearing).await);
         }
         Ok(all)
     }
@@ -95,15 +97,15 @@ impl BookingOffers {
                 let booking = &mut item.booking;
                 booking.status = booking.after(BookingMove::Reopen).unwrap_or(booking.status);
                 item.awaited = None;
-                Ok(Heard::of(context, &item).await)
+                Ok(RecordingChecks::of(context, &item).await)
             };
-            all.0.insert(id, heard.await.unwrap_or_else(Heard::failed));
+            all.0.insert(id, heard.await.unwrap_or_else(RecordingChecks::failed));
         }
         all
     }
 
     pub(crate) fn checks(&self, id: BookingId) -> Checks {
-        self.0.get(&id).cloned().map(Heard::named).unwrap_or_default()
+        self.0.get(&id).cloned().map(RecordingChecks::named).unwrap_or_default()
     }
 
     pub(super) fn recommends(&self, id: BookingId) -> Check {
@@ -122,7 +124,7 @@ pub(crate) async fn checks(context: &CouncilContext, item: &Item) -> Checks {
         return vec![("overridePaperworkRemoval", keeps(context, item).await)];
     }
     match rights.has(Right::PanelRecord) && (item.booking.is_listed() || item.awaited.is_some()) {
-        true => Heard::of(context, item).await.named(),
+        true => RecordingChecks::of(context, item).await.named(),
         false => Vec::new(),
     }
 }
@@ -159,13 +161,13 @@ pub(crate) async fn checks_of_new(
     if item.sitting.held_on <= context.services.today()
         && context.caller.rights.has(Right::PanelRecord)
     {
-        let file = PanelFile::of_sittings([id]).fetch(context, [Part::Attendance]).await?;
+        let file = PanelFile::of_sittings([id]).fetch(context, [FilePart::Attendance]).await?;
         item.attendance = file.attendance(id).to_vec();
     }
     Ok(Box::pin(checks(context, &item)).await)
 }
 
-impl Heard {
+impl RecordingChecks {
     async fn of(context: &CouncilContext, item: &Item) -> Self {
         let held_on = item.sitting.held_on;
         let file = async {
@@ -180,7 +182,7 @@ impl Heard {
 
     async fn at(context: &CouncilContext, hearing: Hearing<'_>) -> Self {
         let heard = async {
-            let deciding = Deciding::at(context, hearing).await?;
+            let deciding = DecisionChecks::at(context, hearing).await?;
             let outcomes = match hearing.item {
                 Some(item) => outcomes_of(context, item)?,
                 None => outcomes_of_request(context, hearing.sitting, hearing.booking)?,
@@ -205,7 +207,7 @@ impl Heard {
     }
 }
 
-impl<'a> Deciding<'a> {
+impl<'a> DecisionChecks<'a> {
     pub(super) async fn at(
         context: &'a CouncilContext,
         hearing: Hearing<'a>,
@@ -274,7 +276,7 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
             continue;
         };
         let held = check_posts(posts.overriding(&decided_by, &item.child.case).as_slice(), "");
-        let keeping = Keeping { requested_by, decided_by, reason: ANY_REASON.to_owned() };
+        let keeping = KeepRequest { requested_by, decided_by, reason: ANY_REASON.to_owned() };
         let allowed = match judge_keeping(context, item, &keeping).await {
             // The caller chooses the other fields.
             Err(ServiceError::Refused(faults))
@@ -298,7 +300,7 @@ pub(crate) async fn keepers(
         (listed(item.edition(context)?, "roles"), keeping_posts(context, item).await?);
     let accepts = async |requested_by: &Code, decided_by: &Code, pointer: &str| {
         let (requested_by, decided_by) = (requested_by.clone(), decided_by.clone());
-        let keeping = Keeping { requested_by, decided_by, reason: ANY_REASON.to_owned() };
+        let keeping = KeepRequest { requested_by, decided_by, reason: ANY_REASON.to_owned() };
         match judge_keeping(context, item, &keeping).await {
             Err(ServiceError::Refused(faults) | ServiceError::Invalid(faults)) => {
                 Ok(faults.iter().all(|it| it.pointer != pointer))

@@ -17,9 +17,9 @@ use crate::decisions::authority::{Authority, is_readable};
 use crate::decisions::ratification::{is_on_same_request, ratifiable};
 use crate::decisions::recommendation::forgettable;
 use crate::decisions::record::{Decision, DecisionKind};
-use crate::decisions::service::Decided;
+use crate::decisions::service::DecisionWithTasks;
 use crate::decisions::withdrawal::{corrected_on, withdrawable};
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::posts::service::Posts;
 
 pub(crate) const WITHDRAW: &str = "withdrawDecision";
@@ -38,7 +38,7 @@ pub struct DecisionOffers {
 }
 
 /// Where a new decision is made, as far as its offers and those of its tasks depend on that.
-pub(crate) enum Origin {
+pub(crate) enum DecisionOrigin {
     Booking(BookingId),
     Sitting(Option<SittingId>),
     /// Outside panel, on a case and a type of request.
@@ -53,9 +53,9 @@ impl DecisionOffers {
         case: impl Fn(CaseId) -> Option<&'a Case>,
     ) -> Result<Self, ServiceError> {
         let rights = context.caller.rights;
-        let has_offers = |it: &&Decision| {
-            (rights.has(Right::PanelDecide) && it.withdrawn_on.is_none())
-                || (rights.has(Right::PanelRecord) && ratifiable(it).is_ok())
+        let has_offers = |decision: &&Decision| {
+            (rights.has(Right::PanelDecide) && decision.withdrawn_on.is_none())
+                || (rights.has(Right::PanelRecord) && ratifiable(decision).is_ok())
         };
         let all: Vec<&Decision> = all.iter().filter(has_offers).collect();
         let mut offers = Self::load(context, readable, &all, case).await?;
@@ -68,7 +68,7 @@ impl DecisionOffers {
     pub(crate) async fn of_one(
         context: &CouncilContext,
         readable: &CaseScope,
-        Decided { decision, case, .. }: &Decided,
+        DecisionWithTasks { decision, case, .. }: &DecisionWithTasks,
     ) -> Result<Self, ServiceError> {
         let all = Vec::from_iter(withdrawable(decision).is_ok().then_some(decision));
         let mut offers = Self::load(context, readable, &all, |_| Some(case)).await?;
@@ -81,18 +81,19 @@ impl DecisionOffers {
     /// They are loaded first because the response is built in the transaction.
     pub(crate) async fn of_new(
         context: &CouncilContext,
-        origin: Origin,
+        origin: DecisionOrigin,
     ) -> Result<(Self, TaskOffers), ServiceError> {
         let mut offers = Self::load(context, &context.caller.scope, &[], |_| None).await?;
         let sitting_id = match origin {
-            Origin::Sitting(id) => id,
-            Origin::Booking(id) if Posts::are_required(context) => {
+            DecisionOrigin::Sitting(id) => id,
+            DecisionOrigin::Booking(id) if Posts::are_required(context) => {
                 let read = context.read(async |conn, council| booking_get(conn, council, id).await);
                 read.await?.map(|it| it.sitting_id)
             }
-            Origin::Booking(_) => None,
-            Origin::Urgent(id, request_type) => {
-                offers.file = PanelFile::of_cases([id]).fetch(context, [Part::Bookings]).await?;
+            DecisionOrigin::Booking(_) => None,
+            DecisionOrigin::Urgent(id, request_type) => {
+                offers.file =
+                    PanelFile::of_cases([id]).fetch(context, [FilePart::Bookings]).await?;
                 let all = offers.file.bookings(id).iter();
                 let own = all.filter(|it| it.is_listed() && it.request_type == request_type);
                 let ids = own.map(|it| it.id).collect();
@@ -131,10 +132,11 @@ impl DecisionOffers {
         all: &[&Decision],
         case: impl Fn(CaseId) -> Option<&'a Case>,
     ) -> Result<Self, ServiceError> {
-        let waits =
-            |it: &&&Decision| it.kind == DecisionKind::Recommendation || ratifiable(it).is_ok();
+        let waits = |decision: &&&Decision| {
+            decision.kind == DecisionKind::Recommendation || ratifiable(decision).is_ok()
+        };
         let ids: Vec<CaseId> = all.iter().filter(waits).map(|it| it.case_id).collect();
-        let bookings = (!ids.is_empty()).then_some(Part::Bookings);
+        let bookings = (!ids.is_empty()).then_some(FilePart::Bookings);
         let each = all.iter().map(|it| (*it, is_readable(readable, case(it.case_id))));
         Ok(Self {
             authority: Authority::load(context, each).await?,

@@ -6,7 +6,7 @@ use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
-use super::bookings::Deciding;
+use super::bookings::DecisionChecks;
 use crate::bookings::item::Item;
 use crate::decisions::hearing::Hearing;
 use crate::decisions::outcomes::outcomes_of;
@@ -26,7 +26,7 @@ pub(crate) async fn outcomes_for_caller(
         return Ok((outcomes, offered));
     }
     let file = Hearing::file_of(context, item, needs_post).await?;
-    let deciding = Deciding::at(context, Hearing::of(item, &file)).await?;
+    let deciding = DecisionChecks::at(context, Hearing::of(item, &file)).await?;
     outcomes.retain(|it| !is_attended || deciding.can(it.postpones).is_ok());
     for outcome in outcomes.iter_mut().filter(|it| records && !it.recommendation_first) {
         if deciding.may_give(outcome).is_err() {

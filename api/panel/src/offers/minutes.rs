@@ -7,7 +7,7 @@ use permanence_store::ids::SittingId;
 use super::{Check, Checks};
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::minutes::sign_off::{of_sitting, refuse_early_sending};
-use crate::posts::approver::Approving;
+use crate::posts::approver::ApprovalCheck;
 use crate::posts::service::Posts;
 use crate::tasks::record::{FollowUpKind, TaskState};
 
@@ -28,11 +28,13 @@ pub(crate) async fn of_draft(context: &CouncilContext, id: SittingId) -> Checks 
     if !Posts::are_required(context) {
         return Vec::new();
     }
-    let chairs = Approving::of_sitting(id, context.services.today(), false).check(context).await;
+    let chairs =
+        ApprovalCheck::of_sitting(id, context.services.today(), false).check(context).await;
     let chairs = chairs.map(drop);
     vec![("approveSittingMinutes", chairs.clone()), ("sendMinutesBack", chairs)]
 }
 
+/// Checks that the policy allows the minutes of a sitting to be sent today.
 pub(super) async fn may_go_out(context: &CouncilContext, id: SittingId) -> Check {
     let mut open = of_sitting(context, id, FollowUpKind::Distribution).await?;
     open.retain(|it| it.status == TaskState::Open);

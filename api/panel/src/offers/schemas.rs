@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 /// A field of a form: its name, its title and its schema.
 type Field = (&'static str, &'static str, Value);
 
+/// The codes in one of the policy's code lists.
 pub(crate) fn listed(policy: &Policy, list: &str) -> Vec<Code> {
     let list = policy.dictionary().vocabulary().lists().get(list);
     list.into_iter().flat_map(|it| it.codes.keys().cloned()).collect()
@@ -18,6 +19,7 @@ pub(crate) fn object(fields: impl IntoIterator<Item = Field>, required: &[&str])
     json!({ "type": "object", "properties": fields, "required": required })
 }
 
+/// A tick box.
 pub(crate) fn tick() -> Value {
     json!({ "type": "boolean", "default": false })
 }
@@ -30,6 +32,7 @@ pub(crate) fn text(longest: u32) -> Value {
     json!({ "type": "string", "minLength": 1, "maxLength": longest })
 }
 
+/// Sets one keyword of a schema.
 pub(crate) fn with(mut schema: Value, keyword: &str, value: impl Into<Value>) -> Value {
     if let Value::Object(keywords) = &mut schema {
         keywords.insert(keyword.into(), value.into());

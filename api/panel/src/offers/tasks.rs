@@ -11,14 +11,14 @@ use permanence_store::ids::{CaseId, SittingId, TaskId};
 use serde_json::Value;
 
 use super::{Check, Checks};
-use crate::panel_file::record::{PanelFile, Part};
-use crate::posts::approver::Approving;
+use crate::panel_file::record::{FilePart, PanelFile};
+use crate::posts::approver::ApprovalCheck;
 use crate::posts::service::Posts;
 use crate::tasks::approval::approvable;
 use crate::tasks::for_post::{may_change, may_close, signing_post};
 use crate::tasks::judgement::{forbidden, refuse_forbidden};
 use crate::tasks::management::may_cancel;
-use crate::tasks::minutes_steps::Step;
+use crate::tasks::minutes_steps::MinutesStep;
 use crate::tasks::owner::Owner;
 use crate::tasks::record::{FollowUpKind, Task, TaskState};
 use crate::tasks::reopening::refuse_if_withdrawn;
@@ -64,7 +64,8 @@ impl TaskOffers {
         let tasks: Vec<&Task> = tasks.iter().filter(|it| writes || own.contains(&it.id)).collect();
         let open = || tasks.iter().copied().filter(|it| it.status == TaskState::Open);
         let of_chair = tasks.iter().copied().filter(|it| takes_approval(it));
-        let of_chair = of_chair.chain(open().filter(|it| Step::of(it) == Some(Step::Approve)));
+        let of_chair =
+            of_chair.chain(open().filter(|it| MinutesStep::of(it) == Some(MinutesStep::Approve)));
         let mut wanted: Vec<Option<SittingId>> = of_chair.map(|it| it.sitting_id).collect();
         wanted.extend(open().filter_map(|it| signing_post(context, it)).map(|_| None));
         let mut offers = Self { own, ..Self::with_posts(context, wanted).await? };
@@ -95,7 +96,7 @@ impl TaskOffers {
         if wanted.is_empty() || !Posts::are_required(context) {
             return Ok(Self::unread(context));
         }
-        let parts = Part::of_approver(&context.caller);
+        let parts = FilePart::of_approver(&context.caller);
         let file =
             PanelFile::of_sittings(wanted.into_iter().flatten()).read(context, parts).await?;
         Ok(Self { file, ..Self::unread(context) })
@@ -114,9 +115,11 @@ impl TaskOffers {
         }
         let mut offers =
             Self::with_owner(context, from_ref(task), |_| case, owner.as_ref()).await?;
-        let allowed = match (task.kind, Step::of(task).zip(task.sitting_id)) {
+        let allowed = match (task.kind, MinutesStep::of(task).zip(task.sitting_id)) {
             _ if !is_open => refuse_if_withdrawn(context, task).await,
-            (_, Some((Step::Distribute, id))) => super::minutes::may_go_out(context, id).await,
+            (_, Some((MinutesStep::Distribute, id))) => {
+                super::minutes::may_go_out(context, id).await
+            }
             (FollowUpKind::Action | FollowUpKind::Record, _) => {
                 refuse_forbidden(context, task, context.services.today()).await
             }
@@ -155,11 +158,11 @@ impl TaskOffers {
         let (context, is_own) = (&self.context, self.is_own(task));
         let changes = may_change(context, task, case, is_own);
         let closes = self.closes(task, case, is_own);
-        let approving = Approving::of_task(task, context.services.today());
+        let approving = ApprovalCheck::of_task(task, context.services.today());
         let chairs = || approving.check_in(context, &self.file).map(drop);
-        let completes = match (Step::of(task), task.kind) {
-            (Some(Step::Approve), _) => chairs(),
-            (Some(Step::Distribute), _) => self.allowed(task),
+        let completes = match (MinutesStep::of(task), task.kind) {
+            (Some(MinutesStep::Approve), _) => chairs(),
+            (Some(MinutesStep::Distribute), _) => self.allowed(task),
             (_, FollowUpKind::Notice) => changes.clone(),
             _ => closes.clone().and(self.allowed(task)),
         };
@@ -186,7 +189,7 @@ impl TaskOffers {
     }
 
     fn closes(&self, task: &Task, case: Option<&Case>, is_own: bool) -> Check {
-        may_close(&self.context, (&self.file, self.context.services.today()), task, case, is_own)
+        may_close(&self.context, &self.file, self.context.services.today(), task, case, is_own)
     }
 
     fn allowed(&self, task: &Task) -> Check {

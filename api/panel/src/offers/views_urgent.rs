@@ -14,7 +14,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::json;
 
 use super::schemas::{add_field, fixed, require, with};
-use crate::bookings::carers::{self, Request};
+use crate::bookings::carers::{self, RequestSubject};
 use crate::decisions::record::DecisionKind;
 use crate::wording::outcome_label;
 
@@ -44,7 +44,7 @@ pub(crate) fn outcomes(
         *schema = with(schema.take(), "title", label.as_str());
         add_field(schema, "caseId", fixed("Case", json!(child.case.id)), true);
         add_field(schema, "requestType", fixed("Request", json!(kind)), true);
-        if Request::new(policy, kind, None).is_about_carers() {
+        if RequestSubject::new(policy, kind, None).is_about_carers() {
             add_field(schema, "carers", carers::field(present), false);
         }
         if !context.caller.rights.has(Right::PanelDecide) {

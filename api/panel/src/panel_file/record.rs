@@ -23,7 +23,7 @@ use crate::tasks::record::Task;
 
 /// A kind of record to load into a [`PanelFile`]. Each takes one query, for any number of cases or sittings.
 #[derive(Debug, Clone)]
-pub(crate) enum Part {
+pub(crate) enum FilePart {
     Cases,
     /// The bookings of the cases.
     Bookings,
@@ -70,7 +70,7 @@ pub(crate) struct PanelFile {
     pub(super) bookings: HashMap<CaseId, Vec<Booking>>,
     pub(super) tasks: HashMap<CaseId, Vec<Task>>,
     pub(crate) decided_on: HashMap<DecisionId, NaiveDate>,
-    pub(crate) recommendations: HashMap<DecisionId, Recommended>,
+    pub(crate) recommendations: HashMap<DecisionId, RecommendationReceipt>,
     pub(crate) guards: Guards,
     pub(super) claims: HashMap<CaseId, Vec<Claim>>,
     pub(crate) sittings: BTreeMap<SittingId, Sitting>,
@@ -86,12 +86,12 @@ pub(crate) struct PanelFile {
 
 /// The panel that made a recommendation, and the day on which its decision maker received it.
 #[derive(Debug, Clone)]
-pub(crate) struct Recommended {
+pub(crate) struct RecommendationReceipt {
     pub(crate) panel: String,
     pub(crate) received_on: Option<NaiveDate>,
 }
 
-impl Part {
+impl FilePart {
     /// The parts that give a caller their posts.
     pub(crate) fn of_caller(caller: &Caller) -> [Self; 2] {
         let me = || caller.actor.id.clone();

@@ -18,7 +18,7 @@ use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{decisions, sittings};
 use permanence_store::{ALL_ROWS, Conn, Document, StoreError, of_cases};
 
-use super::record::{PanelFile, Part, Recommended};
+use super::record::{FilePart, PanelFile, RecommendationReceipt};
 use crate::attendance::store::attendance_list_of_sittings;
 use crate::bookings::store::{booking_list_of_cases, booking_list_of_sittings};
 use crate::members::record::MemberFilter;
@@ -36,9 +36,9 @@ impl PanelFile {
     pub(crate) async fn read(
         self,
         context: &CouncilContext,
-        parts: impl IntoIterator<Item = Part>,
+        parts: impl IntoIterator<Item = FilePart>,
     ) -> Result<Self, ServiceError> {
-        let parts: Vec<Part> = parts.into_iter().collect();
+        let parts: Vec<FilePart> = parts.into_iter().collect();
         if parts.is_empty() {
             return Ok(self);
         }
@@ -50,9 +50,9 @@ impl PanelFile {
     pub(crate) async fn fetch(
         self,
         context: &CouncilContext,
-        parts: impl IntoIterator<Item = Part>,
+        parts: impl IntoIterator<Item = FilePart>,
     ) -> Result<Self, ServiceError> {
-        let parts: Vec<Part> = parts.into_iter().collect();
+        let parts: Vec<FilePart> = parts.into_iter().collect();
         if parts.is_empty() {
             return Ok(self);
         }
@@ -64,7 +64,7 @@ impl PanelFile {
         mut self,
         conn: &mut Conn,
         council: &CouncilCode,
-        parts: impl IntoIterator<Item = Part>,
+        parts: impl IntoIterator<Item = FilePart>,
     ) -> Result<Self, StoreError> {
         for part in parts {
             Box::pin(self.add(conn, council, part)).await?;
@@ -77,35 +77,35 @@ impl PanelFile {
         &mut self,
         conn: &mut Conn,
         council: &CouncilCode,
-        part: Part,
+        part: FilePart,
     ) -> Result<(), StoreError> {
         let (cases, days) = (self.case_ids.as_slice(), self.sitting_ids.as_slice());
         match part {
-            Part::Cases => {
+            FilePart::Cases => {
                 for some in cases.chunks(CASES) {
                     let found = case_list_by_ids(conn, council, some).await?;
                     self.cases.extend(found.into_iter().map(|it| (it.id, it)));
                 }
             }
-            Part::Bookings => {
+            FilePart::Bookings => {
                 let all = booking_list_of_cases(conn, council, cases).await?;
                 self.bookings = all.into_iter().into_group_map_by(|it| it.case_id);
             }
-            Part::Tasks => {
+            FilePart::Tasks => {
                 let all = task_list_of_cases(conn, council, cases).await?.into_iter();
                 self.tasks = all.filter_map(|it| Some((it.case_id?, it))).into_group_map();
             }
-            Part::Decisions => self.decided_on = decision_days(conn, council, cases).await?,
-            Part::Recommendations => {
+            FilePart::Decisions => self.decided_on = decision_days(conn, council, cases).await?,
+            FilePart::Recommendations => {
                 self.recommendations = recommendations(conn, council, cases).await?;
             }
-            Part::Guards(now) => self.guards = guards(conn, council, cases, now).await?,
-            Part::AllGuards(now) => self.guards = all_guards(conn, council, now).await?,
-            Part::Claims(as_of) => {
+            FilePart::Guards(now) => self.guards = guards(conn, council, cases, now).await?,
+            FilePart::AllGuards(now) => self.guards = all_guards(conn, council, now).await?,
+            FilePart::Claims(as_of) => {
                 let all = claims_on_cases(conn, council, cases, as_of).await?;
                 self.claims = all.into_iter().into_group_map_by(|it| it.case_id);
             }
-            Part::Sittings => {
+            FilePart::Sittings => {
                 let booked = self.bookings.values().flatten().map(|it| it.sitting_id);
                 let named = self.tasks.values().flatten().filter_map(|it| it.sitting_id);
                 let mut ids = distinct(days.iter().copied().chain(booked).chain(named));
@@ -115,50 +115,50 @@ impl PanelFile {
                     self.sittings.extend(found.into_iter().map(|it| (it.id, it)));
                 }
             }
-            Part::Agendas | Part::Attendance | Part::Minutes if days.is_empty() => {}
-            Part::Agendas => {
+            FilePart::Agendas | FilePart::Attendance | FilePart::Minutes if days.is_empty() => {}
+            FilePart::Agendas => {
                 let all = booking_list_of_sittings(conn, council, days).await?;
                 let all = all.into_iter().sorted_by_key(|it| it.id);
                 self.agendas = all.into_group_map_by(|it| it.sitting_id);
             }
-            Part::Attendance => {
+            FilePart::Attendance => {
                 let all = attendance_list_of_sittings(conn, council, days).await?;
                 let all = all.into_iter().sorted_by_key(|it| it.id);
                 self.attendance = all.into_group_map_by(|it| it.sitting_id);
             }
-            Part::Minutes => {
+            FilePart::Minutes => {
                 let all = revisions_of_sittings(conn, council, days).await?;
                 self.revisions = all.into_iter().into_group_map_by(|it| it.sitting_id);
                 let all = task_list_of_sittings(conn, council, days, &ON_MINUTES).await?;
                 let all = all.into_iter().sorted_by_key(|it| it.id);
                 self.on_minutes = all.filter_map(|it| Some((it.sitting_id?, it))).into_group_map();
             }
-            Part::Assignees => {
+            FilePart::Assignees => {
                 let ids = distinct(self.tasks.values().flatten().filter_map(|it| it.assignee_id));
                 let own = cases.iter().filter_map(|id| self.cases.get(id)?.social_worker.clone());
                 self.people = person_list_known(conn, council, &ids, &distinct(own)).await?;
             }
-            Part::Attendees => {
+            FilePart::Attendees => {
                 let all = self.attendance.values().flatten();
                 let mut named = distinct(all.filter_map(|it| it.person_ref.clone()));
                 named.retain(|it| self.person(it).is_none());
                 self.people.extend(person_list_known(conn, council, &[], &named).await?);
             }
-            Part::Staff | Part::People => {
+            FilePart::Staff | FilePart::People => {
                 let mut filter = PersonFilter::default();
-                if matches!(part, Part::Staff) {
+                if matches!(part, FilePart::Staff) {
                     filter.kind = vec![PersonKind::Staff, PersonKind::Other];
                 }
                 self.people = person_list(conn, council, &filter, None, ALL_ROWS).await?;
             }
-            Part::Terms => {
+            FilePart::Terms => {
                 let all = MemberFilter::default();
                 self.terms = panel_member_list(conn, council, &all, None, ALL_ROWS).await?;
             }
-            Part::Person(reference) => {
+            FilePart::Person(reference) => {
                 self.people = person_list_with_covered(conn, council, &reference).await?;
             }
-            Part::TermsOf(reference) => {
+            FilePart::TermsOf(reference) => {
                 self.terms = panel_member_list_of_person(conn, council, &reference).await?;
             }
         }
@@ -180,7 +180,7 @@ async fn recommendations(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-) -> Result<HashMap<DecisionId, Recommended>, StoreError> {
+) -> Result<HashMap<DecisionId, RecommendationReceipt>, StoreError> {
     let of_decision = sittings::council
         .eq(decisions::council)
         .and(sittings::id.nullable().eq(decisions::sitting_id));
@@ -191,7 +191,7 @@ async fn recommendations(
     let rows = of_cases!(conn, council, cases, decisions, recommended);
     let read = |(id, panel, details): (DecisionId, String, Document)| {
         let details: DecisionDetails<RecordIds> = details.read().unwrap_or_default();
-        (id, Recommended { panel, received_on: details.minutes_received_on })
+        (id, RecommendationReceipt { panel, received_on: details.minutes_received_on })
     };
     Ok(rows.into_iter().map(read).collect())
 }

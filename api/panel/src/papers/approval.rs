@@ -21,13 +21,15 @@ use crate::posts::record::set_notes;
 pub(super) async fn approve(
     context: &CouncilContext,
     item: &mut Item,
-    (new, written_on): (&NewPaper, Option<NaiveDate>),
+    new: &NewPaper,
+    written_on: Option<NaiveDate>,
     now: DateTime<Utc>,
 ) -> Result<Option<(Paper, bool)>, ServiceError> {
     let panel = item.edition(context)?.panel(Some(item.sitting.panel.as_str()));
     let is_late = |at| panel.is_some_and(|it| it.is_late(item.sitting.held_on, at));
     let latest = item.papers.iter().rfind(|it| it.document == new.document);
-    let is_approval = |it: &&Paper| item.booking.is_active() && only_approves(it, new, written_on);
+    let is_approval =
+        |paper: &&Paper| item.booking.is_active() && only_approves(paper, new, written_on);
     let Some(before) = latest.filter(is_approval) else { return Ok(None) };
     let mut paper = before.clone();
     paper

@@ -29,7 +29,7 @@ const PIECE: u64 = 1 << 20;
 const GIVEN_UP_AFTER: TimeDelta = TimeDelta::days(1);
 
 /// A complete file of a known type, in a temporary file without a name.
-pub(super) struct Arrived {
+pub(super) struct ReceivedFile {
     file: File,
     pub(super) file_type: FileType,
     pub(super) size: u64,
@@ -37,7 +37,7 @@ pub(super) struct Arrived {
     pub(super) unreadable: Option<Unreadable>,
 }
 
-impl Arrived {
+impl ReceivedFile {
     /// Reads a whole file to find its type and digest. It blocks. `None` if papers cannot have this type of file.
     pub(super) fn examine(mut file: File, scratch: &Path) -> io::Result<Option<Self>> {
         let Some(file_type) = FileType::of(&mut file)? else { return Ok(None) };
@@ -71,7 +71,7 @@ impl Arrived {
             let write = async move |tx: &mut Tx| {
                 // This is repeated for each piece, because removing the paper also removes the row of its upload.
                 file_upload_begin_in_txn(tx, &council, id, Some(paper)).await?;
-                file_chunk_add_in_txn(tx, &council, (id, seq), &piece).await
+                file_chunk_add_in_txn(tx, &council, id, seq, &piece).await
             };
             store.write_once(write).await?;
             seq += 1;
@@ -129,8 +129,8 @@ pub(super) fn pieces(
             if done >= file.size {
                 return Ok(None);
             }
-            let key = (file.id, seq);
-            let read = async move |conn: &mut Conn| file_chunk_get(conn, &council, key).await;
+            let id = file.id;
+            let read = async move |conn: &mut Conn| file_chunk_get(conn, &council, id, seq).await;
             let piece = store.list(read).await?;
             let piece = piece.ok_or(StoreError::Corrupt("a piece of a file is missing"))?;
             digest.update(&piece);

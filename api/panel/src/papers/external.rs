@@ -12,7 +12,9 @@ use permanence_store::ids::BookingId;
 
 use super::changed_text::{bookings_with, others_in_txn, withdraw_approvals_in_txn};
 use super::record::{Paper, PaperDetails};
-use super::service::{Changed, DatedPaper, changeable, check, in_order, note_approvals, submit};
+use super::service::{
+    DatedPaper, ItemAfterChange, changeable, check, in_order, note_approvals, submit,
+};
 use super::store::paper_get;
 use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::service::{Judged, get, load_as_stored};
@@ -113,7 +115,7 @@ async fn update(
     item.papers.retain(|one| one.id != paper.id);
     item.papers.push(Paper { version: paper.version + 1, updated_at: work.now, ..paper.clone() });
     item.papers.sort_by_key(|one| one.id);
-    let changed = Changed::assess(context, item).await?;
+    let changed = ItemAfterChange::assess(context, item).await?;
     work.write(async move |unit| {
         let booking = changed.lock_in_txn(unit).await?;
         changeable(&paper, &booking)?;

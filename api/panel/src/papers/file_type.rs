@@ -78,7 +78,8 @@ impl FileType {
         let mut head = Vec::new();
         file.by_ref().take(1024).read_to_end(&mut head)?;
         file.rewind()?;
-        let text = head.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&head).trim_ascii_start();
+        let (text, _) = encoding_rs::UTF_8.decode_with_bom_removal(&head);
+        let text = text.trim_ascii_start();
         Ok(match head.as_slice() {
             [0x89, b'P', b'N', b'G', b'\r', b'\n', 0x1a, b'\n', ..] => Some(Self::Png),
             [0xff, 0xd8, 0xff, ..] => Some(Self::Jpeg),
@@ -87,11 +88,9 @@ impl FileType {
             [0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1, ..] => {
                 is_old_word(file)?.then_some(Self::Doc)
             }
-            _ if text.starts_with(b"%PDF-") => Some(Self::Pdf),
+            _ if text.starts_with("%PDF-") => Some(Self::Pdf),
             // Markup and scripts are refused, although they are text.
-            _ if ["<", "{\\rtf", "#!"].iter().any(|start| text.starts_with(start.as_bytes())) => {
-                None
-            }
+            _ if ["<", "{\\rtf", "#!"].iter().any(|start| text.starts_with(start)) => None,
             _ => is_text(file)?.then_some(Self::Text),
         })
     }

@@ -8,7 +8,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{FileId, PaperId};
 
 use super::changed_text::{bookings_with, others_in_txn, withdraw_approvals_in_txn};
-use super::content::{Arrived, discard};
+use super::content::{ReceivedFile, discard};
 use super::record::{Paper, PaperFile};
 use super::service::changeable;
 use super::store::paper_get;
@@ -59,7 +59,7 @@ pub(super) async fn upload(
     context: &CouncilContext,
     id: PaperId,
     admits: Option<Admits>,
-    mut arrived: Arrived,
+    mut arrived: ReceivedFile,
 ) -> Result<(Paper, Booking), ServiceError> {
     let (paper, item) = load(context, id).await?;
     let booking = item.booking.clone();
@@ -78,7 +78,7 @@ pub(super) async fn upload(
     };
     let (store, council, file_id) = (&context.services.store, &context.caller.council, file.id);
     let attached = match arrived.store(store, council, file_id, id).await {
-        Ok(()) => attach(context, (id, booking), sharing, admits, file).await,
+        Ok(()) => attach(context, id, booking, sharing, admits, file).await,
         Err(fault) => Err(fault.into()),
     };
     let is_taken = |(paper, _): &(Paper, Booking)| paper.file().is_some_and(|it| it.id == file_id);
@@ -94,7 +94,8 @@ pub(super) async fn upload(
 /// Gives a paper a stored file. Both the paper and its booking can have changed while the file was stored.
 async fn attach(
     context: &CouncilContext,
-    (id, before): (PaperId, Booking),
+    id: PaperId,
+    before: Booking,
     sharing: Vec<Booking>,
     admits: Option<Admits>,
     file: PaperFile,

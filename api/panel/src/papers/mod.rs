@@ -9,6 +9,7 @@ pub mod content;
 pub mod external;
 pub mod file_type;
 pub mod files;
+pub(crate) mod keeping;
 pub mod kept;
 mod readability;
 pub mod record;

@@ -12,7 +12,8 @@ use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, 
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
-use super::service::{DatedPaper, Keeping, NewPaper};
+use super::keeping::{KeepRequest, keep_on_list};
+use super::service::{DatedPaper, NewPaper};
 use super::{service, withdrawal};
 use crate::bookings::routes::BookingPath;
 use crate::bookings::views::BookingView;
@@ -130,7 +131,7 @@ async fn submit_paperwork(
     let context = who.context()?;
     let (id, seen) = (path.booking_id.into(), body.0.text_version.clone());
     let new = new_paper(body.0)?;
-    let submit = async |once| service::submit_seen(&context, id, (new, seen), once).await;
+    let submit = async |once| service::submit_if_unchanged(&context, id, new, seen, once).await;
     let checks = checks_of_stored(&context, path.booking_id.into()).await?;
     BookingView::created_by(&context, &key, Arc::new(checks.into()), submit).await
 }
@@ -187,7 +188,7 @@ async fn override_paperwork_removal(
     version: IfMatch,
     body: Json<RemovalOverride>,
 ) -> Reply<Tagged<BookingView>> {
-    let keeping = Keeping {
+    let keeping = KeepRequest {
         requested_by: code("/requestedBy", &body.requested_by)?,
         decided_by: sent_or_own(
             &who.context()?,
@@ -196,6 +197,6 @@ async fn override_paperwork_removal(
         reason: body.0.reason.clone(),
     };
     let (context, id) = (who.context()?, path.booking_id.into());
-    let judged = service::keep_on_list(&context, id, admits(version), keeping).await?;
+    let judged = keep_on_list(&context, id, admits(version), keeping).await?;
     BookingView::tagged(&context, &judged).await
 }

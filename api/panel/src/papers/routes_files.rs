@@ -23,7 +23,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::PaperId;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 
-use super::content::{Arrived, pieces};
+use super::content::{ReceivedFile, pieces};
 use super::file_type::ANY_BYTES;
 use super::files;
 use super::kept::Kept;
@@ -99,8 +99,8 @@ async fn upload_paper_file(
     let file = tempfile::tempfile_in(&context.services.scratch).map_err(no_disk)?;
     let limit = state.config.server.file_limit;
     let sent = match body {
-        JsonOrForm::Json(body) => off_worker(move || Sent::decoded(body, file)).await??,
-        JsonOrForm::Form(mut form) => Sent::received(&mut form, file, limit).await?,
+        JsonOrForm::Json(body) => off_worker(move || UploadedFile::decoded(body, file)).await??,
+        JsonOrForm::Form(mut form) => UploadedFile::received(&mut form, file, limit).await?,
     };
     let scratch = context.services.scratch.clone();
     let arrived = off_worker(move || sent.checked(limit, &scratch)).await??;
@@ -120,14 +120,14 @@ async fn check_upload(who: &Authz<scope::PanelBook>, id: PaperId) -> Reply<()> {
 }
 
 /// A file as a request has it, with what the request says about it.
-struct Sent {
+struct UploadedFile {
     file: File,
     pointer: &'static str,
     media_type: Option<String>,
     name: Option<String>,
 }
 
-impl Sent {
+impl UploadedFile {
     fn decoded(body: PaperFileUpload, mut file: File) -> Reply<Self> {
         let pointer = "/content";
         match io::copy(&mut DecoderReader::new(body.content.as_bytes(), &STANDARD), &mut file) {
@@ -159,14 +159,14 @@ impl Sent {
         }
     }
 
-    fn checked(self, limit: u64, scratch: &std::path::Path) -> Reply<Arrived> {
+    fn checked(self, limit: u64, scratch: &std::path::Path) -> Reply<ReceivedFile> {
         let Self { file, pointer, media_type, name } = self;
         match file.metadata().map_err(no_disk)?.len() {
             0 => return Err(invalid(pointer, "empty_file", "The file is empty.")),
             size => within(size, limit)?,
         }
         let types = "The file must be PDF, Word or OpenDocument text without macros or a password, PNG, JPEG, TIFF or plain text. Save text as UTF-8, not as UTF-16 (\"Unicode\").";
-        let arrived = Arrived::examine(file, scratch).map_err(no_disk)?;
+        let arrived = ReceivedFile::examine(file, scratch).map_err(no_disk)?;
         let arrived = arrived.ok_or_else(|| invalid(pointer, "unsupported_file_type", types))?;
         let found = arrived.file_type;
         if !found.fits(media_type.as_deref(), name.as_deref()) {

@@ -1,24 +1,20 @@
-//! Papers of an item: submitting them, and restoring an item that was removed from the agenda because of missing
-//! papers.
+//! Submits a paper for a booking, and does what then falls due for that booking.
 
 use std::slice::from_ref;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
+use permanence_core::Code;
+use permanence_core::contract::Papers;
 use permanence_core::contract::code::task::APPROVE_PAPER;
-use permanence_core::contract::{Papers, fact};
-use permanence_core::life_cycle::BookingMove;
-use permanence_core::panel::{Due, Maintained};
-use permanence_core::{Capability, Code};
+use permanence_core::panel::Due;
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{
     ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
 };
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{
-    Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited,
-};
+use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError, Unit, audited};
 use permanence_store::ids::{BookingId, PaperId};
 use serde::Deserialize as _;
 use serde_json::json;
@@ -30,26 +26,12 @@ use crate::bookings::additions::current_in_txn;
 use crate::bookings::approvals::is_confirmed;
 use crate::bookings::due::{assess, complete_in_txn};
 use crate::bookings::item::Item;
-use crate::bookings::moves::change;
-use crate::bookings::put_back::returned;
 use crate::bookings::record::{Booking, BookingStatus};
-use crate::bookings::service::{Judged, load, load_as_stored};
-use crate::bookings::warnings::of_return;
-use crate::posts::record::OnBehalf;
-use crate::posts::record::check_posts;
-use crate::posts::record::notes_in;
-use crate::posts::record::set_notes;
+use crate::bookings::service::{Judged, load_as_stored};
+use crate::posts::record::{OnBehalf, check_posts, notes_in, set_notes};
 use crate::posts::service::Posts;
-use crate::refusal::{Member, refuse};
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::record::{Task, TaskState};
-
-/// The facts that the fields of a request to keep an item on the agenda set, so that a refusal can point at the right field.
-const MEMBERS: [Member; 3] = [
-    (fact::REQUESTED_BY, "/requestedBy"),
-    (fact::DECIDED_BY, "/decidedBy"),
-    (fact::REASON, "/reason"),
-];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPaper {
@@ -77,14 +59,6 @@ impl From<NewPaper> for DatedPaper {
     }
 }
 
-/// Request to keep an item on the agenda, and its approval.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Keeping {
-    pub requested_by: Code,
-    pub decided_by: Code,
-    pub reason: String,
-}
-
 /// Submits a paper. A late paper is accepted and marked as late; an item that was removed from the agenda stays off it.
 ///
 /// # Errors
@@ -96,14 +70,15 @@ pub async fn submit(
     new: impl Into<DatedPaper>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    submit_seen(context, id, (new.into(), None), once).await
+    submit_if_unchanged(context, id, new.into(), None, once).await
 }
 
 /// As [`submit`], but refuses the request if the paper's text has changed from the version that the caller has `seen`.
-pub(crate) async fn submit_seen(
+pub(crate) async fn submit_if_unchanged(
     context: &CouncilContext,
     id: BookingId,
-    (new, seen): (DatedPaper, Option<String>),
+    new: DatedPaper,
+    seen: Option<String>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     let (work, document) = (context.work(), new.0.document.clone());
@@ -123,7 +98,11 @@ pub(crate) async fn submit_seen(
         Ok(planned)
     };
     let planned = planned.await;
-    work.create(once, async move |unit| store_in_txn(unit, planned?).await).await
+    work.create(once, async move |unit| {
+        let (paper, changed) = planned?;
+        store_in_txn(unit, paper, changed).await
+    })
+    .await
 }
 
 /// The approvals to submit when a user completes a task to approve papers.
@@ -161,14 +140,14 @@ pub(crate) async fn approvals_of(
 
 /// An item as it is after a change of its papers, and what is then due for it.
 #[derive(Clone)]
-pub(super) struct Changed {
+pub(super) struct ItemAfterChange {
     judged: Judged,
     due: Due,
     /// Whether the change adds an approval to a stored paper, instead of creating a paper.
     is_approval: bool,
 }
 
-impl Changed {
+impl ItemAfterChange {
     pub(super) async fn assess(context: &CouncilContext, item: Item) -> Result<Self, ServiceError> {
         let (judgement, due) = assess(context, &item, context.services.today()).await?;
         Ok(Self { judged: Judged { item, judgement }, due, is_approval: false })
@@ -196,7 +175,8 @@ impl Changed {
 /// Stores a new paper or an approval, and does the due work of its item.
 pub(super) async fn store_in_txn(
     unit: &mut Unit<'_>,
-    (paper, changed): (Paper, Changed),
+    paper: Paper,
+    changed: ItemAfterChange,
 ) -> Result<Judged, ServiceError> {
     let booking = changed.lock_in_txn(unit).await?;
     changeable(&paper, &booking)?;
@@ -218,14 +198,16 @@ pub(super) async fn plan(
     id: BookingId,
     DatedPaper(new, written_on): DatedPaper,
     now: DateTime<Utc>,
-) -> Result<(Paper, Changed), ServiceError> {
+) -> Result<(Paper, ItemAfterChange), ServiceError> {
     // What is due depends on the new paper, which may have been received in time.
     let mut item = load_as_stored(context, id).await?;
     open(&item.booking)?;
     check(context, &new)?;
-    if let Some((paper, is_approval)) = approve(context, &mut item, (&new, written_on), now).await?
-    {
-        return Ok((paper, Changed { is_approval, ..Changed::assess(context, item).await? }));
+    if let Some((paper, is_approval)) = approve(context, &mut item, &new, written_on, now).await? {
+        return Ok((
+            paper,
+            ItemAfterChange { is_approval, ..ItemAfterChange::assess(context, item).await? },
+        ));
     }
     let received_at = in_order(written_on, new.received_at.unwrap_or(now), now)?;
     if let Some(at) = new.received_at {
@@ -257,7 +239,7 @@ pub(super) async fn plan(
     };
     note_approvals(context, &item, &mut paper, &[]).await?;
     item.papers.push(paper.clone());
-    Ok((paper, Changed::assess(context, item).await?))
+    Ok((paper, ItemAfterChange::assess(context, item).await?))
 }
 
 /// Notes the approvals of posts that the caller does not hold. Those that the paper had `before` keep their notes.
@@ -338,75 +320,6 @@ pub(super) fn check(context: &CouncilContext, new: &NewPaper) -> Result<(), Serv
         known_code(policy, "roles", &format!("/approvals/{index}"), role)?;
     }
     Ok(())
-}
-
-/// Restores an item that was removed from the agenda because of missing papers, if the policy allows it for these two
-/// roles.
-///
-/// # Errors
-/// [`ServiceError::Refused`] with the clause; [`ServiceError::NotFound`]; [`ServiceError::Stale`];
-/// [`ServiceError::Conflict`] if the item was not removed from the agenda.
-pub async fn keep_on_list(
-    context: &CouncilContext,
-    id: BookingId,
-    admits: Admits,
-    keeping: Keeping,
-) -> Result<Judged, ServiceError> {
-    let item = load(context, id).await?;
-    if !admits(item.booking.version) {
-        return Err(ServiceError::Stale);
-    }
-    item.booking.after(BookingMove::Keep)?;
-    let today = context.services.today();
-    let edition = judge_keeping(context, &item, &keeping).await?;
-    let Keeping { requested_by, decided_by, reason } = keeping;
-    let posts = keeping_posts(context, &item).await?;
-    let note = posts.overriding(&decided_by, &item.child.case);
-    check_posts(note.as_slice(), "/decidedBy")?;
-    let maintained = Maintained { requested_by, decided_by, on: today, edition };
-    let (place, warning) = (returned(context, &item)?, of_return(context, &item).await?);
-    let kept = change(context, item, admits, reason, move |booking| {
-        booking.status = booking.after(BookingMove::Keep)?;
-        booking.session = place.session;
-        (booking.slot_starts_at, booking.slot_ends_at) = (place.slot_starts_at, place.slot_ends_at);
-        booking.maintained_by_chair = true;
-        booking.details.on_behalf = Vec::from_iter(note);
-        booking.details.maintained = Some(maintained);
-        Ok(())
-    });
-    let mut kept = kept.await?;
-    kept.judgement.warnings.extend(warning);
-    Ok(kept)
-}
-
-/// Checks a request to keep an item against the policy, and returns the edition that allows it.
-pub(crate) async fn judge_keeping(
-    context: &CouncilContext,
-    item: &Item,
-    keeping: &Keeping,
-) -> Result<String, ServiceError> {
-    let today = context.services.today();
-    let policy = item.edition(context)?;
-    known_code(policy, "roles", "/requestedBy", &keeping.requested_by)?;
-    known_code(policy, "roles", "/decidedBy", &keeping.decided_by)?;
-    let mut facts = item.facts(policy, today)?;
-    facts
-        .code(fact::REQUESTED_BY, Some(&keeping.requested_by))
-        .code(fact::DECIDED_BY, Some(&keeping.decided_by))
-        .answer(fact::AGREED, Some(true))
-        .code(fact::CHAIR, item.chair_role())
-        .text(fact::REASON, Some(&keeping.reason));
-    let [answer] =
-        context.ask_edition(policy, [Capability::Paperwork], today, facts.into_facts()).await?;
-    refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
-    Ok(answer.edition)
-}
-
-pub(crate) async fn keeping_posts<'a>(
-    context: &'a CouncilContext,
-    item: &Item,
-) -> Result<Posts<'a>, ServiceError> {
-    Ok(Posts::of(context, context.services.today()).await?.hearing(item))
 }
 
 audited!(Paper as PAPERWORK, case_id);

@@ -73,7 +73,8 @@ pub(super) async fn file_upload_remove_in_txn(
 pub(super) async fn file_chunk_add_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    (id, seq): (FileId, i64),
+    id: FileId,
+    seq: i64,
     content: &[u8],
 ) -> Result<(), StoreError> {
     let row = (
@@ -89,7 +90,8 @@ pub(super) async fn file_chunk_add_in_txn(
 pub(super) async fn file_chunk_get(
     conn: &mut Conn,
     council: &CouncilCode,
-    (id, seq): (FileId, i64),
+    id: FileId,
+    seq: i64,
 ) -> Result<Option<Vec<u8>>, StoreError> {
     let piece = file_chunks::table.find((council.as_str(), id, seq));
     Ok(on!(conn, get_result(piece.select(file_chunks::content))).optional()?)

@@ -9,7 +9,7 @@ use permanence_store::ids::{BookingId, PaperId};
 
 use super::files::load;
 use super::record::{Paper, remove_content};
-use super::service::{Changed, DatedPaper, NewPaper, plan, store_in_txn};
+use super::service::{DatedPaper, ItemAfterChange, NewPaper, plan, store_in_txn};
 use super::store::paper_list_of_case;
 use crate::bookings::service::{Judged, unknown_booking_at};
 
@@ -50,7 +50,7 @@ pub async fn withdraw(
     };
     item.papers.retain(|one| one.id != id);
     paper.withdrawn_on = Some(context.services.today());
-    let changed = Changed::assess(context, item).await?;
+    let changed = ItemAfterChange::assess(context, item).await?;
     work.write(async move |unit| {
         let booking = changed.lock_in_txn(unit).await?;
         if let Some((moved, _)) = &right {
@@ -61,8 +61,8 @@ pub async fn withdraw(
         }
         unit.update(paper, Some(reason)).await?;
         let judged = changed.finish_in_txn(unit, booking).await?;
-        if let Some(right) = right {
-            store_in_txn(unit, right).await?;
+        if let Some((copy, changed)) = right {
+            store_in_txn(unit, copy, changed).await?;
         }
         Ok(judged)
     })
@@ -88,8 +88,9 @@ fn copy_of(paper: &Paper) -> DatedPaper {
 /// Booking a postponed request again makes such copies.
 async fn empty_copies(unit: &mut Unit<'_>, wrong: &Paper) -> Result<(), ServiceError> {
     // A copy keeps the type and the time of receipt.
-    let content =
-        |it: &Paper| (it.document.clone(), it.received_at, it.files(), it.reference(), it.link());
+    let content = |paper: &Paper| {
+        (paper.document.clone(), paper.received_at, paper.files(), paper.reference(), paper.link())
+    };
     for mut paper in paper_list_of_case(unit.tx, unit.council, wrong.case_id).await? {
         let is_copy = paper.booking_id != wrong.booking_id && content(&paper) == content(wrong);
         if is_copy && remove_content(&mut paper.details) {

@@ -21,7 +21,7 @@ use uuid::Uuid;
 use super::cover::{CoverChanges, LeaveCover};
 use super::cover_warnings::warnings;
 use super::record::{Person, PersonFilter, PersonKind};
-use super::routes_duplicate::naming_other;
+use super::routes_duplicate::with_existing_person;
 use super::service::{NewPerson, PersonChanges};
 use super::views::{is_manager_of, is_own, manages_people, shown, view};
 use super::{authority, service, unusual};
@@ -254,7 +254,10 @@ async fn create_person(
         Ok(Created::new(PersonView { findings, ..person.into() }, location, person.version))
     };
     let (reference, (once, created)) = (new.reference.clone(), once(&key, &context.caller, answer));
-    created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
+    created(
+        with_existing_person(&context, reference, service::create(&context, new, once).await)
+            .await?,
+    )
 }
 
 /// Converts the body of a request into a new person, and validates its codes.
@@ -358,7 +361,7 @@ async fn update_person(
     ask.check(&unusual)?;
     let (reference, sends_cover) = (changes.reference.clone().flatten(), cover.is_sent());
     let updated = service::update(&context, id, admits(version), changes, cover).await;
-    let person = naming_other(&context, reference, updated).await?;
+    let person = with_existing_person(&context, reference, updated).await?;
     let mut findings = if sends_cover { warnings(&context, &person).await? } else { Vec::new() };
     findings.extend(unusual.iter().filter_map(RecordWarning::finding));
     Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))

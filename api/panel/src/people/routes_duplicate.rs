@@ -6,7 +6,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::store::person_find_by_reference;
 
-pub(super) async fn naming_other<T>(
+pub(super) async fn with_existing_person<T>(
     context: &CouncilContext,
     reference: Option<String>,
     outcome: Result<T, ServiceError>,

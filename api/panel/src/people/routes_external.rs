@@ -7,7 +7,7 @@ use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 use super::external;
 use super::routes::{PersonCreate, new_person};
-use super::routes_duplicate::naming_other;
+use super::routes_duplicate::with_existing_person;
 use super::views::{PersonView, shown};
 
 pub fn configure(routes: &mut Routes) {
@@ -45,6 +45,6 @@ async fn put_external_person(
     let (cleared, new) = (body.cleared()?, new_person(body.0)?);
     let reference = new.reference.clone();
     let person = external::put(&context, &key, version.admits(), new, &cleared).await;
-    let person = naming_other(&context, reference, person).await?;
+    let person = with_existing_person(&context, reference, person).await?;
     Ok(shown(&context, &person))
 }

@@ -55,7 +55,7 @@ pub struct PersonChanges {
 
 /// A person in a request: by id, or by the id in the council's own systems.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Named {
+pub enum PersonKey {
     Id(PersonId),
     Reference(String),
 }
@@ -128,12 +128,12 @@ fn may_see(context: &CouncilContext, kind: PersonKind) -> bool {
 /// [`ServiceError::Invalid`] at this pointer if there is none.
 pub(crate) async fn find(
     context: &CouncilContext,
-    named: Named,
+    named: PersonKey,
     pointer: &str,
 ) -> Result<Person, ServiceError> {
     let found = context.read(async |conn, council| match &named {
-        Named::Id(id) => person_get(conn, council, *id).await,
-        Named::Reference(reference) => person_find_by_reference(conn, council, reference).await,
+        PersonKey::Id(id) => person_get(conn, council, *id).await,
+        PersonKey::Reference(reference) => person_find_by_reference(conn, council, reference).await,
     });
     found.await?.ok_or_else(|| {
         ServiceError::invalid(pointer, "not_found", "There is no such person. Create one first.")

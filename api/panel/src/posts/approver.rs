@@ -11,12 +11,12 @@ use super::chair::Chair;
 use super::record::check_posts;
 use super::record::{NOT_HELD, OnBehalf};
 use super::service::Posts;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::tasks::record::Task;
 
 /// An approval that the caller is about to record.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Approving {
+pub(crate) struct ApprovalCheck {
     sitting: Option<SittingId>,
     on: NaiveDate,
     /// Whether it is for the whole sitting, and not for one child.
@@ -33,7 +33,7 @@ pub(crate) struct Approver {
     pub(crate) is_successor: bool,
 }
 
-impl Approving {
+impl ApprovalCheck {
     pub(crate) const fn of_sitting(id: SittingId, on: NaiveDate, is_declared: bool) -> Self {
         Self { sitting: Some(id), on, is_whole: true, is_declared }
     }
@@ -44,7 +44,7 @@ impl Approving {
 
     /// Loads the records that [`Self::check_in`] needs, and runs that check.
     pub(crate) async fn check(self, context: &CouncilContext) -> Result<Approver, ServiceError> {
-        let parts = Part::of_approver(&context.caller);
+        let parts = FilePart::of_approver(&context.caller);
         self.check_in(context, &PanelFile::of_sittings(self.sitting).fetch(context, parts).await?)
     }
 

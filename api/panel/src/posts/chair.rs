@@ -148,7 +148,8 @@ impl Chair {
 /// The post and the name of the chair of a session, for documents. There is no name if the list has several people in that post.
 pub(crate) fn chair_of(
     policy: &Policy,
-    (sitting, session): (&Sitting, Option<&Code>),
+    sitting: &Sitting,
+    session: Option<&Code>,
     there: &[&Attendance],
     names: &HashMap<AttendanceId, String>,
 ) -> Option<(Code, Option<String>)> {
@@ -187,8 +188,9 @@ fn in_chair<'a>(
     let planned = chair_role(sitting, session);
     let mut posts = planned.iter().chain(others.into_iter().flatten()).map(Code::as_str);
     let post = posts.find(|post| there.iter().any(|it| sits_as(it, post)));
-    let chairs =
-        |it: &&Attendance| post.into_iter().chain([PANEL_CHAIR]).any(|post| sits_as(it, post));
+    let chairs = |entry: &&Attendance| {
+        post.into_iter().chain([PANEL_CHAIR]).any(|post| sits_as(entry, post))
+    };
     there.iter().copied().filter(chairs).collect()
 }
 

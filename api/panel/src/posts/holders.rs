@@ -38,7 +38,7 @@ pub(crate) struct Candidate {
 
 /// The day, case and chair for which a post is looked up.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Setting<'a> {
+pub(crate) struct PostContext<'a> {
     pub(crate) policy: &'a Policy,
     pub(crate) on: NaiveDate,
     pub(crate) case: Option<&'a Case>,
@@ -82,7 +82,7 @@ pub(crate) enum Fit {
 }
 
 /// A role that gives the post, with the people who have that role on the case.
-struct Way<'a> {
+struct QualifyingRole<'a> {
     role: &'a str,
     rank: usize,
     /// The people whom the case names in the role, and their cover.
@@ -94,7 +94,7 @@ struct Way<'a> {
 
 pub(crate) fn holders<'a>(
     post: &str,
-    at: Setting<'_>,
+    at: PostContext<'_>,
     people: impl IntoIterator<Item = &'a Candidate>,
 ) -> Holders<'a> {
     let ways = ways(post, at);
@@ -109,7 +109,7 @@ pub(crate) fn holders<'a>(
     Holders { named, found: people.into_iter().filter_map(holder).collect() }
 }
 
-fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
+fn ways<'a>(post: &'a str, at: PostContext<'a>) -> Vec<QualifyingRole<'a>> {
     let chairing = at.chair.post.as_ref().map(Code::as_str);
     let is_chair = means_the_chair(post);
     let mut posts: Vec<&str> = match chairing {
@@ -124,14 +124,14 @@ fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
     let mut ways = Vec::new();
     for (rank, post) in posts.into_iter().enumerate() {
         let is_of_chair = is_chair || rank > 0;
-        let way = |role| Way { rank, is_of_chair, ..Way::of(role, at) };
+        let way = |role| QualifyingRole { rank, is_of_chair, ..QualifyingRole::of(role, at) };
         ways.extend(roles_in_post(at.policy, post).map(way));
     }
     ways
 }
 
-impl<'a> Way<'a> {
-    fn of(role: &'a str, at: Setting<'a>) -> Self {
+impl<'a> QualifyingRole<'a> {
+    fn of(role: &'a str, at: PostContext<'a>) -> Self {
         let mut way =
             Self { role, rank: 0, named: Vec::new(), covering: Vec::new(), is_of_chair: false };
         let Some(case) = at.case else { return way };
@@ -153,22 +153,24 @@ impl<'a> Way<'a> {
 }
 
 /// Whether all posts that a case gives a person have ended.
-fn has_ended(person: &str, at: Setting<'_>) -> bool {
+fn has_ended(person: &str, at: PostContext<'_>) -> bool {
     let own = at.claims.iter().filter(|it| it.person == person && it.sitting_id.is_none());
     own.map(|it| it.holds_on(at.on)).max() == Some(false)
 }
 
 /// The colleague who covers a post of this person on the case, and so also has the tasks that are assigned to them.
-pub(crate) fn cover_for<'a>(person: &str, at: Setting<'a>) -> Option<&'a str> {
+pub(crate) fn cover_for<'a>(person: &str, at: PostContext<'a>) -> Option<&'a str> {
     let cover = at.covers.iter().find(|it| it.absent == person && it.period.includes(at.on))?;
     let people = case_people::of(at.case?);
     let own = people.iter().filter(|it| it.person.as_deref() == Some(person));
     let mut roles = own.map(|it| it.role.as_str()).chain([TEAM_MANAGER]);
-    let at = Setting { covers: std::slice::from_ref(cover), ..at };
-    roles.any(|role| !Way::of(role, at).covering.is_empty()).then_some(cover.period.by.as_str())
+    let at = PostContext { covers: std::slice::from_ref(cover), ..at };
+    roles
+        .any(|role| !QualifyingRole::of(role, at).covering.is_empty())
+        .then_some(cover.period.by.as_str())
 }
 
-fn fit(person: &Candidate, way: &Way<'_>, at: Setting<'_>) -> Option<Fit> {
+fn fit(person: &Candidate, way: &QualifyingRole<'_>, at: PostContext<'_>) -> Option<Fit> {
     let (me, role) = (&person.reference, Role::parse(way.role));
     let is_worker = role == Some(Role::SocialWorker)
         && at.case.is_some_and(|it| it.social_worker.as_ref() == Some(me));
@@ -232,7 +234,7 @@ impl Candidate {
     }
 
     /// Every post that they hold for some child.
-    pub(crate) fn posts(&self, at: Setting<'_>) -> BTreeSet<String> {
+    pub(crate) fn posts(&self, at: PostContext<'_>) -> BTreeSet<String> {
         let own: BTreeSet<&str> = self.roles_on(at.on, at.chair.panel.as_ref()).collect();
         let holds = |post: &&str| roles_in_post(at.policy, post).any(|it| own.contains(it));
         held_by_others(at.policy).filter(holds).chain(own.clone()).map(str::to_owned).collect()

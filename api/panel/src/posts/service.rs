@@ -17,13 +17,13 @@ use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::chair::Chair;
-use super::holders::{Candidate, Setting, cover_for, holders};
+use super::holders::{Candidate, PostContext, cover_for, holders};
 use super::record::OnBehalf;
 use super::record::check_posts;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::members::record::PanelMember;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 
 /// The posts of a caller on one day.
 #[derive(Debug, Clone)]
@@ -45,7 +45,8 @@ pub struct Appointments(Candidate, Vec<Cover>, Vec<PanelMember>);
 
 impl Appointments {
     pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
-        let file = PanelFile::default().fetch(context, Part::of_caller(&context.caller)).await?;
+        let file =
+            PanelFile::default().fetch(context, FilePart::of_caller(&context.caller)).await?;
         Ok(Self::in_file(context, &file))
     }
 
@@ -203,8 +204,8 @@ impl<'a> Posts<'a> {
         self.chair.successors.contains(&self.me.reference)
     }
 
-    fn setting<'b>(&'b self, case: Option<&'b Case>) -> Setting<'b> {
-        Setting {
+    fn setting<'b>(&'b self, case: Option<&'b Case>) -> PostContext<'b> {
+        PostContext {
             policy: self.policy,
             on: self.on,
             case,

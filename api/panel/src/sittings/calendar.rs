@@ -24,7 +24,7 @@ pub(crate) async fn known_days(
     let (Some(first), Some(last)) = (days.iter().min(), days.iter().max()) else {
         return Ok(known);
     };
-    for (day, id) in sitting_day_list(unit.tx, unit.council, panel, (*first, *last)).await? {
+    for (day, id) in sitting_day_list(unit.tx, unit.council, panel, *first, *last).await? {
         if !days.contains(&day) {
             continue;
         }
@@ -83,14 +83,14 @@ fn takes_place(sitting: &Sitting) -> bool {
     matches!(sitting.status, SittingStatus::Scheduled | SittingStatus::Held)
 }
 
-fn overlap(one: &Sitting, other: &Sitting, untimed: WithoutStart) -> bool {
-    let (Some(start), Some(other_start)) = (one.starts_at, other.starts_at) else {
+fn overlap(sitting: &Sitting, other: &Sitting, untimed: WithoutStart) -> bool {
+    let (Some(start), Some(other_start)) = (sitting.starts_at, other.starts_at) else {
         return untimed == WithoutStart::Overlaps;
     };
     let ends_by = |end: Option<chrono::NaiveTime>, start| end.is_none_or(|end| end <= start);
     match start.cmp(&other_start) {
         std::cmp::Ordering::Equal => true,
-        std::cmp::Ordering::Less => !ends_by(one.ends_at, other_start),
+        std::cmp::Ordering::Less => !ends_by(sitting.ends_at, other_start),
         std::cmp::Ordering::Greater => !ends_by(other.ends_at, start),
     }
 }

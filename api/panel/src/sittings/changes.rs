@@ -11,9 +11,9 @@ use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
 
 use super::calendar::{WithoutStart, clash_in_txn};
-use super::deadlines::{Draft, anchor_on_record, is_off_pattern, judge};
+use super::deadlines::{SittingDraft, anchor_on_record, is_off_pattern, judge};
 use super::dependents::{due_days, follow_date_in_txn, keep_due_days_in_txn, shift_slots_in_txn};
-use super::ratifications::{Changed, follow_calendar_in_txn};
+use super::ratifications::{ChangedSittings, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::reinstatement::defer_in_txn;
 use super::service::get;
@@ -77,7 +77,7 @@ pub async fn update(
     }
     if let Some(panel) = panel {
         let anchor = anchor_on_record(context, panel, after.held_on).await?;
-        let draft = Draft { held_on: after.held_on, starts_at: after.starts_at, anchor };
+        let draft = SittingDraft { held_on: after.held_on, starts_at: after.starts_at, anchor };
         after.off_pattern = is_off_pattern(panel, &draft);
         let deadlines = judge(context, panel, from_ref(&draft)).await?.pop().unwrap_or_default();
         after.deadlines = serde_json::to_value(deadlines).map_err(StoreError::from)?;
@@ -105,16 +105,17 @@ pub async fn update(
         sitting_day_add_in_txn(unit.tx, unit.council, &changed).await?;
         if cancelled || moved {
             let (before, after) = (from_ref(&before), from_ref(&changed));
-            follow_calendar_in_txn(unit, Changed { sits, before, after }, why.clone()).await?;
+            follow_calendar_in_txn(unit, ChangedSittings { sits, before, after }, why.clone())
+                .await?;
         }
         if cancelled {
             defer_in_txn(unit, &changed, why).await?;
         } else if moved || timed {
-            shift_slots_in_txn(unit, (&before, &changed), why.clone()).await?;
+            shift_slots_in_txn(unit, &before, &changed, why.clone()).await?;
             keep_due_days_in_txn(unit, due, why).await?;
         }
         if moved && !cancelled {
-            follow_date_in_txn(unit, &context, (&before, &changed)).await?;
+            follow_date_in_txn(unit, &context, &before, &changed).await?;
         }
         // More time or a larger capacity has room for those who wait.
         fill_places_in_txn(unit, id).await?;

@@ -15,9 +15,9 @@ use permanence_store::ids::SittingId;
 use serde_json::json;
 
 use super::calendar::{WithoutStart, clash_in_txn, known_days};
-use super::deadlines::{Draft, anchor_on_record, calendar_clauses, is_off_pattern, judge};
+use super::deadlines::{SittingDraft, anchor_on_record, calendar_clauses, is_off_pattern, judge};
 use super::findings::add_to_sittings;
-use super::ratifications::{Changed, follow_calendar_in_txn};
+use super::ratifications::{ChangedSittings, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
 use super::warnings::of_day;
@@ -49,6 +49,7 @@ pub struct NewSittings {
     pub if_unusual: IfUnusual,
 }
 
+/// The days on which to create sittings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Days {
     /// All dates of the panel's pattern in a period.
@@ -56,6 +57,7 @@ pub enum Days {
     ByHand(NaiveDate),
 }
 
+/// The result of a request to create sittings.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SittingsMade {
     /// Created sittings, in date order.
@@ -71,7 +73,7 @@ pub struct SittingsMade {
 
 /// The sittings that a request is going to create.
 #[derive(Debug, Clone)]
-struct Plan {
+struct PlannedSittings {
     panel: Code,
     sits: Pattern,
     /// Each sitting as it is stored, and as it is returned.
@@ -98,7 +100,7 @@ pub async fn create(
     let by_hand = matches!(new.days, Days::ByHand(_));
     let (today, if_unusual) = (context.services.today(), new.if_unusual);
     work.create(once, async move |unit| {
-        let Plan { panel, sits, sittings: planned, skipped, clauses } = planned?;
+        let PlannedSittings { panel, sits, sittings: planned, skipped, clauses } = planned?;
         sitting_days_lock_in_txn(unit.tx, unit.council, &panel).await?;
         let mut known = Default::default();
         if !by_hand {
@@ -131,7 +133,7 @@ pub async fn create(
         let ends = first.into_iter().chain(last);
         outcome.warnings = ends.filter_map(|(at, it)| of_day(at, it.held_on, today)).collect();
         Unusual::check(&outcome.warnings, if_unusual)?;
-        let changed = Changed { sits: Some(sits), before: &[], after: &outcome.made };
+        let changed = ChangedSittings { sits: Some(sits), before: &[], after: &outcome.made };
         follow_calendar_in_txn(unit, changed, None).await?;
         Ok(outcome)
     })
@@ -142,10 +144,10 @@ async fn plan(
     context: &CouncilContext,
     new: &NewSittings,
     now: DateTime<Utc>,
-) -> Result<Plan, ServiceError> {
+) -> Result<PlannedSittings, ServiceError> {
     let today = context.services.today();
     let (panel, mut drafts, skipped) = drafts(context, new)?;
-    if let (Days::ByHand(_), [draft @ Draft { anchor: None, .. }]) =
+    if let (Days::ByHand(_), [draft @ SittingDraft { anchor: None, .. }]) =
         (new.days, drafts.as_mut_slice())
     {
         draft.anchor = anchor_on_record(context, panel, draft.held_on).await?;
@@ -193,7 +195,7 @@ async fn plan(
     }
     let mut returned = planned.clone();
     add_to_sittings(context, &mut returned).await?;
-    Ok(Plan {
+    Ok(PlannedSittings {
         panel: panel.code.clone(),
         sits: panel.sits,
         sittings: planned.into_iter().zip(returned).collect(),
@@ -217,7 +219,7 @@ fn no_sitting(panel: &Panel) -> Fault {
 fn drafts<'a>(
     context: &'a CouncilContext,
     new: &NewSittings,
-) -> Result<(&'a Panel, Vec<Draft>, Vec<NaiveDate>), ServiceError> {
+) -> Result<(&'a Panel, Vec<SittingDraft>, Vec<NaiveDate>), ServiceError> {
     let on = match new.days {
         Days::ByPattern(period) => period.from,
         Days::ByHand(held_on) => held_on,
@@ -228,7 +230,7 @@ fn drafts<'a>(
     }
     let starts_at = new.starts_at.or(panel.starts_from);
     let anchor = new.anchor.or(panel.anchor);
-    let draft = |held_on| Draft { held_on, starts_at, anchor };
+    let draft = |held_on| SittingDraft { held_on, starts_at, anchor };
     let period = match new.days {
         Days::ByHand(held_on) => return Ok((panel, vec![draft(held_on)], Vec::new())),
         Days::ByPattern(period) => period,

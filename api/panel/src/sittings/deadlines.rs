@@ -16,6 +16,7 @@ use serde_json::Value;
 use super::record::{Sitting, SittingFilter};
 use super::service::list;
 
+/// What the policy says about the date of a sitting. It is stored with the sitting.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Deadlines {
@@ -26,14 +27,14 @@ pub(crate) struct Deadlines {
 }
 
 /// A planned sitting that is not stored yet.
-pub(crate) struct Draft {
+pub(crate) struct SittingDraft {
     pub(crate) held_on: NaiveDate,
     pub(crate) starts_at: Option<NaiveTime>,
     pub(crate) anchor: Option<NaiveDate>,
 }
 
 /// Whether the date or start time does not fit the panel's pattern.
-pub(crate) fn is_off_pattern(panel: &Panel, draft: &Draft) -> bool {
+pub(crate) fn is_off_pattern(panel: &Panel, draft: &SittingDraft) -> bool {
     // A pattern with a fixed interval can only be checked if its anchor date is known.
     let dated = draft.anchor.is_some() || !panel.sits.needs_anchor();
     (dated && !panel.sits.matches(draft.held_on, draft.anchor))
@@ -72,13 +73,13 @@ pub(crate) async fn anchor_on_record(
 pub(crate) async fn judge(
     context: &CouncilContext,
     panel: &Panel,
-    drafts: &[Draft],
+    drafts: &[SittingDraft],
 ) -> Result<Vec<Deadlines>, ServiceError> {
     let (today, mut all) = (context.services.today(), Vec::new());
     for draft in drafts {
         // The deadlines come from the edition that will apply to the sitting's last bookings.
         let policy =
-            edition_for(context, draft.held_on.max(today), (panel.code.as_str(), draft.held_on))?;
+            edition_for(context, draft.held_on.max(today), panel.code.as_str(), draft.held_on)?;
         let capabilities = [Capability::Sittings, Capability::Paperwork, Capability::FollowUp];
         let facts = sitting_facts(panel, draft);
         let answers = context.ask_edition(policy, capabilities, today, facts).await?;
@@ -95,7 +96,7 @@ pub(crate) async fn judge(
     Ok(all)
 }
 
-pub(crate) fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
+pub(crate) fn sitting_facts(panel: &Panel, draft: &SittingDraft) -> Facts {
     let mut sheet = FactSheet::default();
     let day = Some(draft.held_on);
     sheet
@@ -131,7 +132,8 @@ pub(crate) fn papers_due_on(policy: &Policy, panel: &str, held_on: NaiveDate) ->
 pub(crate) fn edition_for<'a>(
     context: &'a CouncilContext,
     booked_on: NaiveDate,
-    (panel, held_on): (&str, NaiveDate),
+    panel: &str,
+    held_on: NaiveDate,
 ) -> Result<&'a Policy, ServiceError> {
     let policy = context.policy(booked_on)?;
     let of_sitting = context.policy(held_on.max(booked_on))?;

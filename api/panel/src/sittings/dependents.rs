@@ -51,11 +51,10 @@ pub(crate) async fn due_days(
         item.sitting = moved.clone();
         let judgement = item.judge(context, today).await?;
         let asked = asked_for(item.edition(context)?, &judgement.booking);
-        for follow_up in open {
-            let again =
-                asked.iter().find(|one| one.kind == follow_up.kind && one.code == follow_up.code);
+        for task in open {
+            let again = asked.iter().find(|one| one.kind == task.kind && one.code == task.code);
             // A due date that was given does not move into the past.
-            let kept = follow_up.due_on.map(|day| day.min(moved.held_on));
+            let kept = task.due_on.map(|day| day.min(moved.held_on));
             let new = again.map(|it| {
                 if it.due_on.is_some_and(|day| day < today) {
                     it.due_on.max(kept)
@@ -63,7 +62,7 @@ pub(crate) async fn due_days(
                     it.due_on
                 }
             });
-            due.extend(new.filter(|day| *day != follow_up.due_on).map(|day| (follow_up.id, day)));
+            due.extend(new.filter(|day| *day != task.due_on).map(|day| (task.id, day)));
         }
     }
     Ok(due)
@@ -88,7 +87,8 @@ pub(crate) async fn keep_due_days_in_txn(
 pub(crate) async fn follow_date_in_txn(
     unit: &mut Unit<'_>,
     context: &CouncilContext,
-    (before, after): (&Sitting, &Sitting),
+    before: &Sitting,
+    after: &Sitting,
 ) -> Result<(), ServiceError> {
     for seen in booking_list_of_sitting(unit.tx, unit.council, after.id).await? {
         if !seen.is_active() {
@@ -96,7 +96,7 @@ pub(crate) async fn follow_date_in_txn(
         }
         leave_sitting_in_txn(unit, &seen, "sitting_moved").await?;
         let (mut booking, policy) = (seen.clone(), edition(context, &seen, after)?);
-        let notice = keep_deadline(policy, &mut booking, (before, after), context.services.today());
+        let notice = keep_deadline(policy, &mut booking, before, after, context.services.today());
         add_in_txn(unit, Origin::from(&booking), notice).await?;
         if booking != seen {
             unit.update(booking, None).await?;
@@ -111,7 +111,8 @@ pub(crate) async fn follow_date_in_txn(
 /// [`ServiceError::Invalid`] if a slot would then be outside the sitting.
 pub(crate) async fn shift_slots_in_txn(
     unit: &mut Unit<'_>,
-    (before, after): (&Sitting, &Sitting),
+    before: &Sitting,
+    after: &Sitting,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     let mut shifted = Vec::new();
@@ -154,8 +155,8 @@ pub(crate) async fn shift_slots_in_txn(
 
 /// Whether an open task follows from a booking, so that its due date moves with the sitting.
 /// A decision's tasks depend on the decision's date instead.
-fn is_open_since_booking(follow_up: &Task) -> bool {
-    follow_up.status == TaskState::Open
-        && follow_up.decision_id.is_none()
-        && follow_up.kind != FollowUpKind::Notice
+fn is_open_since_booking(task: &Task) -> bool {
+    task.status == TaskState::Open
+        && task.decision_id.is_none()
+        && task.kind != FollowUpKind::Notice
 }

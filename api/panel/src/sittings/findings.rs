@@ -12,7 +12,7 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
-use super::deadlines::{Draft, sitting_facts};
+use super::deadlines::{SittingDraft, sitting_facts};
 use super::record::{Sitting, SittingStatus};
 use crate::duties::done::duty_facts;
 use crate::duties::findings::{citing, clauses_reading, facts_of, form_facts, forms_of};
@@ -34,8 +34,11 @@ pub(crate) async fn add_to_sittings(
             let Some(panel) = panel.filter(|_| sitting.status != SittingStatus::Cancelled) else {
                 continue;
             };
-            let draft =
-                Draft { held_on: sitting.held_on, starts_at: sitting.starts_at, anchor: None };
+            let draft = SittingDraft {
+                held_on: sitting.held_on,
+                starts_at: sitting.starts_at,
+                anchor: None,
+            };
             let mut sheet = FactSheet::from(sitting_facts(panel, &draft));
             sheet.read(&forms, policy.dictionary());
             questions.push((at, sheet.into_facts(), of_forms.clone()));

@@ -50,9 +50,10 @@ pub(crate) async fn load_for_place(
         let all_places = place.with.is_some() || has_capacity(sitting);
         if all_places || *has_rival {
             catch_up(context, About::Sitting(sitting.id), Extent::Status).await?;
-            let of = (sitting.id, case_id);
-            let read =
-                async |conn: &mut Conn| booking_list_for_place(conn, council, of, all_places).await;
+
+            let read = async |conn: &mut Conn| {
+                booking_list_for_place(conn, council, sitting.id, case_id, all_places).await
+            };
             others = store.read(read).await?;
         }
     }
@@ -90,7 +91,8 @@ pub(crate) fn place(
     context: &CouncilContext,
     booking: &mut Booking,
     to: &SittingPlace,
-    (case, sitting): (&Case, &Sitting),
+    case: &Case,
+    sitting: &Sitting,
     others: &mut [Booking],
 ) -> Result<(), ServiceError> {
     places::place(booking, to, case.service.as_deref(), sitting, others, ItemId::generate())
@@ -188,14 +190,16 @@ pub(crate) async fn check_return_in_txn(
 /// the transaction must not be committed.
 pub(crate) async fn take_place_in_txn<T>(
     unit: &mut Unit<'_>,
-    (booking, seen): (&Booking, &Sitting),
+    booking: &Booking,
+    seen: &Sitting,
     today: NaiveDate,
     write: impl AsyncFnOnce(&mut Tx) -> Result<T, StoreError>,
 ) -> Result<T, ServiceError> {
-    let (council, of) = (unit.council, (booking.sitting_id, booking.case_id));
-    let lock = async |tx: &mut Tx| sitting_lock_with_case_in_txn(tx, council, of.0, of.1).await;
-    let list =
-        async |tx: &mut Tx| booking_list_for_place(tx, council, of, has_capacity(seen)).await;
+    let (council, id, case_id) = (unit.council, booking.sitting_id, booking.case_id);
+    let lock = async |tx: &mut Tx| sitting_lock_with_case_in_txn(tx, council, id, case_id).await;
+    let list = async |tx: &mut Tx| {
+        booking_list_for_place(tx, council, id, case_id, has_capacity(seen)).await
+    };
     let write = async |tx: &mut Tx| Ok(write(tx).await);
     let (locked, (mut others, written)) =
         unit.tx.in_order(lock, async |tx| tx.in_order(list, write).await).await?;
@@ -206,7 +210,7 @@ pub(crate) async fn take_place_in_txn<T>(
         let mut now =
             sitting_get(unit.tx, council, seen.id).await?.ok_or(ServiceError::NotFound)?;
         now.share_parts_of_day(&seen.sessions);
-        others = booking_list_for_place(unit.tx, council, of, has_capacity(&now)).await?;
+        others = booking_list_for_place(unit.tx, council, id, case_id, has_capacity(&now)).await?;
         others.retain(|other| other.id != booking.id);
         sitting = Cow::Owned(now);
     }

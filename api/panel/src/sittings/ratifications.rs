@@ -6,7 +6,7 @@ use permanence_core::Code;
 use permanence_core::calendar::Pattern;
 use permanence_core::contract::code::RATIFY;
 use permanence_service::{ServiceError, Unit};
-use permanence_store::{ALL_ROWS, CaseScope};
+use permanence_store::CaseScope;
 
 use super::calendar::known_days;
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
@@ -15,10 +15,10 @@ use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
 use crate::tasks::engine::apply_in_txn;
 use crate::tasks::record::{FollowUpKind, FollowUpStanding, Task, TaskFilter, Verdict};
-use crate::tasks::store::task_list;
+use crate::tasks::store::{TaskPage, task_list};
 
 /// Sittings of one panel that were created, moved, cancelled or reinstated.
-pub(crate) struct Changed<'a> {
+pub(crate) struct ChangedSittings<'a> {
     /// The panel's pattern, if the policy still has the panel.
     pub(crate) sits: Option<Pattern>,
     /// The sittings before the change; empty if they are new.
@@ -30,7 +30,7 @@ pub(crate) struct Changed<'a> {
 /// calendar stays.
 pub(crate) async fn follow_calendar_in_txn(
     unit: &mut Unit<'_>,
-    changed: Changed<'_>,
+    changed: ChangedSittings<'_>,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     let Some(panel) = changed.after.first().map(|sitting| &sitting.panel) else { return Ok(()) };
@@ -40,7 +40,7 @@ pub(crate) async fn follow_calendar_in_txn(
         ..TaskFilter::default()
     };
     let (kind, all) = (FollowUpKind::Action, CaseScope::all());
-    let open = task_list(unit.tx, unit.council, &all, kind, &filter, (None, ALL_ROWS)).await?;
+    let open = task_list(unit.tx, unit.council, &all, kind, &filter, TaskPage::ALL).await?;
     for action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(unit.tx, unit.council, id).await? else { continue };
@@ -68,7 +68,7 @@ pub(crate) async fn follow_calendar_in_txn(
             (old, before) => old == before,
         };
         if follows {
-            keep(unit, (action, due_on), decision, why.clone()).await?;
+            keep(unit, action, due_on, decision, why.clone()).await?;
         }
     }
     Ok(())
@@ -91,7 +91,8 @@ async fn others_after(
 
 async fn keep(
     unit: &mut Unit<'_>,
-    (action, due_on): (Task, NaiveDate),
+    action: Task,
+    due_on: NaiveDate,
     mut decision: Decision,
     why: Option<String>,
 ) -> Result<(), ServiceError> {

@@ -10,7 +10,7 @@ use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
 
 use super::calendar::{WithoutStart, clash, clash_in_txn};
-use super::ratifications::{Changed, follow_calendar_in_txn};
+use super::ratifications::{ChangedSittings, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::service::get;
 use super::store::sitting_lock_in_txn;
@@ -48,7 +48,7 @@ pub async fn reinstate(
         refuse_clash(clash_in_txn(unit, &before, WithoutStart::Overlaps).await?)?;
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         let after = unit.update(after, why.clone()).await?;
-        let changed = Changed { sits, before: from_ref(&before), after: from_ref(&after) };
+        let changed = ChangedSittings { sits, before: from_ref(&before), after: from_ref(&after) };
         follow_calendar_in_txn(unit, changed, why.clone()).await?;
         for booking in booking_list_of_sitting(unit.tx, unit.council, id).await? {
             if let Some(booking) = put_back(unit, booking).await? {

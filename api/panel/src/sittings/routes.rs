@@ -239,11 +239,11 @@ async fn create_sitting(
     }
     let (once, created) = once(&key, &context.caller, answer);
     let made = creation::create(&context, new, once).await;
-    created(made.map_err(|error| with_the_other(error, &context.caller))?)
+    created(made.map_err(|error| with_existing_sitting(error, &context.caller))?)
 }
 
 /// Converts an error into a problem. If the panel already sits at that time, `Location` names that sitting.
-fn with_the_other(error: ServiceError, caller: &Caller) -> Problem {
+fn with_existing_sitting(error: ServiceError, caller: &Caller) -> Problem {
     let ServiceError::AlreadyExists(Some(id)) = error else { return Problem::from(error) };
     let problem = Problem::new(
         ProblemCode::AlreadyExists,

@@ -67,7 +67,8 @@ async fn set_agenda_times(
     };
     let slots = body.entries.iter().enumerate().map(slot).collect::<Reply<_>>()?;
     let context = who.context()?;
-    let (id, times) = (path.sitting_id.into(), (slots, IfUnusual::sent(body.refuse_if_unusual)));
-    let warnings = Box::pin(timetable::set(&context, id, &admits(version), times)).await?;
+    let (id, if_unusual) = (path.sitting_id.into(), IfUnusual::sent(body.refuse_if_unusual));
+    let warnings =
+        Box::pin(timetable::set(&context, id, &admits(version), slots, if_unusual)).await?;
     agenda(context, path.sitting_id, &warnings).await
 }

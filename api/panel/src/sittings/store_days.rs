@@ -34,7 +34,8 @@ pub async fn sitting_day_list(
     conn: &mut Conn,
     council: &CouncilCode,
     panel: &Code,
-    (from, to): (NaiveDate, NaiveDate),
+    from: NaiveDate,
+    to: NaiveDate,
 ) -> Result<Vec<(NaiveDate, SittingId)>, StoreError> {
     load!(
         conn,

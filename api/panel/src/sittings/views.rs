@@ -208,14 +208,14 @@ impl SittingDetail {
     /// The sitting, without the parts that belong to cases outside the caller's scope.
     pub async fn tagged(
         context: &CouncilContext,
-        attended: &attendance::Attended,
+        attended: &attendance::SittingAttendance,
     ) -> Reply<About<Tagged<Self>>> {
         Self::with_warnings(context, attended, Vec::new()).await
     }
 
     pub(crate) async fn with_warnings(
         context: &CouncilContext,
-        attended: &attendance::Attended,
+        attended: &attendance::SittingAttendance,
         warnings: Vec<RecordWarning>,
     ) -> Reply<About<Tagged<Self>>> {
         let visible = &attended.visible;

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::record::Sitting;
 use super::views::SittingDetail;
-use crate::attendance::service::Attended;
+use crate::attendance::service::SittingAttendance;
 use crate::attendance::terms::all_terms;
 use crate::attendance::views::AttendanceView;
 use crate::attendance::workers::{self, Worker};
@@ -36,7 +36,7 @@ const GUESTS: [&str; 8] = [
 
 pub(super) async fn of_sitting(
     context: &CouncilContext,
-    attended: &Attended,
+    attended: &SittingAttendance,
     view: &SittingDetail,
 ) -> Result<Vec<OperationForm>, ServiceError> {
     let sitting = &attended.sitting;
@@ -56,7 +56,7 @@ pub(super) async fn of_sitting(
         let mut workers = Worker::all(context, sitting, &attended.visible).await?;
         workers.retain(|it| !it.is_on(&attended.attendance));
         let workers = workers::ticks(context, policy, sitting, &workers).await?;
-        forms.push(form(ATTENDS, attendance(policy, panel, (sitting, view), &members, workers)));
+        forms.push(form(ATTENDS, attendance(policy, panel, sitting, view, &members, workers)));
     }
     Ok(forms)
 }
@@ -98,7 +98,8 @@ pub(crate) fn booking(
 fn attendance(
     policy: &Policy,
     panel: &Panel,
-    (sitting, view): (&Sitting, &SittingDetail),
+    sitting: &Sitting,
+    view: &SittingDetail,
     members: &[PanelMember],
     workers: Option<Value>,
 ) -> Value {
@@ -119,10 +120,11 @@ fn attendance(
     // A row has a member id or a staff id, not both.
     // Otherwise a user could choose another member, and leave the first one's id.
     let row = |entry: &&AttendanceView| {
-        let is_theirs = |it: &&PanelMember| {
-            let has_post =
-                it.panel == sitting.panel && it.role == *entry.role && it.includes(sitting.held_on);
-            has_post && it.person_ref.is_some() && it.person_ref == entry.person_ref
+        let is_theirs = |member: &&PanelMember| {
+            let has_post = member.panel == sitting.panel
+                && member.role == *entry.role
+                && member.includes(sitting.held_on);
+            has_post && member.person_ref.is_some() && member.person_ref == entry.person_ref
         };
         let member = entry.member_id.or_else(|| Some(members.iter().find(is_theirs)?.id.into()));
         let has_other_id = |id| {
@@ -136,7 +138,7 @@ fn attendance(
     let members = members.iter().filter(|it| {
         it.panel == sitting.panel && (it.includes(sitting.held_on) || is_named(it.id.into()))
     });
-    let choice = |it: &PanelMember| json!({ "const": it.id, "title": format!("{}, {}", it.name, label(policy, it.role.as_str())) });
+    let choice = |member: &PanelMember| json!({ "const": member.id, "title": format!("{}, {}", member.name, label(policy, member.role.as_str())) });
     let has_apologised = |member: &&PanelMember| {
         let mut of_post = view.apologies.iter().filter(|it| member.role == *it.role);
         of_post.any(|it| {

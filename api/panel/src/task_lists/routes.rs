@@ -183,16 +183,14 @@ async fn list_tasks(
         dropped: query.dropped,
         asked_by: query.asked.then(|| context.caller.actor.id.clone()),
     };
-    let (found, next) = service::list_of(
-        &context,
-        (owner.as_ref().filter(|_| query.mine), holder),
-        manager.map(|it| it.scope_of(Right::AccessManage)),
-        (&query.kind, narrowing),
-        filter,
-        after,
-        query.limit,
-    )
-    .await?;
+    let options = service::ListOptions {
+        owner: owner.as_ref().filter(|_| query.mine),
+        holder,
+        managed: manager.map(|it| it.scope_of(Right::AccessManage)),
+        kinds: &query.kind,
+        narrowing,
+    };
+    let (found, next) = service::list_of(&context, options, filter, after, query.limit).await?;
     let (views, waiting) = TaskView::all(&context, &found, owner.as_ref(), grants_access).await?;
     // A ratification that only waits for its sitting is left off personal lists, because no one can act on it today.
     let shown = views.into_iter().filter(|it| !query.mine || !waiting.contains(&it.id.into()));

@@ -128,7 +128,7 @@ async fn complete_task(
         (details.legal_advice_taken, details.chair_consent) = (legal_advice_taken, chair_consent);
     }
     let done = Completion { on: body.completed_on, note: body.note, details };
-    if let Some(task) = Box::pin(take_step(&context, &task, &admits, (&done, &sent_to))).await? {
+    if let Some(task) = Box::pin(take_step(&context, &task, &admits, &done, &sent_to)).await? {
         return shown(&context, &task).await;
     }
     if let Some(task) = Box::pin(apologies::agree(&context, &task, &admits, &done)).await? {
@@ -137,7 +137,7 @@ async fn complete_task(
     let approvals = approvals_of(&context, &task).await?;
     let task = match task.kind {
         FollowUpKind::Action | FollowUpKind::Record => {
-            completion::complete_allowed(&context, (task.kind, id), admits, done).await
+            completion::complete_allowed(&context, task.kind, id, admits, done).await
         }
         FollowUpKind::Notice => {
             completion::complete_notice(&context, id, admits, done, sent_to).await
@@ -148,7 +148,7 @@ async fn complete_task(
         FollowUpKind::Letter => {
             let draft = (facts.is_some() || text.is_some())
                 .then(|| LetterDraft { facts: facts.unwrap_or_default(), text });
-            issue(&context, id, admits, (done, sent_to), draft).await
+            issue(&context, id, admits, done, sent_to, draft).await
         }
     };
     let task = task?;

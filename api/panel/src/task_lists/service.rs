@@ -21,9 +21,12 @@ use crate::tasks::owner::Owner;
 use crate::tasks::record::{
     ABOUT_ACCESS, FollowUpKind, FollowUpStanding, OVERDUE, TASKS, Task, TaskFilter, is_apology_of,
 };
-use crate::tasks::siblings::once;
-use crate::tasks::stand_ins::{LetterActions, MinutesOf, letters_once, minutes_once, reviews_once};
-use crate::tasks::store::{task_list, task_list_of_kinds, task_list_within};
+use crate::tasks::siblings::without_twins;
+use crate::tasks::stand_ins::{
+    LetterActions, MinutesOf, without_covered_actions, without_covered_reviews,
+    without_duplicate_minutes,
+};
+use crate::tasks::store::{TaskPage, task_list, task_list_of_kinds, task_list_within};
 
 /// Number of tasks read at a time, at least.
 const MIN_READ: u16 = 200;
@@ -62,6 +65,19 @@ impl Narrowing {
     }
 }
 
+/// What a caller's list of tasks depends on, besides its filter.
+pub(super) struct ListOptions<'a> {
+    /// If set, only this person's own tasks are listed.
+    pub owner: Option<&'a Owner<'a>>,
+    /// The caller's posts, if they get the council's tasks only by those.
+    pub holder: Option<PostHolder>,
+    /// The cases to which the caller can give access.
+    pub managed: Option<CaseScope>,
+    /// The kinds to list; all if empty.
+    pub kinds: &'a [FollowUpKind],
+    pub narrowing: Narrowing,
+}
+
 /// Position of the last task of a page.
 pub type TaskCursor = (NaiveDate, TaskId);
 
@@ -88,12 +104,10 @@ pub async fn list_as_stored(
     selected(context, None, &Selection::new(None, &[], filter), after, limit).await
 }
 
-/// As [`list`], with all the options of the operation `listTasks`.
+/// As [`list`], with all the options of the operation `listTasks`. A filter without a status lists the open tasks.
 pub(super) async fn list_of(
     context: &CouncilContext,
-    (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
-    managed: Option<CaseScope>,
-    (kinds, narrowing): (&[FollowUpKind], Narrowing),
+    ListOptions { owner, holder, managed, kinds, narrowing }: ListOptions<'_>,
     filter: TaskFilter,
     after: Option<TaskCursor>,
     limit: u16,
@@ -138,8 +152,9 @@ async fn selected(
     loop {
         let (found, next) =
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
-        let is_own =
-            |it: &ListedTask| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
+        let is_own = |listed: &ListedTask| {
+            owner.is_none_or(|owner| owner.has(&listed.follow_up, listed.case.as_ref()))
+        };
         tasks.extend(
             found
                 .into_iter()
@@ -212,7 +227,7 @@ async fn next_batch(
     );
     work.shown(async move |conn, caller, seal| {
         let (council, scope) = (&caller.council, &caller.scope);
-        let rows = (after.as_ref(), one_more(limit));
+        let rows = TaskPage { after: after.as_ref(), limit: one_more(limit) };
         let mut all = Vec::new();
         for kinds in filter.read_together(&kinds) {
             all.extend(task_list_of_kinds(conn, council, scope, kinds, &filter, rows).await?);
@@ -221,7 +236,7 @@ async fn next_batch(
                 kinds.iter().any(|it| matches!(it, FollowUpKind::Action | FollowUpKind::Notice))
             });
             if chairing.is_some() || holder.is_some() {
-                let later = (after.as_ref(), ALL_ROWS);
+                let later = TaskPage { limit: ALL_ROWS, ..rows };
                 let without_case =
                     task_list_within(conn, council, None, kinds, &filter, later).await?;
                 all.extend(without_case.into_iter().filter(|it| {
@@ -243,10 +258,11 @@ async fn next_batch(
         let is_by_child =
             filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
         let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };
-        let all = minutes_once(conn, (caller, chairing.as_deref()), all, shown).await?;
-        let all = if merges { reviews_once(conn, caller, all).await? } else { all };
-        let all = if filter.is_of_one_child() { all } else { once(conn, caller, all).await? };
-        let found = letters_once(conn, caller, all, &letters).await?;
+        let all = without_duplicate_minutes(conn, caller, chairing.as_deref(), all, shown).await?;
+        let all = if merges { without_covered_reviews(conn, caller, all).await? } else { all };
+        let all =
+            if filter.is_of_one_child() { all } else { without_twins(conn, caller, all).await? };
+        let found = without_covered_actions(conn, caller, all, &letters).await?;
         let ids: Vec<CaseId> = found.iter().filter_map(|one| one.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let cases: BTreeMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();

@@ -24,7 +24,7 @@ use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_list_by_ids;
 use crate::tasks::filing::files_decision;
 use crate::tasks::instruction::instruction;
-use crate::tasks::minutes_steps::Step;
+use crate::tasks::minutes_steps::MinutesStep;
 use crate::tasks::record::{
     Cause, ESCALATED, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task, apologies_of,
 };
@@ -216,7 +216,9 @@ impl Records {
 /// Whether a task is to rewrite minutes that the chair sent back.
 /// Its title can quote the chair, because only people who may read that comment see the task.
 fn is_taken_back(task: &Task) -> bool {
-    Step::of(task) == Some(Step::Write) && task.is_open() && task.details.reopened_on.is_some()
+    MinutesStep::of(task) == Some(MinutesStep::Write)
+        && task.is_open()
+        && task.details.reopened_on.is_some()
 }
 
 /// The description that a person or a rule gave a task, for use as its title.

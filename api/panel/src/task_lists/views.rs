@@ -94,20 +94,18 @@ impl TaskView {
     ) -> Reply<(Vec<Self>, Vec<TaskId>)> {
         let today = context.services.today();
         let completes_all = context.caller.rights.has(Right::ActionsWrite);
-        let follow_ups: Vec<Task> = found.iter().map(|task| task.follow_up.clone()).collect();
-        let cases = follow_ups.iter().filter_map(|it| it.case_id);
+        let tasks: Vec<Task> = found.iter().map(|task| task.follow_up.clone()).collect();
+        let cases = tasks.iter().filter_map(|it| it.case_id);
         let names =
-            Names::load(context, cases, follow_ups.iter().filter_map(|it| it.assignee_id), [])
-                .await?;
+            Names::load(context, cases, tasks.iter().filter_map(|it| it.assignee_id), []).await?;
         let policy = context.policy(today)?;
-        let offers =
-            TaskOffers::with_owner(context, &follow_ups, |id| names.case(id), owner).await?;
-        let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
-        let to_draft = without_minutes(context, &follow_ups).await?;
-        let titles = Box::pin(Titles::load(context, &follow_ups)).await?;
-        let mut filing = Box::pin(FilingView::all(context, &follow_ups, &names)).await?;
+        let offers = TaskOffers::with_owner(context, &tasks, |id| names.case(id), owner).await?;
+        let (to_book, waiting) = steps_to_ratify(context, &tasks).await?;
+        let to_draft = without_minutes(context, &tasks).await?;
+        let titles = Box::pin(Titles::load(context, &tasks)).await?;
+        let mut filing = Box::pin(FilingView::all(context, &tasks, &names)).await?;
         let mut offered = HashMap::new();
-        for task in follow_ups.iter().filter(|it| to_book.contains(&it.id)) {
+        for task in tasks.iter().filter(|it| to_book.contains(&it.id)) {
             offered.insert(task.id, Box::pin(sitting_for_task(context, task)).await?);
         }
         let view = |task: &ListedTask| {
@@ -156,26 +154,26 @@ impl TaskView {
 
     fn new(
         policy: &Policy,
-        ListedTask { follow_up, case }: &ListedTask,
+        ListedTask { follow_up: task, case }: &ListedTask,
         today: NaiveDate,
         names: &Names,
         offers: &TaskOffers,
         titles: &Titles<'_>,
     ) -> Self {
         let case = case.as_ref();
-        let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
-        let step = follow_up.details.operation.clone().or_else(ratifies);
-        let books = is_done_by_booking(policy, &follow_up.code).then(|| "createBooking".to_owned());
-        let mut view = FollowUpView::listed(follow_up, today, names, offers);
+        let ratifies = || (task.code == *RATIFY).then(|| "recordDecision".to_owned());
+        let step = task.details.operation.clone().or_else(ratifies);
+        let books = is_done_by_booking(policy, &task.code).then(|| "createBooking".to_owned());
+        let mut view = FollowUpView::listed(task, today, names, offers);
         if let Some((details, request)) =
-            view.details.as_object_mut().zip(request_to_book(policy, &follow_up.code))
+            view.details.as_object_mut().zip(request_to_book(policy, &task.code))
         {
             details.entry("requestType").or_insert(request.into());
         }
         Self {
             id: view.id,
             etag: view.etag.clone(),
-            title: titles.of(follow_up),
+            title: titles.of(task),
             follow_up: view,
             operation: String::new(),
             offered_sitting: None,
@@ -184,10 +182,10 @@ impl TaskView {
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),
             family_name: case.and_then(|case| case.family_name.clone()),
-            schema: schema(policy, follow_up),
-            open_days: u32::try_from((today - local_day(follow_up.created_at)).num_days())
+            schema: schema(policy, task),
+            open_days: u32::try_from((today - local_day(task.created_at)).num_days())
                 .ok()
-                .filter(|_| follow_up.status == TaskState::Open),
+                .filter(|_| task.status == TaskState::Open),
         }
     }
 }

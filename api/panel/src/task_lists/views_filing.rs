@@ -199,8 +199,9 @@ impl Records {
 
     fn carers_of(&self, task: &Task) -> Vec<FileOwner> {
         let owner = |carer: &Carer| {
-            let is_theirs =
-                |it: &&Person| it.reference.is_some() && it.reference == carer.person_ref;
+            let is_theirs = |person: &&Person| {
+                person.reference.is_some() && person.reference == carer.person_ref
+            };
             let person = self.carers.iter().find(is_theirs);
             FileOwner {
                 name: carer.name.clone(),

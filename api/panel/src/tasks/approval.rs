@@ -14,11 +14,11 @@ use permanence_store::ids::TaskId;
 
 use super::engine::{add_in_txn, end_notices_in_txn};
 use super::filing::{entry, required};
-use super::judgement::{Known, insert, is_approved, known, load};
-use super::minutes_steps::{Progress, Step};
+use super::judgement::{TaskDecision, insert, is_approved, known, load};
+use super::minutes_steps::{MinutesProgress, MinutesStep};
 use super::record::{FollowUpKind, Task, TaskState};
 use super::service::{Draft, Origin};
-use crate::posts::approver::Approving;
+use crate::posts::approver::ApprovalCheck;
 
 /// Records the chair's approval of minutes, and creates the tasks that the policy requires after it.
 ///
@@ -31,17 +31,18 @@ pub async fn approve(
     admits: Admits,
     on: Option<NaiveDate>,
 ) -> Result<Task, ServiceError> {
-    let minutes = current(Some(load(context, (FollowUpKind::Record, id)).await?), &admits)?;
+    let minutes = current(Some(load(context, FollowUpKind::Record, id).await?), &admits)?;
     approvable(&minutes)?;
     let on = on.unwrap_or_else(|| context.services.today());
     let approval = Approval::of(context, minutes, on).await?;
-    Approving::of_task(&approval.minutes, on).check(context).await?;
+    ApprovalCheck::of_task(&approval.minutes, on).check(context).await?;
     let mut of_children = Vec::new();
     if let Some(id) = approval.minutes.sitting_id.filter(|_| approval.minutes.case_id.is_none()) {
-        let progress =
-            context.read(async |conn, council| Progress::load(conn, council, id).await).await?;
-        for own in progress.of_children(Step::Write).filter(|it| approvable(it).is_ok()) {
-            match load(context, (own.kind, own.id)).await {
+        let progress = context
+            .read(async |conn, council| MinutesProgress::load(conn, council, id).await)
+            .await?;
+        for own in progress.of_children(MinutesStep::Write).filter(|it| approvable(it).is_ok()) {
+            match load(context, own.kind, own.id).await {
                 Err(ServiceError::NotFound) => {}
                 seen => of_children.push(Approval::of(context, seen?, on).await?),
             }
@@ -77,7 +78,8 @@ impl Approval {
             let message = "The date of the approval must not be in the future.";
             return Err(ServiceError::invalid("/approvedOn", "in_the_future", message));
         }
-        let Some(Known { decision, follow_ups, facts: without }) = known(context, &minutes).await?
+        let Some(TaskDecision { decision, tasks, facts: without }) =
+            known(context, &minutes).await?
         else {
             return Ok(Self { minutes, on, new: Vec::new(), filing: Vec::new() });
         };
@@ -96,13 +98,13 @@ impl Approval {
         let new = with.follow_ups.iter().filter(|one| {
             let kind = FollowUpKind::from(one.kind);
             !without.follow_ups.iter().any(|other| other.kind == one.kind && other.code == one.code)
-                && !follow_ups.iter().any(|known| known.kind == kind && known.code == one.code)
+                && !tasks.iter().any(|known| known.kind == kind && known.code == one.code)
         });
         let new = new.filter(|it| entry(policy, &it.code).is_none()).map(Draft::from).collect();
         let asked: Vec<Draft> = with.follow_ups.iter().map(Draft::from).collect();
         let mut filing =
             required(policy, FiledDocument::Minutes, &asked, request.as_ref(), held_on);
-        filing.retain(|draft| follow_ups.iter().all(|known| known.code != draft.code));
+        filing.retain(|draft| tasks.iter().all(|known| known.code != draft.code));
         Ok(Self { minutes, on, new, filing })
     }
 

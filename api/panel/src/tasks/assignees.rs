@@ -10,10 +10,10 @@ use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::own::is_own;
-use super::owner::{List, Owner};
+use super::owner::{Owner, TodoList};
 use super::record::Task;
 use super::staff::Staff;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::people::record::Person;
 use crate::people::store_users::roles_used;
 
@@ -32,7 +32,7 @@ pub(super) async fn colleagues(
     context: &CouncilContext,
     case: &Case,
 ) -> Result<Vec<Colleague>, ServiceError> {
-    let (file, guards) = (PanelFile::of_cases([case.id]), Part::Guards(context.services.now()));
+    let (file, guards) = (PanelFile::of_cases([case.id]), FilePart::Guards(context.services.now()));
     let owner = Owner::without_accounts(context, file, guards).await?;
     let staff = owner.list().staff;
     let claims = staff.file.claims(case.id).iter();
@@ -106,12 +106,12 @@ fn sees(staff: Staff<'_>, person: &Person, roles: &[Role], case: &Case) -> bool 
 }
 
 /// Who else has a task on their own list, as a sentence.
-fn keepers(list: &List<'_>, task: &Task, case: &Case) -> String {
-    let List { policy, staff, .. } = *list;
+fn keepers(list: &TodoList<'_>, task: &Task, case: &Case) -> String {
+    let TodoList { policy, staff, .. } = *list;
     let others = staff.accounts.people.iter().filter(|me| {
         me.record.as_ref().is_some_and(|it| {
             Some(it.id) != task.assignee_id && sees(staff, it, &recorded_roles(it), case)
-        }) && List { policy, staff, me }.has(task, Some(case))
+        }) && TodoList { policy, staff, me }.has(task, Some(case))
     });
     let names = others.filter_map(|it| Some(it.record.as_ref()?.name.as_str())).collect_vec();
     let has_lost = task.assignee_id.is_some_and(|id| staff.has_lost(id, case));

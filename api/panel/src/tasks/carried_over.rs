@@ -9,6 +9,7 @@ use super::record::{Cause, FollowUpKind, Task, TaskDetails, TaskState};
 use super::service::Draft;
 use crate::decisions::record::REVIEW;
 
+/// The tasks of a corrected decision, sorted by what happens to them.
 #[derive(Debug, Default)]
 pub(crate) struct CarriedOver {
     /// The tasks that pass to the corrected decision, with their changes.
@@ -55,8 +56,8 @@ impl CarriedOver {
             continued.iter().map(|id| take(&mut stored, |it| Some(it.id) == *id)).collect();
         for (draft, named) in sent.into_iter().zip(named) {
             let is_named = named.is_some();
-            let is_alike = |it: &Task| {
-                it.code == draft.code && it.details.description == draft.details.description
+            let is_alike = |task: &Task| {
+                task.code == draft.code && task.details.description == draft.details.description
             };
             let found = named
                 .or_else(|| {
@@ -119,12 +120,12 @@ impl CarriedOver {
     }
 
     fn keep(&mut self, old: &Task, task: Task) {
-        let minuted = |it: &Task| {
+        let minuted = |task: &Task| {
             (
-                it.code.clone(),
-                it.details.description.clone(),
-                it.responsible_role.clone(),
-                it.due_on,
+                task.code.clone(),
+                task.details.description.clone(),
+                task.responsible_role.clone(),
+                task.due_on,
             )
         };
         self.changes_actions |= task.kind == FollowUpKind::Action && minuted(old) != minuted(&task);

@@ -14,7 +14,7 @@ use super::distribution::Sending;
 use super::engine::end_notices_in_txn;
 use super::for_post::check_change;
 use super::judgement::{load, refuse_forbidden};
-use super::minutes_steps::{Step, pass_to_children_in_txn};
+use super::minutes_steps::{MinutesStep, pass_to_children_in_txn};
 use super::of_council::is_of_council;
 use super::record::{Disclosure, FollowUpKind, Task, TaskDetails, TaskState};
 use super::service::visible;
@@ -22,6 +22,7 @@ use super::siblings::{complete_twins_in_txn, was_done_with_sibling};
 use super::store::task_get;
 use crate::sittings::store::sitting_lock_in_txn;
 
+/// What a user states when completing a task.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Completion {
     /// Date of completion. Default: today.
@@ -56,32 +57,32 @@ impl Completion {
     pub(crate) async fn store_in_txn(
         self,
         unit: &mut Unit<'_>,
-        mut follow_up: Task,
+        mut task: Task,
         today: NaiveDate,
     ) -> Result<Task, ServiceError> {
-        apply_move(&mut follow_up, TaskMove::Complete)?;
+        apply_move(&mut task, TaskMove::Complete)?;
         let on = self.on.unwrap_or(today);
         if on > today {
             let message = "The date of completion must not be in the future.";
             return Err(ServiceError::invalid("/completedOn", "in_the_future", message));
         }
-        follow_up.completed_on = Some(on);
-        follow_up.completed_by = Some(unit.caller.actor.id.clone());
-        follow_up.note = self.note;
-        follow_up.details.replace_with(&self.details);
-        store_change_in_txn(unit, follow_up, None).await
+        task.completed_on = Some(on);
+        task.completed_by = Some(unit.caller.actor.id.clone());
+        task.note = self.note;
+        task.details.replace_with(&self.details);
+        store_change_in_txn(unit, task, None).await
     }
 
     /// Stores only the note and the details, because a required recipient is still missing.
     pub(crate) async fn store_partial_in_txn(
         self,
         unit: &mut Unit<'_>,
-        mut follow_up: Task,
+        mut task: Task,
     ) -> Result<Task, ServiceError> {
-        apply_move(&mut follow_up, TaskMove::Edit)?;
-        follow_up.note = self.note;
-        follow_up.details.replace_with(&self.details);
-        store_change_in_txn(unit, follow_up, None).await
+        apply_move(&mut task, TaskMove::Edit)?;
+        task.note = self.note;
+        task.details.replace_with(&self.details);
+        store_change_in_txn(unit, task, None).await
     }
 }
 
@@ -98,21 +99,21 @@ pub async fn complete_distribution(
     sent_to: Vec<Code>,
 ) -> Result<Task, ServiceError> {
     done.sent_to(context, &sent_to)?;
-    let (one, today) = ((FollowUpKind::Distribution, id), context.services.today());
-    let (follow_up, on) = (load(context, one).await?, done.on.unwrap_or(today));
-    let is_due = admits(follow_up.version) && follow_up.status == TaskState::Open;
-    let is_minutes = follow_up.code == *MINUTES;
-    let is_checked = is_minutes || follow_up.details.occasion_on.is_some();
+    let (kind, today) = (FollowUpKind::Distribution, context.services.today());
+    let (task, on) = (load(context, kind, id).await?, done.on.unwrap_or(today));
+    let is_due = admits(task.version) && task.status == TaskState::Open;
+    let is_minutes = task.code == *MINUTES;
+    let is_checked = is_minutes || task.details.occasion_on.is_some();
     if !is_checked || !is_due || on > today {
-        return complete_allowed(context, one, admits, done).await;
+        return complete_allowed(context, kind, id, admits, done).await;
     }
-    refuse_forbidden(context, &follow_up, on).await?;
+    refuse_forbidden(context, &task, on).await?;
     if is_minutes {
-        Disclosure::of(&done).check(context, (on, follow_up.sitting_id), &sent_to).await?;
+        Disclosure::of(&done).check(context, on, task.sitting_id, &sent_to).await?;
     }
-    let done = done.for_post(context, &follow_up).await?;
-    let sitting = follow_up.sitting_id;
-    let sending = Sending::of(context, follow_up, done, &sent_to).await?;
+    let done = done.for_post(context, &task).await?;
+    let sitting = task.sitting_id;
+    let sending = Sending::of(context, task, done, &sent_to).await?;
     let write = context.work().write(async move |unit| {
         // The sitting is locked, so that of two concurrent distributions one knows that it is the last.
         if let Some(id) = sitting {
@@ -134,7 +135,7 @@ pub async fn complete_notice(
     mut done: Completion,
     sent_to: Vec<Code>,
 ) -> Result<Task, ServiceError> {
-    let notice = load(context, (FollowUpKind::Notice, id)).await?;
+    let notice = load(context, FollowUpKind::Notice, id).await?;
     check_change(context, &notice).await?;
     let sent_to = match notice.responsible_role {
         Some(role) if sent_to.is_empty() => vec![role],
@@ -151,19 +152,20 @@ pub async fn complete_notice(
 /// Completes a task if the council's policy allows it on this day.
 pub async fn complete_allowed(
     context: &CouncilContext,
-    (kind, id): (FollowUpKind, TaskId),
+    kind: FollowUpKind,
+    id: TaskId,
     admits: Admits,
     done: Completion,
 ) -> Result<Task, ServiceError> {
     let today = context.services.today();
-    let follow_up = load(context, (kind, id)).await?;
+    let task = load(context, kind, id).await?;
     let on = done.on.unwrap_or(today);
-    refuse_approval(&follow_up)?;
+    refuse_approval(&task)?;
     // Anything else that is wrong with the request is reported first.
-    if admits(follow_up.version) && follow_up.status == TaskState::Open && on <= today {
-        refuse_forbidden(context, &follow_up, on).await?;
+    if admits(task.version) && task.status == TaskState::Open && on <= today {
+        refuse_forbidden(context, &task, on).await?;
     }
-    let done = done.for_post(context, &follow_up).await?;
+    let done = done.for_post(context, &task).await?;
     complete(context, id, admits, done).await
 }
 
@@ -189,8 +191,8 @@ async fn complete(
             }
             found => found?,
         };
-        let follow_up = admitted(found, &admits)?;
-        done.store_in_txn(unit, follow_up, today).await
+        let task = admitted(found, &admits)?;
+        done.store_in_txn(unit, task, today).await
     })
     .await
 }
@@ -217,45 +219,45 @@ fn admitted(found: Task, admits: &Admits) -> Result<Task, ServiceError> {
 ///
 /// # Errors
 /// [`ServiceError::Conflict`] if the move is not possible.
-pub(crate) fn apply_move(follow_up: &mut Task, wanted: TaskMove) -> Result<(), ServiceError> {
+pub(crate) fn apply_move(task: &mut Task, wanted: TaskMove) -> Result<(), ServiceError> {
     // A user's completion replaces an automatic one.
     // Likewise a client may draft each sibling's letter, although the first letter already completed them all.
     let is_redone = wanted == TaskMove::Edit
-        && follow_up.kind == FollowUpKind::Letter
-        && was_done_with_sibling(follow_up);
-    if is_redone || (wanted == TaskMove::Complete && follow_up.is_completed_by_record()) {
-        follow_up.forget_completion();
-        follow_up.status = TaskState::Open;
+        && task.kind == FollowUpKind::Letter
+        && was_done_with_sibling(task);
+    if is_redone || (wanted == TaskMove::Complete && task.is_completed_by_record()) {
+        task.forget_completion();
+        task.status = TaskState::Open;
     }
-    follow_up.status = status_after(follow_up, wanted)?;
+    task.status = status_after(task, wanted)?;
     Ok(())
 }
 
-pub(super) fn status_after(follow_up: &Task, wanted: TaskMove) -> Result<TaskState, ServiceError> {
+pub(super) fn status_after(task: &Task, wanted: TaskMove) -> Result<TaskState, ServiceError> {
     let reason = match wanted {
         TaskMove::Reopen => "This is not completed.",
         _ => "This is already completed or cancelled.",
     };
-    follow_up.status.after(wanted).ok_or_else(|| ServiceError::Conflict(reason.into()))
+    task.status.after(wanted).ok_or_else(|| ServiceError::Conflict(reason.into()))
 }
 
 /// Stores a task after [`apply_move`]. Closing it also ends its notices, and completing it completes those of siblings.
 pub(crate) async fn store_change_in_txn(
     unit: &mut Unit<'_>,
-    follow_up: Task,
+    task: Task,
     why: Option<String>,
 ) -> Result<Task, ServiceError> {
-    let follow_up = unit.update(follow_up, why).await?;
-    pass_to_children_in_txn(unit, &follow_up).await?;
-    if follow_up.status != TaskState::Open {
-        end_notices_in_txn(unit, &follow_up).await?;
-        complete_twins_in_txn(unit, &follow_up).await?;
+    let task = unit.update(task, why).await?;
+    pass_to_children_in_txn(unit, &task).await?;
+    if task.status != TaskState::Open {
+        end_notices_in_txn(unit, &task).await?;
+        complete_twins_in_txn(unit, &task).await?;
     }
-    Ok(follow_up)
+    Ok(task)
 }
 
-fn refuse_approval(follow_up: &Task) -> Result<(), ServiceError> {
-    if Step::of(follow_up) == Some(Step::Approve) {
+fn refuse_approval(task: &Task) -> Result<(), ServiceError> {
+    if MinutesStep::of(task) == Some(MinutesStep::Approve) {
         return Err(ServiceError::Conflict(
             "The chair's approval of the minutes completes this.".into(),
         ));

@@ -58,7 +58,7 @@ pub(crate) async fn hand_over_in_txn(
 pub(crate) async fn put_right_in_txn(
     unit: &mut Unit<'_>,
     decision: &Decision,
-    follow_ups: &[Task],
+    tasks: &[Task],
 ) -> Result<(), ServiceError> {
     let today = local_day(unit.now);
     let due_on = due_after(today);
@@ -67,10 +67,10 @@ pub(crate) async fn put_right_in_txn(
         draft.details.withdrawn_decision_id = Some(decision.id);
         Some(draft)
     };
-    let by_user = |one: &&Task| one.completed_on.is_some() && !one.is_completed_by_record();
-    let done = || follow_ups.iter().filter(by_user);
+    let by_user = |task: &&Task| task.completed_on.is_some() && !task.is_completed_by_record();
+    let done = || tasks.iter().filter(by_user);
     let is_sent =
-        |one: &&Task| matches!(one.kind, FollowUpKind::Letter | FollowUpKind::Distribution);
+        |task: &&Task| matches!(task.kind, FollowUpKind::Letter | FollowUpKind::Distribution);
     let mut drafts = Vec::new();
     if done().any(|one| is_sent(&one)) {
         let told =
@@ -82,9 +82,9 @@ pub(crate) async fn put_right_in_txn(
         }));
     }
     // Filing tasks need no review: they get a new task to file the withdrawal, below.
-    let is_filing = |one: &Task| files_decision(&one.details) || one.details.revision.is_some();
-    let is_step = |one: &Task| {
-        matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record) && !is_filing(one)
+    let is_filing = |task: &Task| files_decision(&task.details) || task.details.revision.is_some();
+    let is_step = |task: &Task| {
+        matches!(task.kind, FollowUpKind::Action | FollowUpKind::Record) && !is_filing(task)
     };
     if done()
         .any(|one| is_step(one) && ![MINUTES, task::CHECK_SENT_LETTER].contains(&one.code.as_str()))
@@ -94,7 +94,7 @@ pub(crate) async fn put_right_in_txn(
     let notes = of_changed_decision(&done().cloned().collect_vec(), today).into_iter();
     drafts.extend(notes.map(|it| it.with(|it| it.withdrawn_decision_id = Some(decision.id))));
     add_in_txn(unit, Origin { decision_id: None, ..Origin::from(decision) }, drafts).await?;
-    correct_minutes_in_txn(unit, decision, follow_ups, Some(decision.id)).await
+    correct_minutes_in_txn(unit, decision, tasks, Some(decision.id)).await
 }
 
 /// Creates a task if a decision was filed for carers whom its correction no longer names, because no later document reaches them.
@@ -127,7 +127,7 @@ pub(crate) async fn unfile_for_carers_in_txn(
 pub(crate) async fn correct_minutes_in_txn(
     unit: &mut Unit<'_>,
     decision: &Decision,
-    follow_ups: &[Task],
+    tasks: &[Task],
     withdrawn: Option<DecisionId>,
 ) -> Result<(), ServiceError> {
     let (Some(sitting_id), Some(booking_id)) = (decision.sitting_id, decision.booking_id) else {
@@ -139,7 +139,7 @@ pub(crate) async fn correct_minutes_in_txn(
     let draft = match is_in_approved_minutes(decision, &revisions) {
         true => draft.map(|it| it.done_by("draftMinutes")),
         // An approval without a revision on this server means that the minutes are kept in another system.
-        false => draft.filter(|_| follow_ups.iter().any(is_approved)),
+        false => draft.filter(|_| tasks.iter().any(is_approved)),
     };
     let Some(mut draft) = draft else { return Ok(()) };
     draft.details.withdrawn_decision_id = withdrawn;

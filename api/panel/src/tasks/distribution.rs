@@ -12,7 +12,7 @@ use permanence_store::ids::SittingId;
 use serde_json::{Value, json};
 
 use super::completion::Completion;
-use super::judgement::{Known, known};
+use super::judgement::{TaskDecision, known};
 use super::minutes_steps::pass_to_minutes_in_txn;
 use super::record::{Disclosure, FollowUpKind, Task, TaskDetails, joined};
 use crate::sittings::record::chair_role;
@@ -35,7 +35,8 @@ impl Disclosure {
     pub(crate) async fn check(
         self,
         context: &CouncilContext,
-        (on, sitting_id): (NaiveDate, Option<SittingId>),
+        on: NaiveDate,
+        sitting_id: Option<SittingId>,
         sent_to: &[Code],
     ) -> Result<(), ServiceError> {
         let policy = context.policy(on)?;
@@ -93,7 +94,7 @@ fn is_of_panel(policy: &Policy, panel: Option<&Code>, role: &Code) -> bool {
 /// It completes the distribution task once all required recipients have the document.
 #[derive(Debug, Clone)]
 pub(crate) struct Sending {
-    follow_up: Task,
+    task: Task,
     done: Completion,
     sent_to: Vec<Code>,
     is_complete: bool,
@@ -103,13 +104,13 @@ impl Sending {
     /// Adds the recipients to those of earlier sendings, and asks the policy who is missing.
     pub(crate) async fn of(
         context: &CouncilContext,
-        follow_up: Task,
+        task: Task,
         mut done: Completion,
         sent_to: &[Code],
     ) -> Result<Self, ServiceError> {
         let on = done.on.unwrap_or_else(|| context.services.today());
-        let all = joined(follow_up.details.sent_to.clone().unwrap_or_default(), sent_to);
-        let missing = ask_missing(context, &follow_up, on, &all).await?;
+        let all = joined(task.details.sent_to.clone().unwrap_or_default(), sent_to);
+        let missing = ask_missing(context, &task, on, &all).await?;
         let is_complete = missing.is_empty();
         done.details.sent_to = Some(all);
         done.details
@@ -118,12 +119,12 @@ impl Sending {
         done.details.other.insert("lastSentOn".to_owned(), json!(on));
         // The task still has the policy's refusal from the day of the decision.
         // The policy has allowed this sending, so that refusal is cleared.
-        if follow_up.details.other.get("accepted") == Some(&Value::Bool(false)) {
+        if task.details.other.get("accepted") == Some(&Value::Bool(false)) {
             done.details.other.insert("accepted".to_owned(), Value::Bool(true));
             done.details.other.insert("error".to_owned(), Value::Null);
         }
-        done.note = done.note.or_else(|| follow_up.note.clone());
-        Ok(Self { follow_up, done, sent_to: sent_to.to_vec(), is_complete })
+        done.note = done.note.or_else(|| task.note.clone());
+        Ok(Self { task, done, sent_to: sent_to.to_vec(), is_complete })
     }
 
     /// Stores the sending if the task has not changed since it was read.
@@ -132,14 +133,14 @@ impl Sending {
         unit: &mut Unit<'_>,
         today: NaiveDate,
     ) -> Result<Task, ServiceError> {
-        let Self { follow_up, mut done, sent_to, is_complete } = self;
+        let Self { task, mut done, sent_to, is_complete } = self;
         if is_complete {
-            let sent = (done.on.unwrap_or(today), sent_to.as_slice(), Disclosure::of(&done));
-            let version = pass_to_minutes_in_txn(unit, &follow_up, sent).await?;
+            let (on, disclosure) = (done.on.unwrap_or(today), Disclosure::of(&done));
+            let version = pass_to_minutes_in_txn(unit, &task, on, &sent_to, disclosure).await?;
             done.details.marks.minutes_version = version;
-            return done.store_in_txn(unit, follow_up, today).await;
+            return done.store_in_txn(unit, task, today).await;
         }
-        done.store_partial_in_txn(unit, follow_up).await
+        done.store_partial_in_txn(unit, task).await
     }
 }
 
@@ -163,20 +164,20 @@ pub(crate) fn roles_in(details: &TaskDetails, output: Output) -> Vec<Code> {
 
 async fn ask_missing(
     context: &CouncilContext,
-    follow_up: &Task,
+    task: &Task,
     on: NaiveDate,
     sent_to: &[Code],
 ) -> Result<Vec<Value>, ServiceError> {
-    let facts = match (known(context, follow_up).await?, follow_up.case_id) {
-        (Some(Known { facts, .. }), _) => facts,
-        (None, Some(case)) if follow_up.details.occasion_on.is_some() => {
+    let facts = match (known(context, task).await?, task.case_id) {
+        (Some(TaskDecision { facts, .. }), _) => facts,
+        (None, Some(case)) if task.details.occasion_on.is_some() => {
             let today = context.services.today();
             child_of(context, case).await?.facts(context.policy(today)?.dictionary(), today)?
         }
         (None, _) => return Ok(Vec::new()),
     };
     let mut chair = facts.code(fact::CHAIR).cloned();
-    if let (None, Some(id)) = (&chair, follow_up.sitting_id) {
+    if let (None, Some(id)) = (&chair, task.sitting_id) {
         // An attendance list need not name the chair if it was the planned one.
         chair = chair_role(&sitting(context, id).await?, facts.code(fact::SESSION));
     }
@@ -185,6 +186,6 @@ async fn ask_missing(
     sheet.day(fact::DISTRIBUTED_ON, Some(on)).set(fact::SENT_TO, Some(code_list(sent_to)));
     let answer = context.ask(Capability::FollowUp, on, sheet.into_facts()).await?;
     let all = Output::MissingRecipients.by_clause(context.policy(on)?, &answer);
-    let own = all.iter().filter(|(clause, _)| follow_up.clauses.contains(clause));
+    let own = all.iter().filter(|(clause, _)| task.clauses.contains(clause));
     Ok(own.filter_map(|(_, list)| list.as_array()).flatten().cloned().collect())
 }

@@ -13,11 +13,11 @@ use permanence_core::tasks::Closer;
 use permanence_core::tasks::of_booking::leave_sitting;
 use permanence_service::records::RecordIds;
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit, Work};
+use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId, TaskId};
-use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::json;
 
-use super::minutes_steps::Progress;
+use super::minutes_steps::MinutesProgress;
 use super::record::note_mention;
 use super::record::{
     ABOUT_TASKS, Cause, FollowUpKind, FollowUpStanding, JobRun, OVERDUE, Plan, Task, TaskFilter,
@@ -26,7 +26,8 @@ use super::record::{
 use super::service::{Draft, Origin};
 use super::siblings::complete_twins_in_txn;
 use super::store::{
-    task_create_in_txn, task_list, task_list_of_booking, task_list_of_cases, task_list_of_decision,
+    TaskPage, task_create_in_txn, task_list, task_list_of_booking, task_list_of_cases,
+    task_list_of_decision,
 };
 use super::store_job_runs::job_run_claim_in_txn;
 use crate::bookings::record::Booking;
@@ -40,13 +41,14 @@ pub(crate) enum Lock {
     /// Locks this case, and checks that its tasks are still those in the plan.
     Case(CaseId),
     /// Locks the sitting, and checks that its minutes are still in this state.
-    Minutes(SittingId, Progress),
+    Minutes(SittingId, MinutesProgress),
     /// Claims each new task in `job_runs` for this day, and skips those that are claimed already.
     Claims(NaiveDate),
     /// Needs no lock, because only the one server that sends the council's mail makes such a plan.
     Mail,
 }
 
+/// Starts a plan from the tasks that are stored.
 pub(crate) fn plan(stored: impl IntoIterator<Item = Task>, now: DateTime<Utc>) -> Plan {
     Plan::new(stored, now, TaskId::generate)
 }
@@ -73,6 +75,7 @@ pub(crate) async fn settle(
     }
 }
 
+/// As [`settle`], in an open transaction. It fails with `Stale` if the plan is out of date.
 pub(crate) async fn settle_in_txn(
     unit: &mut Unit<'_>,
     lock: Lock,
@@ -86,7 +89,7 @@ pub(crate) async fn settle_in_txn(
         }
         Lock::Minutes(id, seen) => {
             sitting_lock_in_txn(unit.tx, unit.council, *id).await?;
-            Progress::load(unit.tx, unit.council, *id).await? == *seen
+            MinutesProgress::load(unit.tx, unit.council, *id).await? == *seen
         }
         Lock::Claims(as_of) => {
             for task in std::mem::take(&mut changes.new) {
@@ -203,7 +206,7 @@ pub(crate) async fn end_notices_in_txn(
         code: ABOUT_TASKS.into_iter().filter_map(|code| Code::new(code).ok()).collect(),
         ..TaskFilter::default()
     };
-    let (all, page) = (CaseScope::all(), (None, ALL_ROWS));
+    let (all, page) = (CaseScope::all(), TaskPage::ALL);
     let open = task_list(unit.tx, unit.council, &all, FollowUpKind::Notice, &filter, page).await?;
     let others = open.into_iter().filter(|it| it.id != closed.id);
     store_in_txn(unit, plan(others.chain([closed.clone()]), unit.now), None).await.map(drop)

@@ -16,7 +16,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::completion::Completion;
 use super::owner::Owner;
 use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUpKind, Task, apologies_of};
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::posts::service::Posts;
 
 /// An action with one of these words in its code stands for a signature, even if its rulebook does not put it in that group.
@@ -82,10 +82,10 @@ async fn closing(
     on: NaiveDate,
     for_posts: bool,
 ) -> Result<(Option<Case>, PanelFile), ServiceError> {
-    let parts = Part::of_caller(&context.caller).into_iter().filter(|_| for_posts);
+    let parts = FilePart::of_caller(&context.caller).into_iter().filter(|_| for_posts);
     let file = PanelFile::default().fetch(context, parts).await?;
     let case =
-        check(context, task, |case, is_own| may_close(context, (&file, on), task, case, is_own));
+        check(context, task, |case, is_own| may_close(context, &file, on, task, case, is_own));
     Ok((case.await?, file))
 }
 
@@ -137,7 +137,8 @@ pub(crate) fn may_change(
 /// Refuses a caller who may not complete or cancel a task. If the task is a signature, `file` must have the caller's posts.
 pub(crate) fn may_close(
     context: &CouncilContext,
-    (file, on): (&PanelFile, NaiveDate),
+    file: &PanelFile,
+    on: NaiveDate,
     task: &Task,
     case: Option<&Case>,
     is_own: bool,

@@ -36,6 +36,7 @@ const NO_NAMES: &[&str] = &[
     "fostercarers",
 ];
 
+/// Whether two siblings have the same carers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Household {
     Same,

@@ -19,10 +19,10 @@ use crate::decisions::record::Decision;
 use crate::decisions::store::{decision_get, decision_list_by_ids};
 
 /// The decision that requires a task, with what is known about it.
-pub(crate) struct Known {
+pub(crate) struct TaskDecision {
     pub(crate) decision: Decision,
     /// All tasks of the decision.
-    pub(crate) follow_ups: Vec<Task>,
+    pub(crate) tasks: Vec<Task>,
     /// The facts of the decision, with those that its tasks record.
     pub(crate) facts: Facts,
 }
@@ -33,9 +33,11 @@ pub(crate) async fn load_any(context: &CouncilContext, id: TaskId) -> Result<Tas
     or_by_post(context, id, context.services.store.read(read).await).await
 }
 
+/// As [`load_any`], but a task of another kind is not found.
 pub(crate) async fn load(
     context: &CouncilContext,
-    (kind, id): (FollowUpKind, TaskId),
+    kind: FollowUpKind,
+    id: TaskId,
 ) -> Result<Task, ServiceError> {
     let found = load_any(context, id).await?;
     if found.kind == kind { Ok(found) } else { Err(ServiceError::NotFound) }
@@ -44,33 +46,33 @@ pub(crate) async fn load(
 /// Returns what is known about the decision that requires a task; `None` if it belongs to no decision.
 pub(crate) async fn known(
     context: &CouncilContext,
-    follow_up: &Task,
-) -> Result<Option<Known>, ServiceError> {
-    let Some(decision_id) = follow_up.decision_id else {
+    task: &Task,
+) -> Result<Option<TaskDecision>, ServiceError> {
+    let Some(decision_id) = task.decision_id else {
         return Ok(None);
     };
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| {
         let decision = decision_get(conn, council, decision_id).await?;
-        let follow_ups = task_list_of_decision(conn, council, decision_id).await?;
-        Ok::<_, ServiceError>((decision, follow_ups))
+        let tasks = task_list_of_decision(conn, council, decision_id).await?;
+        Ok::<_, ServiceError>((decision, tasks))
     };
-    let (decision, follow_ups) = context.services.store.read(read).await?;
+    let (decision, tasks) = context.services.store.read(read).await?;
     let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
-    let facts = facts_of(context, &decision, &follow_ups)?;
-    Ok(Some(Known { decision, follow_ups, facts }))
+    let facts = facts_of(context, &decision, &tasks)?;
+    Ok(Some(TaskDecision { decision, tasks, facts }))
 }
 
 pub(crate) fn facts_of(
     context: &CouncilContext,
     decision: &Decision,
-    follow_ups: &[Task],
+    tasks: &[Task],
 ) -> Result<Facts, ServiceError> {
     let dictionary = context.policy(decision.decided_on)?.dictionary();
     let members = decision.facts.as_object().cloned().unwrap_or_default();
     // The decision also stores what the server knows and this council's rules do not read.
     let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
-    let mut own = follow_ups.iter().filter(|one| one.decision_id == Some(decision.id));
+    let mut own = tasks.iter().filter(|one| one.decision_id == Some(decision.id));
     let approved = own.find_map(|one| one.details.approved_by_chair_on);
     add_decided(&mut facts, decision.decided_on, approved);
     Ok(facts)
@@ -90,18 +92,18 @@ pub(crate) fn insert(facts: &mut Facts, name: &str, value: FactValue) {
 }
 
 /// Keeps only the findings of the clauses that require a task: the answer also covers all others.
-pub(crate) fn only_about(follow_up: &Task, answer: &mut Answer) {
-    let own = &follow_up.clauses;
+pub(crate) fn only_about(task: &Task, answer: &mut Answer) {
+    let own = &task.clauses;
     answer.findings.retain(|finding| finding.clauses.iter().any(|id| own.contains(id)));
 }
 
 /// Returns an error with the clauses if the policy does not allow that a task is completed on this day.
 pub(crate) async fn refuse_forbidden(
     context: &CouncilContext,
-    follow_up: &Task,
+    task: &Task,
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
-    forbidden(context, &[follow_up], on).await?.pop().map_or(Ok(()), |(_, error)| Err(error))
+    forbidden(context, &[task], on).await?.pop().map_or(Ok(()), |(_, error)| Err(error))
 }
 
 /// Asks the policy about several tasks at once. Returns those that may not be completed on this day, each with its error.
@@ -120,13 +122,13 @@ pub(crate) async fn forbidden(
             task_list_of_decisions(conn, council, &ids).await?,
         ))
     });
-    let (decisions, follow_ups) = read.await?;
+    let (decisions, all_tasks) = read.await?;
     let tasks: Vec<&Task> = tasks.iter().copied().filter(|it| it.decision_id.is_some()).collect();
     let mut questions = Vec::new();
     for task in &tasks {
         let decision = decisions.iter().find(|it| Some(it.id) == task.decision_id);
         let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
-        let mut facts = facts_of(context, decision, &follow_ups)?;
+        let mut facts = facts_of(context, decision, &all_tasks)?;
         if task.kind == FollowUpKind::Distribution {
             insert(&mut facts, fact::DISTRIBUTED_ON, FactValue::Date(on));
         }

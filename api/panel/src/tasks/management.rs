@@ -25,13 +25,13 @@ use super::record::{ESCALATED, FollowUpKind, ON_MINUTES, Task};
 use super::requests::is_officers_request;
 use super::stand_ins::LetterActions;
 use crate::people::record::Person;
-use crate::people::service::{Named, find};
+use crate::people::service::{PersonKey, find};
 
 /// Changes to an open task: `None` keeps a field, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct TaskChanges {
     /// The person who is to do the task.
-    pub assignee: Option<Option<Named>>,
+    pub assignee: Option<Option<PersonKey>>,
     /// Date on which they are reminded.
     pub remind_on: Option<Option<NaiveDate>>,
     /// Due date, where the policy gives none.
@@ -44,29 +44,29 @@ pub struct TaskChanges {
 }
 
 /// Whether the policy gave the due date, and not the panel, a user or the server.
-fn has_date_of_policy(one: &Task) -> bool {
-    let details = &one.details;
-    one.due_on.is_some()
-        && (!one.clauses.is_empty()
+fn has_date_of_policy(task: &Task) -> bool {
+    let details = &task.details;
+    task.due_on.is_some()
+        && (!task.clauses.is_empty()
             || [SUBMIT_PAPERS, PROVIDE_PAPERS, APPROVE_PAPER, SIGN_REPORT]
-                .contains(&one.code.as_str()))
+                .contains(&task.code.as_str()))
         && details.set_by_panel != Some(true)
         && details.due_set_by.is_none()
 }
 
-fn only_own(one: &Task, pointer: &str) -> Result<(), ServiceError> {
+fn only_own(task: &Task, pointer: &str) -> Result<(), ServiceError> {
     let message = "This can be changed only for a task that staff have added or imported.";
-    if is_own(one) { Ok(()) } else { Err(ServiceError::invalid(pointer, "not_allowed", message)) }
+    if is_own(task) { Ok(()) } else { Err(ServiceError::invalid(pointer, "not_allowed", message)) }
 }
 
 /// Finds the person to whom a request assigns a task. Also returns the field that names them.
 pub(super) async fn assignee(
     context: &CouncilContext,
-    named: Named,
+    named: PersonKey,
 ) -> Result<(Person, &'static str), ServiceError> {
     let pointer = match named {
-        Named::Id(_) => "/assigneeId",
-        Named::Reference(_) => "/assigneeRef",
+        PersonKey::Id(_) => "/assigneeId",
+        PersonKey::Reference(_) => "/assigneeRef",
     };
     Ok((find(context, named, pointer).await?, pointer))
 }
@@ -97,44 +97,44 @@ pub async fn update(
     }
     let work = context.work();
     work.write(async move |unit| {
-        let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        let case = match follow_up.case_id {
+        let mut task = load_in_txn(unit, id, &admits).await?;
+        let case = match task.case_id {
             Some(case_id) => case_get(unit.tx, unit.council, unit.scope, case_id).await?,
             None => None,
         };
         let by = unit.caller.actor.id.clone();
-        apply_move(&mut follow_up, TaskMove::Edit)?;
-        if let Some(due_on) = due_on.filter(|due_on| *due_on != follow_up.due_on) {
-            if has_date_of_policy(&follow_up) {
+        apply_move(&mut task, TaskMove::Edit)?;
+        if let Some(due_on) = due_on.filter(|due_on| *due_on != task.due_on) {
+            if has_date_of_policy(&task) {
                 let message = "The council's policy sets the due date of this task.";
                 return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
             }
-            note_delay(&mut follow_up, due_on, &by, reason.clone());
-            follow_up.details.due_set_by = Some(by);
+            note_delay(&mut task, due_on, &by, reason.clone());
+            task.details.due_set_by = Some(by);
         }
         if let Some(named) = &assignee {
             if let Some((person, pointer)) = named
-                && follow_up.assignee_id != Some(person.id)
+                && task.assignee_id != Some(person.id)
             {
                 at_work(person, today, pointer)?;
             }
-            assign(&mut follow_up, named.as_ref().map(|(person, _)| person), case.as_ref());
+            assign(&mut task, named.as_ref().map(|(person, _)| person), case.as_ref());
         }
-        if description.is_some() && description != follow_up.details.description {
-            only_own(&follow_up, "/description")?;
-            follow_up.details.description = description;
+        if description.is_some() && description != task.details.description {
+            only_own(&task, "/description")?;
+            task.details.description = description;
         }
-        if role.is_some() && role != follow_up.responsible_role {
-            only_own(&follow_up, "/responsibleRole")?;
-            follow_up.responsible_role = role;
+        if role.is_some() && role != task.responsible_role {
+            only_own(&task, "/responsibleRole")?;
+            task.responsible_role = role;
         }
-        if remind_on.flatten().is_some_and(|day| day < today && Some(day) != follow_up.remind_on) {
+        if remind_on.flatten().is_some_and(|day| day < today && Some(day) != task.remind_on) {
             let message = "The day of the reminder has passed. Choose today or a later day.";
             return Err(ServiceError::invalid("/remindOn", "in_the_past", message));
         }
-        follow_up.remind_on = remind_on.unwrap_or(follow_up.remind_on);
-        follow_up.set_due_on(due_on.unwrap_or(follow_up.due_on));
-        store_change_in_txn(unit, follow_up, reason).await
+        task.remind_on = remind_on.unwrap_or(task.remind_on);
+        task.set_due_on(due_on.unwrap_or(task.due_on));
+        store_change_in_txn(unit, task, reason).await
     })
     .await
 }
@@ -161,15 +161,15 @@ pub async fn cancel(
     refuse_blank(&reason, "/reason", "Say why it is dropped.")?;
     let (work, letters) = (context.work(), LetterActions::of(context.policy(today)?));
     work.write(async move |unit| {
-        let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        cancellable(&follow_up)?;
-        may_cancel(unit.caller, &follow_up)?;
+        let mut task = load_in_txn(unit, id, &admits).await?;
+        cancellable(&task)?;
+        may_cancel(unit.caller, &task)?;
         let (why, by) = (Some(reason.clone()), unit.caller.actor.id.clone());
-        apply_move(&mut follow_up, TaskMove::Cancel)?;
-        follow_up.details.cancelled_because = Some(reason);
-        follow_up.details.cancelled_by = Some(by);
-        letters.follow_in_txn(unit, &follow_up).await?;
-        store_change_in_txn(unit, follow_up, why).await
+        apply_move(&mut task, TaskMove::Cancel)?;
+        task.details.cancelled_because = Some(reason);
+        task.details.cancelled_by = Some(by);
+        letters.follow_in_txn(unit, &task).await?;
+        store_change_in_txn(unit, task, why).await
     })
     .await
 }
@@ -197,43 +197,41 @@ pub async fn escalate(
     let code = Code::new(ESCALATED).map_err(|_| ServiceError::NotFound)?;
     let work = context.work();
     work.write(async move |unit| {
-        let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        escalatable(&follow_up)?;
+        let mut task = load_in_txn(unit, id, &admits).await?;
+        escalatable(&task)?;
         let by = unit.caller.actor.id.clone();
         let entry = Escalation { on: today, to: to.clone(), by, reason: reason.clone() };
-        apply_move(&mut follow_up, TaskMove::Edit)?;
-        if follow_up.details.escalations.iter().flatten().any(|it| *it == entry) {
+        apply_move(&mut task, TaskMove::Edit)?;
+        if task.details.escalations.iter().flatten().any(|it| *it == entry) {
             let message = "You have escalated it to this post today, for the same reason.";
             return Err(ServiceError::invalid("/to", "repeated", message));
         }
-        follow_up.details.escalations.get_or_insert_default().push(entry);
+        task.details.escalations.get_or_insert_default().push(entry);
         let why = Some(reason.clone());
-        let follow_up = store_change_in_txn(unit, follow_up, why).await?;
-        let mut notice = notice(&follow_up, code, today).with(|it| it.reason = Some(reason));
+        let task = store_change_in_txn(unit, task, why).await?;
+        let mut notice = notice(&task, code, today).with(|it| it.reason = Some(reason));
         (notice.responsible_role, notice.assignee_id) = (Some(to), None);
-        let mut plan = engine::plan([follow_up.clone()], unit.now);
+        let mut plan = engine::plan([task.clone()], unit.now);
         plan.add([notice]);
         engine::store_in_txn(unit, plan, None).await?;
-        Ok(follow_up)
+        Ok(task)
     })
     .await
 }
 
 /// The role to which the policy reports a task.
-fn reported_to(follow_up: &Task) -> Option<Code> {
-    let said = follow_up.details.reported_to.as_ref()?;
+fn reported_to(task: &Task) -> Option<Code> {
+    let said = task.details.reported_to.as_ref()?;
     let text = said.as_str().or_else(|| said.as_array()?.first()?.as_str())?;
     Code::new(text).ok()
 }
 
 /// Refuses to cancel a ratification or a task on minutes, which a panel always needs.
-pub(super) fn cancellable(follow_up: &Task) -> Result<(), ServiceError> {
-    let reason = match follow_up.kind {
-        _ if follow_up.code == *RATIFY => {
-            "The decision requires this. Withdraw the decision instead."
-        }
+pub(super) fn cancellable(task: &Task) -> Result<(), ServiceError> {
+    let reason = match task.kind {
+        _ if task.code == *RATIFY => "The decision requires this. Withdraw the decision instead.",
         FollowUpKind::Record | FollowUpKind::Distribution
-            if ON_MINUTES.contains(&follow_up.code.as_str()) =>
+            if ON_MINUTES.contains(&task.code.as_str()) =>
         {
             "The minutes cannot be dropped. If the decision is wrong, withdraw it instead."
         }
@@ -243,8 +241,8 @@ pub(super) fn cancellable(follow_up: &Task) -> Result<(), ServiceError> {
 }
 
 /// Refuses anyone but the head of service who cancels a letter, record or distribution.
-pub(crate) fn may_cancel(caller: &Caller, follow_up: &Task) -> Result<(), ServiceError> {
-    if matches!(follow_up.kind, FollowUpKind::Action | FollowUpKind::Notice)
+pub(crate) fn may_cancel(caller: &Caller, task: &Task) -> Result<(), ServiceError> {
+    if matches!(task.kind, FollowUpKind::Action | FollowUpKind::Notice)
         || caller.rights.has_role(Role::HeadOfService)
     {
         return Ok(());
@@ -253,8 +251,8 @@ pub(crate) fn may_cancel(caller: &Caller, follow_up: &Task) -> Result<(), Servic
     Err(ServiceError::Conflict(reason.into()))
 }
 
-pub(super) fn escalatable(follow_up: &Task) -> Result<(), ServiceError> {
-    if follow_up.kind == FollowUpKind::Notice {
+pub(super) fn escalatable(task: &Task) -> Result<(), ServiceError> {
+    if task.kind == FollowUpKind::Notice {
         return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
     }
     Ok(())

@@ -18,10 +18,10 @@ use super::record::{Disclosure, FollowUpKind, ON_MINUTES, Task, Verdict, joined}
 use super::service::visible;
 use crate::minutes::record::{MinutesStatus, Revision};
 use crate::minutes::store::minutes_get;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum MinutesStep {
     Write,
     Approve,
     Distribute,
@@ -29,12 +29,12 @@ pub(crate) enum Step {
 
 /// The revisions of one sitting's minutes, and all tasks on them.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct Progress {
+pub(crate) struct MinutesProgress {
     pub(crate) revisions: Vec<Revision>,
     pub(crate) tasks: Vec<Task>,
 }
 
-impl Step {
+impl MinutesStep {
     /// The step that a sitting's own task is for.
     pub(crate) fn of(task: &Task) -> Option<Self> {
         let is_own = task.case_id.is_none()
@@ -54,13 +54,13 @@ impl Step {
     }
 }
 
-impl Progress {
+impl MinutesProgress {
     pub(crate) async fn load(
         conn: &mut Conn,
         council: &CouncilCode,
         id: SittingId,
     ) -> Result<Self, StoreError> {
-        let file = PanelFile::of_sittings([id]).load(conn, council, [Part::Minutes]).await?;
+        let file = PanelFile::of_sittings([id]).load(conn, council, [FilePart::Minutes]).await?;
         Ok(Self::in_file(&file, id))
     }
 
@@ -70,16 +70,16 @@ impl Progress {
     }
 
     /// The next step, if there is one. Minutes that are kept in another system have only the step `Write`.
-    pub(crate) fn next(&self) -> Option<Step> {
+    pub(crate) fn next(&self) -> Option<MinutesStep> {
         let is_written = self.with_chair_on().is_some();
         match self.revisions.last().map(|it| it.status) {
-            None | Some(MinutesStatus::Draft) if !is_written => Some(Step::Write),
+            None | Some(MinutesStatus::Draft) if !is_written => Some(MinutesStep::Write),
             None => None,
-            Some(MinutesStatus::Draft) => Some(Step::Approve),
-            Some(MinutesStatus::Approved) => (self.open(Step::Distribute).next().is_some()
+            Some(MinutesStatus::Draft) => Some(MinutesStep::Approve),
+            Some(MinutesStatus::Approved) => (self.open(MinutesStep::Distribute).next().is_some()
                 || !self.earlier_recipients().is_empty())
-            .then_some(Step::Distribute),
-            Some(_) => (!self.missing().is_empty()).then_some(Step::Distribute),
+            .then_some(MinutesStep::Distribute),
+            Some(_) => (!self.missing().is_empty()).then_some(MinutesStep::Distribute),
         }
     }
 
@@ -88,26 +88,26 @@ impl Progress {
     }
 
     /// The sitting's latest task for a step of the latest revision.
-    pub(crate) fn task(&self, step: Step) -> Option<&Task> {
+    pub(crate) fn task(&self, step: MinutesStep) -> Option<&Task> {
         self.tasks
             .iter()
-            .rfind(|it| Step::of(it) == Some(step) && revision_of(it) == self.revision())
+            .rfind(|it| MinutesStep::of(it) == Some(step) && revision_of(it) == self.revision())
     }
 
     /// The children's own tasks for a step, one for each decision.
-    pub(crate) fn of_children(&self, step: Step) -> impl Iterator<Item = &Task> + Clone {
+    pub(crate) fn of_children(&self, step: MinutesStep) -> impl Iterator<Item = &Task> + Clone {
         self.tasks.iter().filter(move |it| it.case_id.is_some() && it.kind == step.kind())
     }
 
-    pub(crate) fn open(&self, step: Step) -> impl Iterator<Item = &Task> + Clone {
+    pub(crate) fn open(&self, step: MinutesStep) -> impl Iterator<Item = &Task> + Clone {
         self.of_children(step).filter(|it| it.is_open())
     }
 
     /// The day on which the chair got the latest revision. One that the chair has approved counts as sent.
     pub(crate) fn with_chair_on(&self) -> Option<NaiveDate> {
-        let own = self.task(Step::Write);
+        let own = self.task(MinutesStep::Write);
         let each = self
-            .of_children(Step::Write)
+            .of_children(MinutesStep::Write)
             .map(|it| it.completed_on.or(it.details.approved_by_chair_on));
         let counts = self.revision() == 1 && own.is_none_or(|it| it.details.reopened_on.is_none());
         let of_all = each
@@ -127,12 +127,15 @@ impl Progress {
         if let Some(sent) = earlier.iter().rfind(|it| !it.sent_to.is_empty()) {
             return sent.sent_to.clone();
         }
-        sent_to(self.of_children(Step::Distribute).filter(|it| it.updated_at <= latest.created_at))
+        sent_to(
+            self.of_children(MinutesStep::Distribute)
+                .filter(|it| it.updated_at <= latest.created_at),
+        )
     }
 
     /// The required recipients who lack the latest revision after a sending.
     pub(crate) fn missing(&self) -> Vec<Code> {
-        let begun = self.open(Step::Distribute).filter(|it| it.details.sent_to.is_some());
+        let begun = self.open(MinutesStep::Distribute).filter(|it| it.details.sent_to.is_some());
         let mut roles = begun.fold(self.missing_again(), |all, it| {
             joined(all, &roles_in(&it.details, Output::MissingRecipients))
         });
@@ -144,7 +147,8 @@ impl Progress {
     /// The required recipients who had an earlier revision and lack the latest.
     /// Other earlier recipients need not get the correction, because they may have had the minutes by mistake.
     pub(crate) fn missing_again(&self) -> Vec<Code> {
-        let required: Vec<Code> = self.of_children(Step::Distribute).flat_map(recipients).collect();
+        let required: Vec<Code> =
+            self.of_children(MinutesStep::Distribute).flat_map(recipients).collect();
         let mut roles = self.earlier_recipients();
         roles.retain(|role| {
             required.contains(role)
@@ -163,15 +167,16 @@ pub(super) async fn pass_to_children_in_txn(
     unit: &mut Unit<'_>,
     task: &Task,
 ) -> Result<(), ServiceError> {
-    let Some(id) = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Write)) else {
+    let Some(id) = task.sitting_id.filter(|_| MinutesStep::of(task) == Some(MinutesStep::Write))
+    else {
         return Ok(());
     };
-    let progress = Progress::load(unit.tx, unit.council, id).await?;
+    let progress = MinutesProgress::load(unit.tx, unit.council, id).await?;
     if task.details.marks.met_by_approval.is_some() && !progress.revisions.is_empty() {
         return Ok(());
     }
     let is_undone = revision_of(task) == 1 && task.details.reopened_on.is_some();
-    for id in progress.of_children(Step::Write).map(|it| it.id).collect::<Vec<_>>() {
+    for id in progress.of_children(MinutesStep::Write).map(|it| it.id).collect::<Vec<_>>() {
         let own = match visible(unit.tx, unit.caller, id).await {
             Err(ServiceError::NotFound) => continue,
             other => other?,
@@ -191,13 +196,15 @@ pub(super) async fn pass_to_children_in_txn(
 pub(super) async fn pass_to_minutes_in_txn(
     unit: &mut Unit<'_>,
     task: &Task,
-    (on, roles, stated): (NaiveDate, &[Code], Disclosure),
+    on: NaiveDate,
+    roles: &[Code],
+    stated: Disclosure,
 ) -> Result<Option<i64>, ServiceError> {
     let Some(id) = task.sitting_id.filter(|_| ON_MINUTES.contains(&task.code.as_str())) else {
         return Ok(None);
     };
-    let progress = Progress::load(unit.tx, unit.council, id).await?;
-    let is_last = progress.open(Step::Distribute).all(|it| it.id == task.id)
+    let progress = MinutesProgress::load(unit.tx, unit.council, id).await?;
+    let is_last = progress.open(MinutesStep::Distribute).all(|it| it.id == task.id)
         && progress.earlier_recipients().is_empty();
     let Some(latest) =
         progress.revisions.last().filter(|it| is_last && it.status == MinutesStatus::Approved)
@@ -209,7 +216,7 @@ pub(super) async fn pass_to_minutes_in_txn(
     minutes.status = MinutesStatus::Distributed;
     minutes.note_sending(
         on,
-        &joined(sent_to(progress.of_children(Step::Distribute)), roles),
+        &joined(sent_to(progress.of_children(MinutesStep::Distribute)), roles),
         stated,
     );
     Ok(Some(unit.update(minutes, None).await?.version))

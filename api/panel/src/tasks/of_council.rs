@@ -10,9 +10,9 @@ use permanence_store::ids::PersonId;
 
 use super::owner::posts_of;
 use super::record::{CHECK_RESTORED, Task};
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::posts::chair::Chair;
-use crate::posts::holders::{Candidate, Setting};
+use crate::posts::holders::{Candidate, PostContext};
 
 /// The caller's record and posts, by which they get such tasks.
 #[derive(Debug, Clone)]
@@ -23,7 +23,8 @@ pub(crate) struct PostHolder {
 
 impl PostHolder {
     pub(crate) async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
-        let file = PanelFile::default().fetch(context, Part::of_caller(&context.caller)).await?;
+        let file =
+            PanelFile::default().fetch(context, FilePart::of_caller(&context.caller)).await?;
         Self::new(context, Candidate::calling(&file, &context.caller))
     }
 
@@ -32,7 +33,7 @@ impl PostHolder {
         me.roles.remove(PANEL_CHAIR);
         let on = context.services.today();
         let chair = Chair::general();
-        let at = Setting {
+        let at = PostContext {
             policy: context.policy(on)?,
             on,
             case: None,

@@ -28,6 +28,7 @@ use crate::people::record::Person;
 /// The field of an imported action's details with the values of its row. Views leave it out.
 pub const IMPORTED_ROW: &str = "importedRow";
 
+/// A standalone task to create.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OwnAction {
     pub description: String,
@@ -45,17 +46,18 @@ pub struct CreatedAction {
     pub case: Option<Case>,
 }
 
+/// Whether a task is standalone: staff added it, and no booking or decision requires it.
 #[must_use]
-pub fn is_own(one: &Task) -> bool {
-    one.code == *OTHER_ACTION && one.booking_id.is_none() && one.decision_id.is_none()
+pub fn is_own(task: &Task) -> bool {
+    task.code == *OTHER_ACTION && task.booking_id.is_none() && task.decision_id.is_none()
 }
 
 /// Gives a task to a person. What is given to the child's social worker passes to the next one.
-pub fn assign(one: &mut Task, person: Option<&Person>, case: Option<&Case>) {
+pub fn assign(task: &mut Task, person: Option<&Person>, case: Option<&Case>) {
     let worker = case.and_then(|case| case.social_worker.as_ref());
     let is_worker = worker.is_some() && person.is_some_and(|it| it.reference.as_ref() == worker);
-    one.assignee_id = person.map(|person| person.id);
-    one.details.follows_worker = Some(is_worker);
+    task.assignee_id = person.map(|person| person.id);
+    task.details.follows_worker = Some(is_worker);
 }
 
 /// Records that another user has postponed or removed the due date of a task, so that the person who asked for it is told.

@@ -20,16 +20,16 @@ use permanence_store::ids::SittingId;
 use permanence_store::of_cases::distinct;
 
 use super::for_post::right_to_change;
-use super::minutes_steps::Step;
+use super::minutes_steps::MinutesStep;
 use super::of_council::{PostHolder, is_of_council};
 use super::own::is_own;
 use super::record::{ABOUT_TASKS, FollowUpKind, Task};
 use super::staff::{Accounts, Staff};
 use super::store::{cases_with_personal_tasks, sittings_with_tasks_for};
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::people::store_users::{people_without_account, roles_used};
 use crate::posts::chair::Chair;
-use crate::posts::holders::{Candidate, Fit, Holders, Setting, cover_for, holders};
+use crate::posts::holders::{Candidate, Fit, Holders, PostContext, cover_for, holders};
 
 /// The caller, with the records that decide which tasks are theirs.
 pub(crate) struct Owner<'a> {
@@ -41,7 +41,7 @@ pub(crate) struct Owner<'a> {
 }
 
 /// The to-do list of one person.
-pub(crate) struct List<'a> {
+pub(crate) struct TodoList<'a> {
     pub(crate) policy: &'a Policy,
     pub(crate) staff: Staff<'a>,
     pub(crate) me: &'a Candidate,
@@ -51,7 +51,7 @@ impl<'a> Owner<'a> {
     /// Loads the records for all open tasks of the council.
     pub(crate) async fn of(context: &'a CouncilContext) -> Result<Self, ServiceError> {
         let ids = context.read(cases_with_personal_tasks).await?;
-        let guards = Part::AllGuards(context.services.now());
+        let guards = FilePart::AllGuards(context.services.now());
         Self::load(context, PanelFile::of_cases(ids), guards, None).await
     }
 
@@ -64,7 +64,7 @@ impl<'a> Owner<'a> {
         let of_chair =
             tasks.iter().filter(|task| posts_of(task).any(|it| means_the_chair(it.as_str())));
         let sittings = of_chair.filter_map(|it| it.sitting_id).collect();
-        Self::load(context, file, Part::Guards(context.services.now()), Some(sittings)).await
+        Self::load(context, file, FilePart::Guards(context.services.now()), Some(sittings)).await
     }
 
     /// Loads the records that decide, for every recorded person, which tasks about a case are theirs.
@@ -73,7 +73,8 @@ impl<'a> Owner<'a> {
         case: &Case,
         sitting: Option<SittingId>,
     ) -> Result<Self, ServiceError> {
-        let (file, guards) = (PanelFile::of_cases([case.id]), Part::Guards(context.services.now()));
+        let (file, guards) =
+            (PanelFile::of_cases([case.id]), FilePart::Guards(context.services.now()));
         let owner = Self::without_accounts(context, file, guards).await?;
         owner.with_accounts(context, Some(Vec::from_iter(sitting)), true).await
     }
@@ -96,18 +97,19 @@ impl<'a> Owner<'a> {
         PostHolder::new(context, self.me.clone())
     }
 
-    pub(super) fn list(&self) -> List<'_> {
+    pub(super) fn list(&self) -> TodoList<'_> {
         let staff = Staff { file: &self.file, accounts: &self.accounts, today: self.today };
-        List { policy: self.policy, staff, me: &self.me }
+        TodoList { policy: self.policy, staff, me: &self.me }
     }
 
     pub(super) async fn without_accounts(
         context: &'a CouncilContext,
         file: PanelFile,
-        guards: Part,
+        guards: FilePart,
     ) -> Result<Self, ServiceError> {
         let (today, claims) = (context.services.today(), context.services.today());
-        let file = file.read(context, [guards, Part::Claims(claims), Part::Staff, Part::Terms]);
+        let file = file
+            .read(context, [guards, FilePart::Claims(claims), FilePart::Staff, FilePart::Terms]);
         let (file, policy) = (file.await?, context.policy(today)?);
         let me = Candidate::calling(&file, &context.caller);
         Ok(Self { policy, today, me, file, accounts: Accounts::default() })
@@ -118,7 +120,7 @@ impl<'a> Owner<'a> {
     async fn load(
         context: &'a CouncilContext,
         file: PanelFile,
-        guards: Part,
+        guards: FilePart,
         sittings: Option<Vec<SittingId>>,
     ) -> Result<Self, ServiceError> {
         let owner = Self::without_accounts(context, file, guards).await?;
@@ -148,7 +150,9 @@ impl<'a> Owner<'a> {
             }
         };
         let file = self.file.for_sittings(sittings);
-        let file = file.read(context, [Part::Sittings, Part::Attendance, Part::Agendas]).await?;
+        let file = file
+            .read(context, [FilePart::Sittings, FilePart::Attendance, FilePart::Agendas])
+            .await?;
         let mut chairs = Vec::new();
         for (id, sitting) in &file.sittings {
             let id = *id;
@@ -204,7 +208,7 @@ impl<'a> Owner<'a> {
     }
 }
 
-impl List<'_> {
+impl TodoList<'_> {
     pub(super) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
         self.has_by_post(task, case)
             || (self.is_administrator() && self.is_stranded(task, case))
@@ -263,7 +267,8 @@ impl List<'_> {
         };
         let is_named = named.contains(&self.me.reference);
         // The task to approve minutes does not pass to other chairs, because only the administrator can record an approval for the chair.
-        let approves = Step::of(task) == Some(Step::Approve) && means_the_chair(post.as_str());
+        let approves =
+            MinutesStep::of(task) == Some(MinutesStep::Approve) && means_the_chair(post.as_str());
         let is_head = self.me.roles.contains(Role::HeadOfService.as_str());
         if approves && !is_head && self.staff.lacks_closed_case(task) {
             return false;
@@ -350,7 +355,7 @@ impl List<'_> {
         let file = self.staff.file;
         let sitting = task.sitting_id.and_then(|id| file.sittings.get(&id));
         let chair = match sitting.filter(|_| means_the_chair(post.as_str())) {
-            Some(sitting) if Step::of(task) == Some(Step::Approve) => {
+            Some(sitting) if MinutesStep::of(task) == Some(MinutesStep::Approve) => {
                 Chair::approving(self.policy, file, sitting, self.staff.today)
             }
             Some(sitting) => Chair::in_file(self.policy, file, Some(sitting.id), task.booking_id),
@@ -359,11 +364,19 @@ impl List<'_> {
         holders(post.as_str(), self.setting(case, &chair), people)
     }
 
-    fn setting<'b>(&'b self, case: Option<&'b Case>, chair: &'b Chair) -> Setting<'b> {
+    fn setting<'b>(&'b self, case: Option<&'b Case>, chair: &'b Chair) -> PostContext<'b> {
         let claims = case.map_or(&[][..], |it| self.staff.file.claims(it.id));
         let covers = &self.staff.file.covers;
         let loans = case.and_then(|it| self.staff.file.guards.get(&it.id));
-        Setting { policy: self.policy, on: self.staff.today, case, claims, covers, loans, chair }
+        PostContext {
+            policy: self.policy,
+            on: self.staff.today,
+            case,
+            claims,
+            covers,
+            loans,
+            chair,
+        }
     }
 
     /// The user id of the colleague who covers for the assignee of a task.

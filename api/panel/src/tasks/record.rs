@@ -96,7 +96,7 @@ pub enum FollowUpStanding {
 /// Tasks for a person: those assigned to them, and unassigned ones for one of their roles.
 /// The panel administrator also has the notices to send, and the tasks whose role no user can have.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Whose {
+pub struct ForPerson {
     /// The person, if the council has a record of them.
     pub person: Option<PersonId>,
     /// Roles of the person.
@@ -116,7 +116,7 @@ pub struct TaskFilter {
     /// Tasks assigned to this person.
     pub assignee: Option<PersonId>,
     /// Tasks for a person, by assignment or by role.
-    pub whose: Option<Whose>,
+    pub whose: Option<ForPerson>,
     pub role: Vec<Code>,
     pub code: Vec<Code>,
     /// Open tasks due before this date.

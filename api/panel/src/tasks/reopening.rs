@@ -12,7 +12,7 @@ use super::corrections::{due_after, sends_again_in_txn};
 use super::engine::add_in_txn;
 use super::for_post::check_change;
 use super::judgement::load_any;
-use super::minutes_steps::{Progress, Step};
+use super::minutes_steps::{MinutesProgress, MinutesStep};
 use super::plausibility::refuse_blank;
 use super::record::{Task, TaskState, apologies_of};
 use super::service::{Draft, Origin};
@@ -37,26 +37,26 @@ pub async fn reopen(
     let (work, today) = (context.work(), context.services.today());
     let letters = LetterActions::of(context.policy(today)?);
     work.write(async move |unit| {
-        let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        open_again(&mut follow_up, &reason, today)?;
-        letters.follow_in_txn(unit, &follow_up).await?;
-        sends_again_in_txn(unit, &follow_up).await?;
-        store_change_in_txn(unit, follow_up, Some(reason)).await
+        let mut task = load_in_txn(unit, id, &admits).await?;
+        open_again(&mut task, &reason, today)?;
+        letters.follow_in_txn(unit, &task).await?;
+        sends_again_in_txn(unit, &task).await?;
+        store_change_in_txn(unit, task, Some(reason)).await
     })
     .await
 }
 
 pub(crate) fn open_again(
-    follow_up: &mut Task,
+    task: &mut Task,
     reason: &str,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    reopenable(follow_up)?;
-    apply_move(follow_up, TaskMove::Reopen)?;
-    follow_up.forget_completion();
-    (follow_up.details.cancelled_by, follow_up.details.cancelled_because) = (None, None);
-    (follow_up.details.reopened_on, follow_up.details.marks.corrected_from) = (Some(today), None);
-    follow_up.details.reopened_because = Some(reason.to_owned());
+    reopenable(task)?;
+    apply_move(task, TaskMove::Reopen)?;
+    task.forget_completion();
+    (task.details.cancelled_by, task.details.cancelled_because) = (None, None);
+    (task.details.reopened_on, task.details.marks.corrected_from) = (Some(today), None);
+    task.details.reopened_because = Some(reason.to_owned());
     Ok(())
 }
 
@@ -78,20 +78,22 @@ pub(crate) async fn refuse_if_withdrawn(
     Ok(())
 }
 
-pub(super) fn reopenable(follow_up: &Task) -> Result<(), ServiceError> {
-    if apologies_of(follow_up).is_some_and(|it| it.withdrawn_on.is_some()) {
+pub(super) fn reopenable(task: &Task) -> Result<(), ServiceError> {
+    if apologies_of(task).is_some_and(|it| it.withdrawn_on.is_some()) {
         return Err(ServiceError::Conflict("The member has taken these apologies back.".into()));
     }
-    if follow_up.status == TaskState::Cancelled && follow_up.details.cancelled_by.is_none() {
+    if task.status == TaskState::Cancelled && task.details.cancelled_by.is_none() {
         let reason = "The records show that this is no longer needed, so the server cancelled it.";
         return Err(ServiceError::Conflict(reason.into()));
     }
-    if follow_up.code == *RATIFY {
+    if task.code == *RATIFY {
         let reason = "The panel's decision completed this. Withdraw that decision instead.";
         return Err(ServiceError::Conflict(reason.into()));
     }
-    let is_done = follow_up.status != TaskState::Cancelled;
-    if is_done && matches!(Step::of(follow_up), Some(Step::Approve | Step::Distribute)) {
+    let is_done = task.status != TaskState::Cancelled;
+    if is_done
+        && matches!(MinutesStep::of(task), Some(MinutesStep::Approve | MinutesStep::Distribute))
+    {
         let reason = "This follows the minutes. Draft a corrected revision instead.";
         return Err(ServiceError::Conflict(reason.into()));
     }
@@ -103,10 +105,11 @@ pub(crate) async fn write_again_in_txn(
     unit: &mut Unit<'_>,
     id: SittingId,
 ) -> Result<(), ServiceError> {
-    let (progress, today) = (Progress::load(unit.tx, unit.council, id).await?, local_day(unit.now));
-    let Some(mut task) = progress.task(Step::Write).cloned() else {
+    let (progress, today) =
+        (MinutesProgress::load(unit.tx, unit.council, id).await?, local_day(unit.now));
+    let Some(mut task) = progress.task(MinutesStep::Write).cloned() else {
         let draft = Draft::own(MINUTES, PANEL_ADMINISTRATOR, due_after(today)).map(|it| {
-            let draft = Draft { kind: Step::Write.kind(), ..it };
+            let draft = Draft { kind: MinutesStep::Write.kind(), ..it };
             draft
                 .with(|it| (it.revision, it.reopened_on) = (Some(progress.revision()), Some(today)))
         });

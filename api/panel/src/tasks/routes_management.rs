@@ -32,7 +32,7 @@ use super::routes::names;
 use super::routes::shown;
 use super::views::FollowUpView;
 use crate::offers::tasks::TaskOffers;
-use crate::people::service::Named;
+use crate::people::service::PersonKey;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(create_action).add(update_follow_up).add(cancel_follow_up).add(escalate_follow_up);
@@ -171,8 +171,8 @@ async fn create_action(
     body: Json<ActionCreation>,
 ) -> Reply<Created<FollowUpView>> {
     let (context, body) = (who.context()?, body.0);
-    let by_id = body.assignee_id.map(|id| Named::Id(id.into()));
-    let assignee = match either(by_id, body.assignee_ref.map(Named::Reference))? {
+    let by_id = body.assignee_id.map(|id| PersonKey::Id(id.into()));
+    let assignee = match either(by_id, body.assignee_ref.map(PersonKey::Reference))? {
         Some(named) => {
             let (person, pointer) = management::assignee(&context, named).await?;
             own::at_work(&person, context.services.today(), pointer)?;
@@ -242,8 +242,8 @@ async fn update_follow_up(
 ) -> Reply<Tagged<FollowUpView>> {
     let (context, id) = (who.context()?, path.follow_up_id.into());
     let body = body.0;
-    let by_id = body.assignee_id.into_change().map(|id| id.map(|id| Named::Id(id.into())));
-    let by_reference = body.assignee_ref.into_change().map(|text| text.map(Named::Reference));
+    let by_id = body.assignee_id.into_change().map(|id| id.map(|id| PersonKey::Id(id.into())));
+    let by_reference = body.assignee_ref.into_change().map(|text| text.map(PersonKey::Reference));
     // Clearing both is no contradiction.
     let by_reference = by_reference.filter(|named| named.is_some() || by_id != Some(None));
     let changes = TaskChanges {

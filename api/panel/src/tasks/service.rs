@@ -18,6 +18,7 @@ use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
 use crate::due_work::{About, Extent, catch_up};
 
+/// The records to which a task belongs. A task of the council has none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
     pub case_id: Option<CaseId>,
@@ -27,12 +28,12 @@ pub struct Origin {
 }
 
 impl From<&Task> for Origin {
-    fn from(one: &Task) -> Self {
+    fn from(task: &Task) -> Self {
         Self {
-            case_id: one.case_id,
-            booking_id: one.booking_id,
-            sitting_id: one.sitting_id,
-            decision_id: one.decision_id,
+            case_id: task.case_id,
+            booking_id: task.booking_id,
+            sitting_id: task.sitting_id,
+            decision_id: task.decision_id,
         }
     }
 }

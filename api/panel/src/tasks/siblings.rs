@@ -23,6 +23,7 @@ use crate::bookings::store::{booking_get, booking_list_of_sitting};
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
 
+/// Marks the drafts that are about carers, so that siblings can share them.
 pub(super) fn marked(policy: &Policy, mut drafts: Vec<Draft>) -> Vec<Draft> {
     for draft in &mut drafts {
         if is_about_carers(policy.dictionary().vocabulary(), draft.code.as_str()) {
@@ -32,8 +33,8 @@ pub(super) fn marked(policy: &Policy, mut drafts: Vec<Draft>) -> Vec<Draft> {
     drafts
 }
 
-pub(crate) fn was_done_with_sibling(one: &Task) -> bool {
-    one.is_completed_by_record() && one.details.completed_with_sibling.is_some()
+pub(crate) fn was_done_with_sibling(task: &Task) -> bool {
+    task.is_completed_by_record() && task.details.completed_with_sibling.is_some()
 }
 
 /// The decision of a task. For a sent letter or a filed note it is the version from which that was written.
@@ -46,8 +47,8 @@ pub(crate) fn written_from(task: &Task) -> Option<DecisionId> {
 
 /// The same task for a sibling.
 #[derive(Clone)]
-pub(crate) struct Twin {
-    pub(crate) follow_up: Task,
+pub(crate) struct SiblingTask {
+    pub(crate) task: Task,
     pub(crate) case: Case,
     pub(crate) decision: Option<Decision>,
 }
@@ -57,18 +58,18 @@ pub(crate) struct Twin {
 pub(crate) async fn twins(
     conn: &mut Conn,
     caller: &Caller,
-    one: &Task,
-) -> Result<Vec<Twin>, StoreError> {
-    let Some(id) = one.booking_id.filter(|_| one.details.marks.about_carers.is_some()) else {
+    task: &Task,
+) -> Result<Vec<SiblingTask>, StoreError> {
+    let Some(id) = task.booking_id.filter(|_| task.details.marks.about_carers.is_some()) else {
         return Ok(Vec::new());
     };
     let council = &caller.council;
     let booking = booking_get(conn, council, id).await?.filter(|it| it.item_id.is_some());
     let Some(booking) = booking else { return Ok(Vec::new()) };
-    let Some(own) = twin(conn, caller, one.clone()).await? else { return Ok(Vec::new()) };
-    let outcome = |it: &Twin| it.decision.as_ref().map(|it| it.outcome.clone());
+    let Some(own) = twin(conn, caller, task.clone()).await? else { return Ok(Vec::new()) };
+    let outcome = |it: &SiblingTask| it.decision.as_ref().map(|it| it.outcome.clone());
     let is_alike = |it: &Task| {
-        (it.kind, &it.code, it.assignee_id) == (one.kind, &one.code, one.assignee_id)
+        (it.kind, &it.code, it.assignee_id) == (task.kind, &task.code, task.assignee_id)
             && it.status != TaskState::Cancelled
     };
     let bookings = booking_list_of_sitting(conn, council, booking.sitting_id).await?;
@@ -79,15 +80,15 @@ pub(crate) async fn twins(
         {
             let Some(other) = twin(conn, caller, other).await? else { continue };
             // A letter that was issued for both stays one letter.
-            let digest = one
+            let digest = task
                 .details
                 .marks
                 .joint_sha256
                 .as_ref()
-                .filter(|_| one.status == TaskState::Completed);
+                .filter(|_| task.status == TaskState::Completed);
             let was_joint = digest.is_some()
-                && other.follow_up.status == TaskState::Completed
-                && digest == other.follow_up.details.marks.joint_sha256.as_ref();
+                && other.task.status == TaskState::Completed
+                && digest == other.task.details.marks.joint_sha256.as_ref();
             let both = [(&own.case, &booking), (&other.case, sibling)];
             if outcome(&other) == outcome(&own)
                 && (was_joint || household(conn, council, both).await? == Household::Same)
@@ -111,33 +112,33 @@ pub(crate) async fn twins(
 async fn twin(
     conn: &mut Conn,
     caller: &Caller,
-    follow_up: Task,
-) -> Result<Option<Twin>, StoreError> {
+    task: Task,
+) -> Result<Option<SiblingTask>, StoreError> {
     let (mut case, mut decision) = (None, None);
-    if let Some(id) = follow_up.case_id {
+    if let Some(id) = task.case_id {
         case = case_get(conn, &caller.council, &caller.scope, id).await?;
     }
-    if let Some(id) = follow_up.decision_id {
+    if let Some(id) = task.decision_id {
         decision = decision_get(conn, &caller.council, id).await?;
     }
     let is_withdrawn = decision.as_ref().is_some_and(|it| it.withdrawn_on.is_some());
-    if let Some(id) = written_from(&follow_up).filter(|id| Some(*id) != follow_up.decision_id) {
+    if let Some(id) = written_from(&task).filter(|id| Some(*id) != task.decision_id) {
         decision = decision_get(conn, &caller.council, id).await?;
     }
     let case = case.filter(|case| !case.restricted && !is_withdrawn);
-    Ok(case.map(|case| Twin { follow_up, case, decision }))
+    Ok(case.map(|case| SiblingTask { task, case, decision }))
 }
 
 /// Leaves out each task whose twin is listed in its place.
-pub(crate) async fn once(
+pub(crate) async fn without_twins(
     conn: &mut Conn,
     caller: &Caller,
     all: Vec<Task>,
 ) -> Result<Vec<Task>, StoreError> {
     let mut kept = Vec::with_capacity(all.len());
     for one in all {
-        let stands_for = |it: &Twin| {
-            let it = &it.follow_up;
+        let stands_for = |it: &SiblingTask| {
+            let it = &it.task;
             it.status == one.status && (it.due_key, it.id) < (one.due_key, one.id)
         };
         if !twins(conn, caller, &one).await?.iter().any(stands_for) {
@@ -153,9 +154,9 @@ pub(crate) async fn complete_twins_in_txn(
     done: &Task,
 ) -> Result<(), ServiceError> {
     let Some(on) = done.completed_on else { return Ok(()) };
-    for Twin { follow_up, .. } in twins(unit.tx, unit.caller, done).await? {
-        if follow_up.status == TaskState::Open {
-            complete_twin_in_txn(unit, follow_up, on, done.details.sent_to.clone()).await?;
+    for SiblingTask { task, .. } in twins(unit.tx, unit.caller, done).await? {
+        if task.status == TaskState::Open {
+            complete_twin_in_txn(unit, task, on, done.details.sent_to.clone()).await?;
         }
     }
     Ok(())

@@ -10,7 +10,7 @@ use permanence_service::case_people::needs_naming;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_store::ids::{CaseId, PersonId};
 
-use super::minutes_steps::Step;
+use super::minutes_steps::MinutesStep;
 use super::record::Task;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::PersonKind;
@@ -106,7 +106,8 @@ impl Staff<'_> {
 
     /// Whether a task is to approve minutes with a closed case that the role `panel_chair` no longer shows.
     pub(super) fn lacks_closed_case(&self, task: &Task) -> bool {
-        let sitting = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Approve));
+        let sitting =
+            task.sitting_id.filter(|_| MinutesStep::of(task) == Some(MinutesStep::Approve));
         sitting.is_some_and(|id| self.accounts.business.incomplete.contains(&id))
     }
 

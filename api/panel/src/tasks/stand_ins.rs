@@ -15,7 +15,7 @@ use permanence_store::{Conn, StoreError};
 use serde_json::Value;
 
 use super::engine::apply_in_txn;
-use super::minutes_steps::{Step, revision_of};
+use super::minutes_steps::{MinutesStep, revision_of};
 use super::record::FollowUpKind;
 use super::record::{ON_MINUTES, Task, TaskState, Verdict};
 use super::store::{task_list_of_booking, task_list_of_decision, task_list_of_sittings};
@@ -29,21 +29,23 @@ pub(crate) enum MinutesOf {
     Children,
 }
 
-pub(crate) async fn minutes_once(
+/// Leaves out either the sitting's task on minutes or those of its children, where both exist.
+pub(crate) async fn without_duplicate_minutes(
     conn: &mut Conn,
-    (caller, chairing): (&Caller, Option<&Chairing>),
+    caller: &Caller,
+    chairing: Option<&Chairing>,
     mut all: Vec<Task>,
     shown: MinutesOf,
 ) -> Result<Vec<Task>, StoreError> {
-    let may_yield = |it: &Task| match shown {
+    let may_yield = |task: &Task| match shown {
         // Only its chair and a caller with all cases see the sitting's task.
         MinutesOf::Sitting => {
-            (caller.scope.all || chairing.is_some_and(|own| own.has(it.sitting_id)))
-                && it.case_id.is_some()
-                && it.assignee_id.is_none()
-                && [MINUTES, CORRECT_MINUTES].contains(&it.code.as_str())
+            (caller.scope.all || chairing.is_some_and(|own| own.has(task.sitting_id)))
+                && task.case_id.is_some()
+                && task.assignee_id.is_none()
+                && [MINUTES, CORRECT_MINUTES].contains(&task.code.as_str())
         }
-        MinutesOf::Children => Step::of(it).is_some() && revision_of(it) == 1,
+        MinutesOf::Children => MinutesStep::of(task).is_some() && revision_of(task) == 1,
     };
     let ids = distinct(all.iter().filter(|it| may_yield(it)).filter_map(|it| it.sitting_id));
     if ids.is_empty() {
@@ -64,8 +66,8 @@ pub(crate) async fn minutes_once(
         }
         MinutesOf::Sitting => {
             other.status == TaskState::Open
-                && Step::of(other)
-                    .is_some_and(|step| step != Step::Distribute || one.kind == other.kind)
+                && MinutesStep::of(other)
+                    .is_some_and(|step| step != MinutesStep::Distribute || one.kind == other.kind)
         }
         MinutesOf::Children => {
             other.case_id.is_some()
@@ -82,7 +84,7 @@ pub(crate) async fn minutes_once(
 }
 
 /// Leaves out the review of a decision while its case still has to be booked.
-pub(crate) async fn reviews_once(
+pub(crate) async fn without_covered_reviews(
     conn: &mut Conn,
     caller: &Caller,
     all: Vec<Task>,
@@ -93,10 +95,10 @@ pub(crate) async fn reviews_once(
             Some(id) => task_list_of_booking(conn, &caller.council, id).await?,
             None => Vec::new(),
         };
-        let stands_for = |it: &Task| {
-            it.code == *BOOK_AGAIN
-                && it.status == TaskState::Open
-                && (&it.responsible_role, it.assignee_id)
+        let stands_for = |task: &Task| {
+            task.code == *BOOK_AGAIN
+                && task.status == TaskState::Open
+                && (&task.responsible_role, task.assignee_id)
                     == (&one.responsible_role, one.assignee_id)
         };
         if !others.iter().any(stands_for) {
@@ -150,7 +152,7 @@ impl LetterActions {
 const LETTER_DROPPED: &str = "letter_dropped";
 
 /// Leaves out each action that an open letter of the same decision will complete.
-pub(crate) async fn letters_once(
+pub(crate) async fn without_covered_actions(
     conn: &mut Conn,
     caller: &Caller,
     all: Vec<Task>,
@@ -163,12 +165,12 @@ pub(crate) async fn letters_once(
             kept.push(one);
             continue;
         };
-        let stands_for = |it: &Task| {
-            (it.kind, it.status, it.due_key <= one.due_key)
+        let stands_for = |task: &Task| {
+            (task.kind, task.status, task.due_key <= one.due_key)
                 == (FollowUpKind::Letter, one.status, true)
-                && (&it.responsible_role, it.assignee_id)
+                && (&task.responsible_role, task.assignee_id)
                     == (&one.responsible_role, one.assignee_id)
-                && *letter == it.code.as_str()
+                && *letter == task.code.as_str()
         };
         if !task_list_of_decision(conn, &caller.council, id).await?.iter().any(stands_for) {
             kept.push(one);

@@ -39,6 +39,18 @@ row! {
     of_cases task_list_of_cases(by id);
 }
 
+/// A page of a list of tasks.
+#[derive(Debug, Clone, Copy)]
+pub struct TaskPage<'a> {
+    /// The due date and the id of the last task of the previous page.
+    pub after: Option<&'a (NaiveDate, TaskId)>,
+    pub limit: i64,
+}
+
+impl TaskPage<'_> {
+    pub(crate) const ALL: Self = Self { after: None, limit: ALL_ROWS };
+}
+
 /// The task with this id, if [`task_list`] has it for this scope.
 pub(super) async fn task_get_within(
     conn: &mut Conn,
@@ -80,12 +92,10 @@ pub(crate) async fn task_list_of_sittings(
 pub async fn task_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    follow_ups: &[Task],
+    tasks: &[Task],
 ) -> Result<(), StoreError> {
-    let rows: Vec<_> = follow_ups
-        .iter()
-        .map(|follow_up| TaskRow::insertion(council, follow_up))
-        .collect::<Result<_, _>>()?;
+    let rows: Vec<_> =
+        tasks.iter().map(|task| TaskRow::insertion(council, task)).collect::<Result<_, _>>()?;
     if !rows.is_empty() {
         on!(tx, execute(diesel::insert_into(follow_ups::table).values(rows)))?;
     }
@@ -100,7 +110,7 @@ pub async fn task_list(
     scope: &CaseScope,
     kind: FollowUpKind,
     filter: &TaskFilter,
-    page: (Option<&(NaiveDate, TaskId)>, i64),
+    page: TaskPage<'_>,
 ) -> Result<Vec<Task>, StoreError> {
     task_list_of_kinds(conn, council, scope, &[kind], filter, page).await
 }
@@ -111,7 +121,7 @@ pub(crate) async fn task_list_of_kinds(
     scope: &CaseScope,
     kinds: &[FollowUpKind],
     filter: &TaskFilter,
-    page: (Option<&(NaiveDate, TaskId)>, i64),
+    page: TaskPage<'_>,
 ) -> Result<Vec<Task>, StoreError> {
     task_list_within(conn, council, Some(scope), kinds, filter, page).await
 }
@@ -123,7 +133,7 @@ pub(crate) async fn task_list_within(
     scope: Option<&CaseScope>,
     kinds: &[FollowUpKind],
     filter: &TaskFilter,
-    page: (Option<&(NaiveDate, TaskId)>, i64),
+    page: TaskPage<'_>,
 ) -> Result<Vec<Task>, StoreError> {
     use follow_ups::dsl;
     let kinds: Vec<&str> = kinds.iter().map(|kind| kind.as_str()).collect();
@@ -148,7 +158,7 @@ pub(crate) async fn task_list_within(
             .filter(among!(dsl::kind, &kinds))
             .order((dsl::due_key.asc(), dsl::id.asc()))
             .select(TaskRow::as_select())
-            .limit(page.1)
+            .limit(page.limit)
             .into_boxed::<Db>();
         if let Some(scope) = scope {
             within_scope!(query, council, scope, case: dsl::case_id);
@@ -204,7 +214,7 @@ pub(crate) async fn task_list_within(
             .filter_if(!role.is_empty(), dsl::responsible_role.eq_any(&role))
             .filter_if(!code.is_empty(), dsl::code.eq_any(&code))
             .filter_some(filter.overdue_on, |day| dsl::status.eq("open").and(dsl::due_key.lt(day)))
-            .filter_some(page.0, |(day, id)| after((dsl::due_key, dsl::id), (day, id)))
+            .filter_some(page.after, |(day, id)| after((dsl::due_key, dsl::id), (day, id)))
     })?;
     Ok(TaskRow::records(rows))
 }
@@ -276,7 +286,7 @@ pub(crate) async fn actions_with_code(
 ) -> Result<Vec<Task>, StoreError> {
     let code = Code::new(code).into_iter().collect();
     let (filter, all) = (TaskFilter { code, ..TaskFilter::default() }, CaseScope::all());
-    task_list(conn, council, &all, FollowUpKind::Action, &filter, (None, ALL_ROWS)).await
+    task_list(conn, council, &all, FollowUpKind::Action, &filter, TaskPage::ALL).await
 }
 
 /// Lists the open tasks whose reminder is due. Only the filter's case, booking, sitting and decision are used.

@@ -15,7 +15,7 @@ use super::approval::approvable;
 use super::completion::status_after;
 use super::for_post::right_to_change;
 use super::management::{cancellable, escalatable};
-use super::minutes_steps::Step;
+use super::minutes_steps::MinutesStep;
 use super::record::{FollowUpKind, Task, TaskState};
 use super::reopening::reopenable;
 use crate::offers::tasks::{COMPLETE, TaskOffers};
@@ -24,7 +24,7 @@ use crate::posts::views::OnBehalfView;
 pub use permanence_core::panel::FollowUpStatus;
 
 /// A task: one that follows a decision, one from `createAction`, or a notice.
-#[dto(from(follow_up: &Task, today: NaiveDate))]
+#[dto(from(task: &Task, today: NaiveDate))]
 pub struct FollowUpView {
     /// Unique id.
     pub id: Uuid,
@@ -50,7 +50,7 @@ pub struct FollowUpView {
     #[schema(example = "2026-04-01")]
     pub due_on: Option<NaiveDate>,
     /// Status today.
-    #[value(follow_up.status_on(today))]
+    #[value(task.status_on(today))]
     pub status: FollowUpStatus,
     /// Date of completion.
     pub completed_on: Option<NaiveDate>,
@@ -61,7 +61,7 @@ pub struct FollowUpView {
     /// The responsible post, if a user who does not hold it completed the task.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
-    #[value(OnBehalfView::all(&follow_up.details.on_behalf))]
+    #[value(OnBehalfView::all(&task.details.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Clauses that require it.
     #[rule(items(0, 50))]
@@ -83,11 +83,11 @@ pub struct FollowUpView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["completeTask"]))]
-    #[value(operations(follow_up))]
+    #[value(operations(task))]
     pub operations: Operations,
     /// Further details from the policy, such as recipients or a form.
     #[schema(value_type = Object, example = json!({"recipients": ["social_worker"]}))]
-    #[value(follow_up.details.shown().into())]
+    #[value(task.details.shown().into())]
     pub details: Value,
     /// Note added at completion.
     #[rule(len(1, 2000))]
@@ -98,7 +98,7 @@ pub struct FollowUpView {
     /// Version, to send as `If-Match` when changing the task.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
-    #[value(ETag::version(follow_up.version).as_str().to_owned())]
+    #[value(ETag::version(task.version).as_str().to_owned())]
     pub etag: String,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
@@ -133,57 +133,57 @@ impl FollowUpView {
 
     /// Adds the names of the child and of the person who does it.
     #[must_use]
-    pub fn naming(mut self, follow_up: &Task, names: &Names) -> Self {
-        let case = follow_up.case_id.and_then(|id| names.case(id));
+    pub fn naming(mut self, task: &Task, names: &Names) -> Self {
+        let case = task.case_id.and_then(|id| names.case(id));
         self.child = case.map(ChildName::from);
         self.operations = self.operations.on(case);
-        self.assignee_name =
-            follow_up.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
+        self.assignee_name = task.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
         self
     }
 
     /// Keeps the operations whose checks of the caller and the policy pass.
     #[must_use]
-    pub fn checked(mut self, follow_up: &Task, case: Option<&Case>, offers: &TaskOffers) -> Self {
-        if offers.is_own(follow_up)
-            && follow_up.status == TaskState::Open
-            && Step::of(follow_up) != Some(Step::Approve)
+    pub fn checked(mut self, task: &Task, case: Option<&Case>, offers: &TaskOffers) -> Self {
+        if offers.is_own(task)
+            && task.status == TaskState::Open
+            && MinutesStep::of(task) != Some(MinutesStep::Approve)
         {
             self.operations.add(COMPLETE, Right::PanelRead);
         }
-        if offers.is_officers_request(follow_up) {
+        if offers.is_officers_request(task) {
             // This uses `forms.write`, a reviewing officer's only permission to write, so that read-only emergency access is not offered the operation.
             self.operations.add("cancelFollowUp", Right::FormsWrite);
         }
-        self.operations.require(offers.checks(follow_up, case));
+        self.operations.require(offers.checks(task, case));
         self
     }
 
     /// A task in a list, with its names and the caller's operations.
     #[must_use]
-    pub fn listed(follow_up: &Task, today: NaiveDate, names: &Names, offers: &TaskOffers) -> Self {
-        let case = follow_up.case_id.and_then(|id| names.case(id));
-        Self::new(follow_up, today).naming(follow_up, names).checked(follow_up, case, offers)
+    pub fn listed(task: &Task, today: NaiveDate, names: &Names, offers: &TaskOffers) -> Self {
+        let case = task.case_id.and_then(|id| names.case(id));
+        Self::new(task, today).naming(task, names).checked(task, case, offers)
     }
 }
 
-fn operations(one: &Task) -> Operations {
-    let can = |wanted| status_after(one, wanted).map(drop);
-    let (write, is_approval) = (right_to_change(one), Step::of(one) == Some(Step::Approve));
+fn operations(task: &Task) -> Operations {
+    let can = |wanted| status_after(task, wanted).map(drop);
+    let (write, is_approval) =
+        (right_to_change(task), MinutesStep::of(task) == Some(MinutesStep::Approve));
     // A task that a record has completed accepts a second completion, but does not offer it.
-    let is_done = one.is_completed_by_record();
+    let is_done = task.is_completed_by_record();
     Operations::checked([
         (COMPLETE, if is_approval { Right::PanelDecide } else { write }, can(TaskMove::Complete)),
         ("draftLetter", Right::ActionsWrite, can(TaskMove::Edit)),
-        ("approveMinutes", Right::ActionsWrite, approvable(one)),
+        ("approveMinutes", Right::ActionsWrite, approvable(task)),
         ("updateFollowUp", write, can(TaskMove::Edit)),
-        ("escalateFollowUp", Right::ActionsWrite, can(TaskMove::Edit).and(escalatable(one))),
-        ("cancelFollowUp", write, can(TaskMove::Cancel).and(cancellable(one))),
-        ("reopenFollowUp", write, can(TaskMove::Reopen).and(reopenable(one))),
+        ("escalateFollowUp", Right::ActionsWrite, can(TaskMove::Edit).and(escalatable(task))),
+        ("cancelFollowUp", write, can(TaskMove::Cancel).and(cancellable(task))),
+        ("reopenFollowUp", write, can(TaskMove::Reopen).and(reopenable(task))),
     ])
-    .of_case(one.case_id)
-    .without_if(one.kind != FollowUpKind::Letter || is_done, "draftLetter")
-    .without_if(one.kind != FollowUpKind::Record, "approveMinutes")
+    .of_case(task.case_id)
+    .without_if(task.kind != FollowUpKind::Letter || is_done, "draftLetter")
+    .without_if(task.kind != FollowUpKind::Record, "approveMinutes")
     .without_if(is_done, COMPLETE)
     .without_if(is_done, "updateFollowUp")
     .without_if(is_done, "escalateFollowUp")

@@ -13,12 +13,12 @@ use crate::decisions::record::Decision;
 
 /// The trackers of today's policy that follow decisions.
 #[derive(Clone)]
-pub(crate) struct Following {
+pub(crate) struct DecisionTrackers {
     trackers: Vec<Code>,
     judged_by: JudgedBy,
 }
 
-impl Following {
+impl DecisionTrackers {
     pub(crate) fn of(context: &CouncilContext) -> Result<Self, ServiceError> {
         let policy = context.policy(context.services.today())?;
         let following = policy.rulebook.trackers.iter().filter(|it| it.follows_decisions);

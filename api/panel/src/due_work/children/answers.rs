@@ -45,8 +45,9 @@ const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 /// The fact `steps_tracked_from` overrides this limit.
 pub(super) const HISTORY: Days = Days::new(60);
 
+/// What the policy says about one child today.
 #[derive(Default)]
-pub(super) struct Answers {
+pub(super) struct PolicyAnswers {
     /// False if the child's facts cannot be read. Only the tasks about access are then planned.
     pub(super) has_facts: bool,
     pub(super) timeline: Timeline,
@@ -81,7 +82,7 @@ pub(super) struct MissingPapers {
     pub(super) advice_from: Option<Code>,
 }
 
-impl Answers {
+impl PolicyAnswers {
     pub(super) async fn ask(
         context: &CouncilContext,
         file: &ChildFile<'_>,

@@ -26,6 +26,7 @@ const EARLY_REVIEW: Days = Days::new(42);
 /// The records of a child, each with its booking.
 type Records = [(Option<BookingId>, Record)];
 
+/// Adds to the plan each task that a record completes, or that has lost its completing record.
 pub(super) fn follow(file: &ChildFile<'_>, plan: &mut Plan) {
     let records = file.child.map(Child::records).unwrap_or_default();
     plan.judge(|task, _| verdict(file, &records, task));

@@ -13,13 +13,13 @@ use permanence_service::case_people::CasePerson;
 use permanence_service::rights::Role;
 use permanence_store::ids::BookingId;
 
-use super::answers::Answers;
+use super::answers::PolicyAnswers;
 use crate::bookings::record::{Booking, CARE_ENDED};
-use crate::due_work::postponed::{Diary, Request};
+use crate::due_work::postponed::{PostponedRequest, SittingDates};
 use crate::panel_file::record::PanelFile;
 use crate::people::record::Person;
 use crate::posts::chair::Chair;
-use crate::posts::holders::{Candidate, Setting};
+use crate::posts::holders::{Candidate, PostContext};
 use crate::tasks::record::Task;
 
 pub(super) struct ChildFile<'a> {
@@ -37,14 +37,14 @@ pub(super) struct ChildFile<'a> {
     /// The sittings, decisions, people and access restrictions to which the child's records refer.
     pub(super) panel: &'a PanelFile,
     /// The dates of sittings. They are loaded only for a child with work that waits for a sitting.
-    pub(super) diary: &'a Diary,
+    pub(super) diary: &'a SittingDates,
     /// The roles in which each reader of a restricted case has lately worked, from the audit log.
     /// The server sees a user's token only during their own request.
     pub(super) roles_used: &'a HashMap<String, Vec<Role>>,
     /// The carers' staff whom the case still names, each with the day of the move that ended their access.
     pub(super) left_by_move: &'a [(CasePerson, NaiveDate)],
     pub(super) unsettled: Option<&'a Unsettled>,
-    pub(super) answers: Answers,
+    pub(super) answers: PolicyAnswers,
 }
 
 impl ChildFile<'_> {
@@ -83,9 +83,9 @@ impl ChildFile<'_> {
         Candidate::in_file(self.panel, person).working_as(roles.copied())
     }
 
-    pub(super) fn setting<'a>(&'a self, chair: &'a Chair) -> Setting<'a> {
+    pub(super) fn setting<'a>(&'a self, chair: &'a Chair) -> PostContext<'a> {
         let (case, claims) = (Some(self.case), self.panel.claims(self.case.id));
-        Setting {
+        PostContext {
             policy: self.policy,
             on: self.today,
             case,
@@ -96,8 +96,12 @@ impl ChildFile<'_> {
         }
     }
 
-    pub(super) fn request<'a>(&'a self, booking: &'a Booking, tasks: &'a [Task]) -> Request<'a> {
+    pub(super) fn request<'a>(
+        &'a self,
+        booking: &'a Booking,
+        tasks: &'a [Task],
+    ) -> PostponedRequest<'a> {
         let Self { bookings, child, diary, policy, .. } = *self;
-        Request { booking, bookings, tasks, child, diary, policy }
+        PostponedRequest { booking, bookings, tasks, child, diary, policy }
     }
 }

@@ -17,8 +17,8 @@ pub(super) fn follow(file: &ChildFile<'_>, plan: &mut Plan) {
 }
 
 /// Whether the policy requires this notice because a booking is on the list of a sitting.
-pub(super) fn is_about_place(one: &Task) -> bool {
-    one.kind == FollowUpKind::Notice && one.cause() == Cause::Booking && !one.is_about_removal()
+pub(super) fn is_about_place(task: &Task) -> bool {
+    task.kind == FollowUpKind::Notice && task.cause() == Cause::Booking && !task.is_about_removal()
 }
 
 /// Whether a notice is about a hearing that is over.

@@ -12,11 +12,11 @@ mod lapses;
 mod page;
 mod verdict;
 
-use answers::Answers;
+use answers::PolicyAnswers;
 use file::ChildFile;
 use futures_util::future::LocalBoxFuture;
 use kinds::KINDS;
-use page::Page;
+use page::ChildBatch;
 use permanence_cases::retention::sealing::{SealNeed, seal};
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
@@ -87,7 +87,7 @@ fn update_page<'a>(
     ids: &'a [CaseId],
 ) -> LocalBoxFuture<'a, Result<Vec<(CaseId, bool)>, ServiceError>> {
     Box::pin(async move {
-        let (page, mut changed) = (Page::load(context, ids).await?, Vec::new());
+        let (page, mut changed) = (ChildBatch::load(context, ids).await?, Vec::new());
         for mut file in page.files() {
             let id = file.case.id;
             if file.seal_need.take_if(|it| *it == SealNeed::Due).is_some() {
@@ -102,7 +102,7 @@ fn update_page<'a>(
                     other => other?,
                 }
             }
-            file.answers = Box::pin(Answers::ask(context, &file)).await?;
+            file.answers = Box::pin(PolicyAnswers::ask(context, &file)).await?;
             let mut plan = engine::plan(file.stored.iter().cloned(), context.services.now());
             let depends_on_users = decide(&file, &mut plan);
             let changes = plan.changes();

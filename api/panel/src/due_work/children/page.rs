@@ -21,27 +21,27 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::distinct;
 
-use super::answers::{Answers, rules_with_occasion};
+use super::answers::{PolicyAnswers, rules_with_occasion};
 use super::file::ChildFile;
 use super::kinds::signatures::has_signatures;
 use super::verdict::follows_timeline;
 use crate::bookings::record::BookingStatus;
 use crate::decisions::record::REVIEW;
-use crate::due_work::postponed::{Diary, is_postponed};
+use crate::due_work::postponed::{SittingDates, is_postponed};
 use crate::due_work::store::upgrade_days;
-use crate::panel_file::record::{PanelFile, Part};
+use crate::panel_file::record::{FilePart, PanelFile};
 use crate::people::store::person_list_known;
 use crate::people::store_users::roles_used;
 use crate::tasks::record::Task;
 
 /// The records of a batch of children. Children who cannot have a task are left out.
-pub(super) struct Page<'a> {
+pub(super) struct ChildBatch<'a> {
     today: NaiveDate,
     policy: &'a Policy,
     panel: PanelFile,
     children: HashMap<CaseId, Child>,
     seal_needs: HashMap<CaseId, SealNeed>,
-    diary: Diary,
+    diary: SittingDates,
     roles_used: HashMap<String, Vec<Role>>,
     left_by_move: LeftByMove,
     unsettled: HashMap<CaseId, Unsettled>,
@@ -49,7 +49,7 @@ pub(super) struct Page<'a> {
 
 type LeftByMove = HashMap<CaseId, Vec<(CasePerson, NaiveDate)>>;
 
-impl<'a> Page<'a> {
+impl<'a> ChildBatch<'a> {
     pub(super) async fn load(
         context: &'a CouncilContext,
         ids: &[CaseId],
@@ -57,9 +57,11 @@ impl<'a> Page<'a> {
         let (today, now) = (context.services.today(), context.services.now());
         let (policy, file) = (context.policy(today)?, PanelFile::of_cases(ids.iter().copied()));
         let first = context.work().list(async move |conn, caller| {
-            let parts = [Part::Bookings, Part::Tasks, Part::Cases, Part::Guards(now)];
+            let parts =
+                [FilePart::Bookings, FilePart::Tasks, FilePart::Cases, FilePart::Guards(now)];
             let file = file.load(conn, &caller.council, parts).await?;
-            let people = if file.guards.is_empty() { Part::Assignees } else { Part::People };
+            let people =
+                if file.guards.is_empty() { FilePart::Assignees } else { FilePart::People };
             let file = file.load(conn, &caller.council, [people]).await?;
             let cases: Vec<Case> = file.cases.values().cloned().collect();
             let seal_needs = seal_needs(conn, &caller.council, &cases, today).await?;
@@ -86,9 +88,9 @@ impl<'a> Page<'a> {
         panel.cases.retain(|id, _| ids.binary_search(id).is_ok());
 
         let recommends = policy.rulebook.panels.iter().any(|panel| panel.recommends.is_some());
-        let mut parts = vec![Part::Sittings, Part::Decisions];
-        parts.extend(recommends.then_some(Part::Recommendations));
-        let claims = Part::Claims(context.services.today());
+        let mut parts = vec![FilePart::Sittings, FilePart::Decisions];
+        parts.extend(recommends.then_some(FilePart::Recommendations));
+        let claims = FilePart::Claims(context.services.today());
         let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, plans_all);
         let needed: Vec<Case> = panel.cases.values().filter(needs_facts).cloned().collect();
         let second = context.work().list(async move |conn, caller| {
@@ -96,7 +98,8 @@ impl<'a> Page<'a> {
             let mut panel = panel.for_cases(ids).load(conn, council, parts).await?;
             let guarded: Vec<CaseId> = panel.guards.keys().copied().collect();
             if !guarded.is_empty() {
-                panel = panel.for_cases(guarded).load(conn, council, [claims, Part::Terms]).await?;
+                panel =
+                    panel.for_cases(guarded).load(conn, council, [claims, FilePart::Terms]).await?;
             }
             panel.people.extend(person_list_known(conn, council, &[], &others).await?);
             let (mut used, mut children) = (HashMap::new(), Vec::new());
@@ -112,7 +115,7 @@ impl<'a> Page<'a> {
         let (panel, roles_used, children) = second.await?;
         let children = children.into_iter().map(|child| (child.case.id, child)).collect();
         let waiting = panel.cases.keys().copied().filter(|id| waits(policy, &panel, *id));
-        let diary = Diary::load(context, &panel, waiting).await?;
+        let diary = SittingDates::load(context, &panel, waiting).await?;
         Ok(Self {
             today,
             policy,
@@ -140,7 +143,7 @@ impl<'a> Page<'a> {
             roles_used: &self.roles_used,
             left_by_move: self.left_by_move.get(&case.id).map_or(&[], Vec::as_slice),
             unsettled: self.unsettled.get(&case.id),
-            answers: Answers::default(),
+            answers: PolicyAnswers::default(),
         })
     }
 }
@@ -209,8 +212,9 @@ fn has_open_request(policy: &Policy, panel: &PanelFile, id: CaseId) -> bool {
 
 /// Whether a child has work that waits for a sitting.
 fn waits(policy: &Policy, panel: &PanelFile, id: CaseId) -> bool {
-    let is_for_sitting = |it: &Task| {
-        it.is_open() && (it.code == *REVIEW || is_due_at_sitting(policy, &it.code, &it.clauses))
+    let is_for_sitting = |task: &Task| {
+        task.is_open()
+            && (task.code == *REVIEW || is_due_at_sitting(policy, &task.code, &task.clauses))
     };
     has_open_request(policy, panel, id) || panel.tasks(id).iter().any(is_for_sitting)
 }

@@ -35,13 +35,14 @@ const REQUEST_ENDED: &str = "request_ended";
 /// The reason for cancelling an action of a postponed request, when the next decision on that request requires the same action.
 const ASKED_AGAIN: &str = "asked_again";
 
+/// The changes that a stored task needs: to be cancelled, reopened, moved or reassigned.
 pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
     let follows_timeline = follows_timeline(task);
     if !task.is_open() && !follows_timeline {
         return Vec::new();
     }
-    let is_asked = |it: &WantedTask| {
-        let asked = proposed(file, it);
+    let is_asked = |wanted: &WantedTask| {
+        let asked = proposed(file, wanted);
         asked.is_same_as(task) && asked.cause() == task.cause()
     };
     if follows_timeline
@@ -107,7 +108,7 @@ fn ended(file: &ChildFile<'_>, task: &Task) -> Option<&'static str> {
 /// The day of a later decision on the same request that requires the same action.
 fn asked_again_on(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     let is_required =
-        |it: &Task| it.kind == FollowUpKind::Action && it.details.set_by_panel != Some(true);
+        |task: &Task| task.kind == FollowUpKind::Action && task.details.set_by_panel != Some(true);
     let own = file.booking(task.booking_id).filter(|it| is_postponed(file.policy, it))?;
     let decided_on = file.decided_on(task).filter(|_| is_required(task))?;
     let is_repeat = |it: &&Task| {
@@ -146,8 +147,9 @@ fn due_for_occasion(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
     let details = &task.details;
     let is_by_policy = details.set_by_panel != Some(true) && details.due_set_by.is_none();
     let decided_on = file.decided_on(task).filter(|_| is_by_policy)?;
-    let is_replaced = |it: &&WantedTask| {
-        (it.kind, &it.code) == (task.kind, &task.code) && it.occasion_on <= Some(decided_on)
+    let is_replaced = |wanted: &&WantedTask| {
+        (wanted.kind, &wanted.code) == (task.kind, &task.code)
+            && wanted.occasion_on <= Some(decided_on)
     };
     file.answers.occasions.iter().find(is_replaced)?.due_on
 }

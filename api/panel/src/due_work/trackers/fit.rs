@@ -25,7 +25,7 @@ pub struct Fit {
 
 /// A child's fit, and the changes that follow from it.
 #[derive(Clone)]
-pub(super) struct Assessed {
+pub(super) struct TrackerAssessment {
     pub(super) case_id: CaseId,
     pub(super) fit: Fit,
     /// All of the child's entries, as they were read.
@@ -34,7 +34,7 @@ pub(super) struct Assessed {
     pub(super) joined: Vec<TrackerEntry>,
 }
 
-impl Assessed {
+impl TrackerAssessment {
     fn new(case_id: CaseId, entries: Vec<TrackerEntry>) -> Self {
         Self { case_id, fit: Fit::default(), entries, ended: Vec::new(), joined: Vec::new() }
     }

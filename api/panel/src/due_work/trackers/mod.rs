@@ -22,7 +22,7 @@ use super::store::case_ids;
 use crate::tasks::engine::own_work;
 use crate::trackers::record::TrackerEntry;
 use crate::trackers::store::tracker_entries_of_cases;
-use fit::Assessed;
+use fit::TrackerAssessment;
 pub use fit::{Fit, fits_nowhere, joined_in_error};
 
 const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
@@ -58,8 +58,8 @@ pub async fn update_trackers(
             other => other?,
         };
         fits.extend(assessed.iter().map(|it| (it.case_id, it.fit.clone())));
-        let (changed, settled): (Vec<Assessed>, Vec<Assessed>) =
-            assessed.into_iter().partition(Assessed::has_changes);
+        let (changed, settled): (Vec<TrackerAssessment>, Vec<TrackerAssessment>) =
+            assessed.into_iter().partition(TrackerAssessment::has_changes);
         memory.keep(settled.into_iter().map(|it| (it.case_id, it.fit)));
         if changed.is_empty() {
             continue;
@@ -74,7 +74,10 @@ pub async fn update_trackers(
 }
 
 /// Assesses these cases. The results are sorted by id, which is the order in which cases must be locked.
-async fn assess(context: &CouncilContext, ids: Vec<CaseId>) -> Result<Vec<Assessed>, ServiceError> {
+async fn assess(
+    context: &CouncilContext,
+    ids: Vec<CaseId>,
+) -> Result<Vec<TrackerAssessment>, ServiceError> {
     let read = context.work().list(async move |conn, caller| {
         let entries = tracker_entries_of_cases(conn, &caller.council, &ids).await?;
         let cases = case_list_by_ids(conn, &caller.council, &ids).await?;
@@ -89,10 +92,10 @@ async fn assess(context: &CouncilContext, ids: Vec<CaseId>) -> Result<Vec<Assess
         let mut own = |id: CaseId| entries.remove(&id).unwrap_or_default();
         let mut all = Vec::new();
         for child in &children {
-            all.push(Assessed::of_child(context, child, own(child.case.id))?);
+            all.push(TrackerAssessment::of_child(context, child, own(child.case.id))?);
         }
         for case in &closed {
-            all.push(Assessed::of_closed(context, case, own(case.id)));
+            all.push(TrackerAssessment::of_closed(context, case, own(case.id)));
         }
         all.sort_by_key(|it| it.case_id);
         Ok(all)
@@ -104,7 +107,7 @@ async fn assess(context: &CouncilContext, ids: Vec<CaseId>) -> Result<Vec<Assess
 async fn assess_each(
     context: &CouncilContext,
     ids: &[CaseId],
-) -> Result<Vec<Assessed>, ServiceError> {
+) -> Result<Vec<TrackerAssessment>, ServiceError> {
     let mut all = Vec::new();
     for id in ids {
         match assess(context, vec![*id]).await {
@@ -118,7 +121,10 @@ async fn assess_each(
 }
 
 /// Stores the new and ended entries. A child whose entries have changed since they were read is skipped.
-async fn write_in_txn(unit: &mut Unit<'_>, changed: Vec<Assessed>) -> Result<(), ServiceError> {
+async fn write_in_txn(
+    unit: &mut Unit<'_>,
+    changed: Vec<TrackerAssessment>,
+) -> Result<(), ServiceError> {
     let mut ids = Vec::new();
     for one in &changed {
         // The case is locked because no unique index prevents a second entry on a tracker without sections.

@@ -16,19 +16,19 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 use serde_json::json;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::bookings::record::Booking;
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, holders};
-use crate::tasks::owner::List;
+use crate::tasks::owner::TodoList;
 use crate::tasks::record::{
     ABOUT_ACCESS, ABOUT_TASKS, FollowUpKind, Task, WantedTask, is_for_worker,
 };
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::staff::{Accounts, Staff};
 
-pub(super) const KIND: Kind =
-    Kind { codes: &[GIVE_ACCESS], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
+pub(super) const KIND: TaskKind =
+    TaskKind { codes: &[GIVE_ACCESS], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
 
 /// The posts that are responsible for a child.
 const RESPONSIBLE: [&str; 2] = [SOCIAL_WORKER, TEAM_MANAGER];
@@ -55,8 +55,9 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
         });
     }
     // A sitting cannot hear a child whom its chair and its administrator cannot see.
-    let is_to_come =
-        |it: &&Booking| it.is_listed() && file.panel.held_on(it.sitting_id) >= Some(today);
+    let is_to_come = |booking: &&Booking| {
+        booking.is_listed() && file.panel.held_on(booking.sitting_id) >= Some(today)
+    };
     let booked = file.bookings.iter().rfind(is_to_come).filter(|_| case.restricted);
     // Cases that await the case system's list of restricted records share one task, in `restrictions.rs`.
     if booked.is_none() && is_waiting(case) {
@@ -99,7 +100,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
         lacks_reader &=
             ![TEAM_MANAGER, Role::HeadOfService.as_str()].iter().any(|it| posts.contains(*it));
         let me = Candidate { reference: reader.clone(), roles: posts, ..Candidate::default() };
-        let list = List { policy: file.policy, staff, me: &me };
+        let list = TodoList { policy: file.policy, staff, me: &me };
         unseen.retain(|it| staff.is_sealed_for(reader, it) || !list.has_by_post(it, Some(case)));
     }
     let officer = Role::IndependentReviewingOfficer.as_str();

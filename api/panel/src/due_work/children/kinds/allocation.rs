@@ -6,23 +6,25 @@ use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER};
 use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_service::fact_sheet::local_day;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::tasks::own::is_own;
 use crate::tasks::record::{FollowUpKind, Task, WantedTask, is_for_worker};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind =
-    Kind { codes: &[ALLOCATE_WORKER], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
+pub(super) const KIND: TaskKind = TaskKind {
+    codes: &[ALLOCATE_WORKER],
+    wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)),
+};
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     let case = file.case;
     let has_left = file.panel.has_lost_worker(case, file.today);
-    let waits = |one: &Task| {
-        one.is_open()
-            && one.kind != FollowUpKind::Notice
-            && (one.assignee_id.is_none() || is_own(one))
-            && is_for_worker(one)
-            && one.code != *SUBMIT_PAPERS
+    let waits = |task: &Task| {
+        task.is_open()
+            && task.kind != FollowUpKind::Notice
+            && (task.assignee_id.is_none() || is_own(task))
+            && is_for_worker(task)
+            && task.code != *SUBMIT_PAPERS
     };
     // Imported files often name no worker at all, so a missing worker alone creates no task.
     let is_unknown =

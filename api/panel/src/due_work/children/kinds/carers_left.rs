@@ -7,12 +7,12 @@ use permanence_core::contract::code::task::CHECK_BOOKING;
 use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_store::ids::BookingId;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::bookings::carers_left::warning;
 use crate::tasks::record::{Task, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[CHECK_BOOKING], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[CHECK_BOOKING], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     file.answers.carers_left.iter().filter_map(|(id, on)| task(file, *id, *on)).collect()

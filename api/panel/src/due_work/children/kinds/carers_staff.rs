@@ -9,11 +9,11 @@ use permanence_core::weekly::long_date;
 use permanence_service::case_people::CasePerson;
 use permanence_service::codes::label;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::tasks::record::{Task, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[CHECK_CARERS_STAFF], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[CHECK_CARERS_STAFF], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     let latest = file.left_by_move.iter().max_by_key(|(_, moved_on)| *moved_on);

@@ -6,11 +6,11 @@ use permanence_core::contract::code::task::WITHDRAW_DECIDED;
 use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_store::ids::BookingId;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::tasks::record::{Task, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[WITHDRAW_DECIDED], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[WITHDRAW_DECIDED], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     file.answers.decided_outside.iter().filter_map(|(id, on)| task(file, *id, *on)).collect()

@@ -7,11 +7,11 @@ use permanence_core::tasks::{A_WEEK, ComesBack};
 use permanence_service::rights::Role;
 
 use super::allocation::allocator;
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::tasks::record::{Task, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[SETTLE_WORKER, ALLOCATE_TEAM], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[SETTLE_WORKER, ALLOCATE_TEAM], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     let Some(open) = file.unsettled else { return Vec::new() };

@@ -24,7 +24,7 @@ use crate::tasks::record::{ABOUT_ACCESS, Cause, Task, WantedTask};
 
 /// All kinds, in the order in which they are planned. Each sees the tasks that the earlier kinds have planned.
 /// The kinds about access look at all open tasks, so they stay last.
-pub(super) const KINDS: &[Kind] = &[
+pub(super) const KINDS: &[TaskKind] = &[
     occasions::KIND,
     sealing::KIND,
     recall::KIND,
@@ -41,14 +41,16 @@ pub(super) const KINDS: &[Kind] = &[
     access::KIND,
 ];
 
-pub(super) struct Kind {
+/// One kind of task, with the function that says which such tasks a child should have.
+pub(super) struct TaskKind {
     /// The codes of this kind's tasks; empty if the policy chooses them.
     /// An open task with one of these codes is cancelled once the kind stops wanting it.
     codes: &'static [&'static str],
     pub(super) wanted: fn(&ChildFile<'_>, &[Task]) -> Vec<WantedTask>,
 }
 
-impl Kind {
+impl TaskKind {
+    /// Whether a stored task is of this kind.
     pub(super) fn owns(&self, task: &Task) -> bool {
         // A task that a rule created is not the server's own, even if it has the same code.
         let is_of_rule = task.booking_id.is_none() && !task.clauses.is_empty();

@@ -9,7 +9,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::tasks::{A_WEEK, Closer, ComesBack};
 use permanence_service::fact_sheet::local_day;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
 use crate::decisions::record::DECISION_WITHDRAWN;
 use crate::due_work::children::verdict::lasts;
@@ -17,7 +17,7 @@ use crate::due_work::postponed::{brings_back, is_postponed};
 use crate::tasks::record::{Task, TaskState, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind {
+pub(super) const KIND: TaskKind = TaskKind {
     codes: &[
         task::NOT_REACHED,
         task::FIND_SITTING,

@@ -3,10 +3,10 @@
 
 use permanence_core::tasks::Closer;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::tasks::record::{Cause, Task, TaskState, WantedTask};
 
-pub(super) const KIND: Kind = Kind { codes: &[], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[], wanted };
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let asked = file.answers.occasions.iter();

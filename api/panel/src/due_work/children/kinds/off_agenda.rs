@@ -6,12 +6,12 @@ use permanence_core::contract::code::task::OFF_AGENDA;
 use permanence_core::tasks::ComesBack;
 use permanence_service::case_people::staff_in_role;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::tasks::record::{Task, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[OFF_AGENDA], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[OFF_AGENDA], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
     // Without a manager the task would fall to the administrator, who has the notice already.

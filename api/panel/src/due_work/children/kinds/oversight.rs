@@ -8,13 +8,13 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 use serde_json::json;
 
-use super::{ChildFile, Kind, emergency};
+use super::{ChildFile, TaskKind, emergency};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Fit, holders};
 use crate::tasks::record::{CHECK_ACCESS, OVERSEE_CHILD, Task, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[CHECK_ACCESS, OVERSEE_CHILD], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[CHECK_ACCESS, OVERSEE_CHILD], wanted };
 
 /// The roles that act on the weekly list of another person's children. A reviewing officer is not among them: a feed names one for
 /// every child, and the late step can be their own.
@@ -67,7 +67,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
 }
 
 fn was_checked(tasks: &[Task], person: &str) -> bool {
-    let is_check = |it: &&Task| it.code == *CHECK_ACCESS && it.closer() == Some(Closer::User);
+    let is_check = |task: &&Task| task.code == *CHECK_ACCESS && task.closer() == Some(Closer::User);
     let closed = tasks.iter().filter(is_check);
     closed
         .filter_map(|it| it.details.other.get(READERS)?.as_array())

@@ -12,13 +12,13 @@ use permanence_core::tasks::{Closer, ComesBack};
 use permanence_service::case_people::is_same_post;
 use serde_json::json;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::due_work::children::answers::MissingPapers;
 use crate::tasks::record::{Task, TaskState, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind =
-    Kind { codes: &[SUBMIT_PAPERS, PROVIDE_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
+pub(super) const KIND: TaskKind =
+    TaskKind { codes: &[SUBMIT_PAPERS, PROVIDE_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let mut all = Vec::new();
@@ -29,14 +29,16 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
         };
         for post in missing.documents.iter().map(author).unique() {
             let own = missing.documents.iter().filter(|it| author(it) == post).collect();
-            let owner = post.map_or((SUBMIT_PAPERS, SOCIAL_WORKER), |it| (PROVIDE_PAPERS, it));
-            all.extend(task(file, missing, owner, (Output::MissingPapers.name(), own)));
+            let (code, owner) =
+                post.map_or((SUBMIT_PAPERS, SOCIAL_WORKER), |it| (PROVIDE_PAPERS, it));
+            all.extend(task(file, missing, code, owner, Output::MissingPapers.name(), own));
         }
         all.extend(advice(file, missing));
         for (post, text_version) in missing.text_versions.iter().unique() {
             let own = missing.approvals.iter().filter(|(_, it)| it == post);
-            let to_approve = ("documents", own.map(|(paper, _)| paper).collect());
-            let approval = task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve);
+            let to_approve = own.map(|(paper, _)| paper).collect();
+            let approval =
+                task(file, missing, APPROVE_PAPER, post.as_str(), "documents", to_approve);
             let Some(mut approval) = approval else { continue };
             // The task's version then changes with the text, so an approval sent with an older `If-Match` fails.
             approval.details.other.insert("textVersion".to_owned(), json!(text_version));
@@ -49,13 +51,13 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
 /// Makes an approval task come back at once if a user has completed it before.
 /// That completion gave the approval, so the text must have changed since.
 fn asked_again(wanted: WantedTask, tasks: &[Task]) -> WantedTask {
-    let is_same = |it: &&Task| {
-        it.code == wanted.code
-            && it.booking_id == wanted.booking_id
-            && it.responsible_role == wanted.responsible_role
+    let is_same = |task: &&Task| {
+        task.code == wanted.code
+            && task.booking_id == wanted.booking_id
+            && task.responsible_role == wanted.responsible_role
     };
     let has_approved =
-        |it: &Task| it.status == TaskState::Completed && it.closer() == Some(Closer::User);
+        |task: &Task| task.status == TaskState::Completed && task.closer() == Some(Closer::User);
     let mut closed = tasks.iter().filter(is_same).filter(|it| !it.is_open() && !it.is_dropped());
     if closed.all(has_approved) { wanted.returning(ComesBack::AtOnce) } else { wanted }
 }
@@ -73,14 +75,16 @@ fn advice(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<WantedTask> {
 fn task(
     file: &ChildFile<'_>,
     missing: &MissingPapers,
-    (code, post): (&str, &str),
-    (member, papers): (&str, Vec<&Code>),
+    code: &str,
+    post: &str,
+    field: &str,
+    papers: Vec<&Code>,
 ) -> Option<WantedTask> {
     let booking = file.booking(Some(missing.booking_id)).filter(|_| !papers.is_empty())?;
     let held_on = file.panel.held_on(booking.sitting_id)?;
     let due_on = missing.due_on.unwrap_or(held_on).max(booking.booked_on);
     let mut draft = Draft::own(code, post, due_on)?;
-    draft.details.other.insert(member.to_owned(), json!(papers));
+    draft.details.other.insert(field.to_owned(), json!(papers));
     let draft = draft.done_by("submitPaperwork");
     let mut task = draft.since(held_on, Origin::from(booking), ComesBack::UnlessCancelled);
     task.updates_due_date = true;

@@ -7,14 +7,14 @@ use permanence_core::tasks::ComesBack;
 use permanence_service::fact_sheet::local_day;
 use serde_json::json;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::bookings::record::BookingStatus;
 use crate::due_work::children::lapses::is_about_place;
 use crate::sittings::record::SittingStatus;
 use crate::tasks::record::{Task, TaskState, WantedTask};
 use crate::tasks::service::{Origin, notice};
 
-pub(super) const KIND: Kind = Kind { codes: &[SITTING_CANCELLED, ITEM_TAKEN_OFF], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[SITTING_CANCELLED, ITEM_TAKEN_OFF], wanted };
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<WantedTask> {
     let sent = tasks.iter().filter(|it| it.status == TaskState::Completed && is_about_place(it));

@@ -10,13 +10,13 @@ use permanence_core::tasks::ComesBack;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::due_work::children::answers::HISTORY;
 use crate::tasks::record::{CHECK_SEAL, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind =
-    Kind { codes: &[SEAL_CASE, CHECK_SEAL], wanted: |file, _| Vec::from_iter(wanted(file)) };
+pub(super) const KIND: TaskKind =
+    TaskKind { codes: &[SEAL_CASE, CHECK_SEAL], wanted: |file, _| Vec::from_iter(wanted(file)) };
 
 fn wanted(file: &ChildFile<'_>) -> Option<WantedTask> {
     match file.seal_need? {

@@ -9,11 +9,11 @@ use permanence_core::rulebook::Policy;
 use permanence_core::tasks::{A_WEEK, Closer, ComesBack, SERVER};
 use serde_json::json;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, TaskKind};
 use crate::tasks::record::{REPORT_ID, Task, Verdict, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[SIGN_REPORT], wanted };
+pub(super) const KIND: TaskKind = TaskKind { codes: &[SIGN_REPORT], wanted };
 
 /// Whether a rule reads the signatures on exception reports.
 pub(in crate::due_work::children) fn has_signatures(policy: &Policy) -> bool {
