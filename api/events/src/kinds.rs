@@ -5,7 +5,7 @@ use permanence_service::audit::kinds::{find, in_feed};
 use permanence_store::audit::record::AuditEvent;
 use serde_json::Value;
 
-/// The address of an event's record below its council. Without one of its own it is that of the case, or of the council.
+/// The path of an event's record below its council's URL. A record without its own path gets that of its case, or an empty one.
 pub(crate) fn path(event: &AuditEvent) -> String {
     let feed = find(&event.subject_kind).and_then(|kind| kind.feed);
     let own = feed.and_then(|feed| filled(feed.path, event));
@@ -25,7 +25,7 @@ fn filled(path: &str, event: &AuditEvent) -> Option<String> {
     Some(path.split('/').map(part).collect::<Option<Vec<_>>>()?.join("/"))
 }
 
-/// The kind that was probably meant: a similar one, one that begins with the name, or the longest within it.
+/// The kind of record that was probably meant by an unknown name: a similar one, one that begins with the name, or the longest one that the name contains.
 pub(crate) fn nearest(unknown: &str) -> Option<&'static str> {
     let names: Vec<&'static str> = in_feed().map(|(name, _)| name).collect();
     let lower = unknown.to_lowercase();

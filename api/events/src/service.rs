@@ -1,15 +1,15 @@
-//! Positions in the feed.
+//! Checks that a client's position in the feed of changes is still valid, which it may not be after the database was restored.
 
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::audit::audit_head;
 use permanence_store::audit::recovery::recovery_is_lost;
 use permanence_store::{Conn, StoreError, Tx};
 
-/// Whether the events after a position are all that its holder has not seen.
+/// Whether a client that has read the feed up to `position` can continue from there without missing a change.
 ///
 /// # Errors
 ///
-/// Database errors; also on a standby, which may only be behind.
+/// Database errors. A standby that lacks the position fails too, because it may only be lagging.
 pub(crate) async fn can_continue(
     services: &Services,
     caller: &Caller,
@@ -18,7 +18,7 @@ pub(crate) async fn can_continue(
     if position == 0 {
         return Ok(true);
     }
-    // Whether the feed has reached the position. If not, the caller has it from changes that are lost, or from another database.
+    // A position beyond the end of the feed comes from changes that were lost, or from another database.
     let council = caller.council.clone();
     let reached = async move |conn: &mut Conn| {
         let head = audit_head(conn, &council).await?;

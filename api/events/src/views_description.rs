@@ -1,4 +1,4 @@
-//! The kinds of event and the request to a webhook, in the API description.
+//! Adds the kinds of event, and the request that a webhook receives, to the OpenAPI description.
 
 use permanence_http::openapi::set;
 use permanence_service::audit::kinds::{Feed, in_feed};
@@ -32,7 +32,8 @@ pub(crate) fn add(document: &mut Value) {
     set(document, "webhooks", json!({ "change": { "post": delivery(&catalogue) } }));
 }
 
-/// With `x-internal` OpenAPI Generator leaves it out. Its code for a webhook is not valid Python, and no client sends this request.
+/// Describes the request to a webhook.
+/// `x-internal` makes OpenAPI Generator skip it, because it would generate invalid Python, and no client sends it.
 fn delivery(catalogue: &str) -> Value {
     let header = |name: &str, description: &str, example: &str| {
         json!({

@@ -9,10 +9,10 @@ use permanence_panel::bookings::carers::is_like_an_id;
 use permanence_panel::people::record::Person;
 use permanence_service::case_people::{self, SEPARATOR};
 
-/// The column of a table and the member of a sync.
+/// The name of the column in a table, and of the field in a sync, that names the carers.
 pub(crate) const CARERS: &str = "carers";
 
-/// The people of the kind `carer`, by each of their ids.
+/// The council's carers, indexed by reference, email address and external ids.
 #[derive(Debug, Default)]
 pub(crate) struct Carers(HashMap<String, Vec<Person>>);
 
@@ -26,8 +26,8 @@ impl Carers {
         Self(keyed.into_group_map())
     }
 
-    /// Replaces each id with the carer's reference, or with their name if they have none. Also returns whether the text has
-    /// something that looks like an id and names no one.
+    /// Replaces each id in a list of carers with that carer's reference, or with their name if they have none.
+    /// Also returns whether the list has an entry that looks like an id but matches no carer.
     pub(crate) fn read(&self, system: Option<&str>, text: &str) -> (String, bool) {
         let (mut all, mut has_unknown) = (Vec::new(), false);
         for sent in text.split(SEPARATOR) {
@@ -38,7 +38,7 @@ impl Carers {
         (all.join(SEPARATOR), has_unknown)
     }
 
-    /// Links each carer whom a case names by a reference to their record. That record may have come after the child.
+    /// Links each carer whom a case names by a reference to their person record, which may have been created after the case.
     pub(crate) fn link(&self, case: &mut Case) {
         let before = case_people::stored(&case.details);
         let mut people = before.clone();
@@ -53,7 +53,7 @@ impl Carers {
         }
     }
 
-    /// The one carer with this id. Their reference comes first, then the sender's own id for them.
+    /// Finds the carer with this id. If several have it, an exact reference wins, and then an id in the sending system.
     fn find(&self, system: Option<&str>, id: &str) -> Option<&Person> {
         let key = name_key(id);
         let all = self.0.get(&key)?;

@@ -1,6 +1,6 @@
-//! Transfers the files of an import: from the request to the database, and from there to a folder on the worker's disk.
+//! Moves the files of an import: from the request into the database, and from there to a folder on the worker's disk.
 //!
-//! A whole file is never held in memory.
+//! Files are moved in chunks, so a whole file is never held in memory.
 
 use std::fs::File;
 use std::io;
@@ -42,15 +42,15 @@ pub struct Arriving {
     council: CouncilCode,
     pub id: ImportId,
     pub files: Vec<ImportFile>,
-    /// Whether nothing is held back. Set it before the files are complete.
+    /// Whether the sender accepts changes that would otherwise be held back. Set it before calling `complete`.
     pub confirmed: bool,
     /// Whether to import the files even if the latest import had the same ones.
     pub again: bool,
-    /// What the sender declares about an SSD extract. Set it before the files are complete.
+    /// What the sender declares about an SSD extract. Set it before calling `complete`.
     pub declared: Declared,
     /// The code of the main source.
     pub kind: &'static str,
-    /// What plain tables need. Set it before the files are complete.
+    /// The options for the council's own tables. Set them before calling `complete`.
     pub(crate) request: Request,
     hashes: Vec<[u8; 32]>,
     open: Option<OpenFile>,
@@ -141,7 +141,7 @@ impl Arriving {
         let (council, id, seq) = (self.council.clone(), self.id, open.pieces);
         let piece = std::mem::take(&mut open.piece);
         open.pieces += 1;
-        // This thread also serves other requests.
+        // Hashing a chunk here would block other requests on this thread.
         let mut hash = open.hash.clone();
         let hashed = tokio::task::spawn_blocking(move || {
             hash.update(&piece);
@@ -177,7 +177,7 @@ impl Arriving {
         Ok(hex::encode(whole.finalize()))
     }
 
-    /// Sets the mapping, before the files are complete.
+    /// Validates and sets the column mapping. Call it before `complete`.
     pub fn map(&mut self, mapping: &serde_json::Value) -> Result<(), ServiceError> {
         self.request.mapping = mapping::read(mapping).map_err(ServiceError::Invalid)?;
         Ok(())
@@ -223,7 +223,8 @@ pub(crate) async fn remove(
     }
 }
 
-/// Empties the log of the database, which still has the files that were removed. While a read needs it, a later call does so.
+/// Empties the database's write-ahead log, which still has copies of the removed files.
+/// If a reader is using the log, a later call tries again.
 pub(crate) async fn overwrite_removed(services: &Services) -> Result<(), StoreError> {
     if !services.imports.take_traces() {
         return Ok(());
@@ -259,7 +260,7 @@ pub(crate) async fn tidy(services: &Services) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Whether an import has ended, and this process no longer works on it.
+/// Whether an import has ended and this process has finished working on it.
 async fn has_ended(services: &Services, id: ImportId) -> Result<bool, StoreError> {
     if services.imports.held().iter().any(|(_, held)| *held == id) {
         return Ok(false);

@@ -1,7 +1,7 @@
 //! Resolves conflicts between user edits and imported values, for files, tables and the sync alike. An edit overrides the
 //! source's value until the source sends a different one.
 
-/// Whether the stored value stays. `last` is what the source gave before, and `new` what it gives now.
+/// Whether a user's edit overrides the source: the stored value differs from the `last` that the source sent, and the `new` value repeats that last one.
 pub(crate) fn overrides<T: PartialEq + ?Sized>(stored: &T, last: &T, new: &T) -> bool {
     stored != last && new == last
 }

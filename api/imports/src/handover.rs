@@ -1,4 +1,5 @@
-//! Moves a child to their new worker's team if the source names none, for files, tables and the sync alike.
+//! Moves a child to their new social worker's team when the source changes the worker but names no team.
+//! Files, tables and the sync all use this rule.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::Imported;
@@ -6,9 +7,9 @@ use permanence_cases::record::Case;
 
 use crate::staff::Staff;
 
-/// What a source has said about a child's worker.
+/// What a source has sent about a child's social worker, as far as it decides the team.
 pub(crate) struct Handover<'a> {
-    /// The worker before.
+    /// The case's worker before this change.
     pub(crate) former: Option<&'a str>,
     /// Whether this source also gave the last allocation. Two sources can have different ids for one person.
     pub(crate) is_same_source: bool,
@@ -16,7 +17,7 @@ pub(crate) struct Handover<'a> {
 }
 
 impl Handover<'_> {
-    /// Call it once the case has its new worker. Returns whether the team now follows from the worker.
+    /// Sets the team of a case that already has its new worker. Returns whether it set or cleared the team.
     pub(crate) fn follow(
         &self,
         case: &mut Case,
@@ -38,7 +39,7 @@ impl Handover<'_> {
         let is_new_person =
             is_new_id && former.is_none_or(|it| it.reference.as_deref() != Some(worker));
         if team.is_some() {
-            // The worker's record can come later than their children.
+            // The worker's person record may be imported after their cases, so a missing team is filled in later.
             let fills = case.team.is_none() && (is_new_id || imported.team_unknown_since.is_some());
             if is_new_person || fills {
                 imported.team_of_worker.clone_from(&team);
@@ -47,7 +48,7 @@ impl Handover<'_> {
             return is_new_person || fills;
         }
         let is_certain = self.is_same_source || (former.is_some() && record.is_some());
-        // A council that keeps no teams has none to ask for.
+        // The new worker's team is unknown. That is noted only if the handover is certain and the council uses teams.
         if !(is_new_person && is_certain && (case.team.is_some() || staff.has_teams())) {
             return false;
         }

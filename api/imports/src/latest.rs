@@ -1,4 +1,4 @@
-//! What is wrong with a council's latest imports of files, for the server's alerts.
+//! Sums up the problems of a council's latest imports of files, for the operator's alerts and for import reports.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use crate::store_issues::{
 };
 use crate::summary::{Shortfall, needs_confirmation};
 
-/// The most imports that are read, and the most issues of each.
+/// Maximum number of imports that are read, and of issues for each.
 const LIMIT: i64 = 20;
 
 pub struct Outcome {
@@ -29,7 +29,8 @@ pub struct Outcome {
     pub unknown_workers: i64,
 }
 
-/// The latest import that has ended since a time. If it had only the council's own tables, also the latest one with children.
+/// Returns the outcome of the latest import that ended after `since`.
+/// If that import had only the council's own tables, the outcome of the latest import with children follows.
 pub async fn outcomes(
     store: &Store,
     council: &CouncilCode,
@@ -63,7 +64,7 @@ pub async fn outcomes(
     store.list(read).await
 }
 
-/// A failed import has no result, and may have had children.
+/// Whether an import had a return or list of children. A failed import has no result, so it is assumed to have had one.
 fn has_children(import: &Import) -> bool {
     let sections = ImportResult::deserialize(&import.result).unwrap_or_default().sections;
     import.problem.is_some()
@@ -85,7 +86,7 @@ pub(crate) async fn shortfall(
     Ok(add_up(totals(store, council, id).await?))
 }
 
-/// The rules of the issues that a confirmation would end.
+/// The rule ids of an import's issues that sending it again with `confirm` would resolve.
 pub(crate) async fn rules_to_confirm(
     store: &Store,
     council: &CouncilCode,

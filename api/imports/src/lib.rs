@@ -1,4 +1,4 @@
-//! Imports of returns and lists: upload, queue, processing, report and undo; and the sync of whole histories.
+//! Brings a council's data into the service: imports of files (upload, queue, processing, report and undo), and the sync from a case system.
 
 mod carers;
 pub mod conflicts;

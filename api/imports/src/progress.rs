@@ -1,4 +1,5 @@
-//! Progress of an import, for clients and for a worker that resumes it.
+//! The progress of an import, stored as JSON in its row.
+//! Clients see the counts. A worker that resumes an interrupted import also reads the options and the checkpoint.
 
 use std::collections::BTreeMap;
 
@@ -33,22 +34,23 @@ pub struct Progress {
     /// Whether the sender accepts that the files are older than the stored data, or remove much of it.
     pub(crate) confirmed: bool,
     pub(crate) declared: Declared,
-    /// What the plain tables need from the request.
+    /// The options for the council's own tables.
     pub(crate) request: Request,
     /// How often a worker has started on the import without finishing it or returning it to the queue.
     pub(crate) attempts: u32,
     /// The point from which another worker can resume.
     pub(crate) checkpoint: Checkpoint,
-    /// Stored before the first child is written.
+    /// Which parts of the import are held back. It is stored before the first child is written.
     pub(crate) verdict: Option<Verdict>,
-    /// The council's latest large SSD extract. Each import of files passes it on, as it does the coverage, so an undo restores it.
+    /// The council's latest large SSD extract.
+    /// Each import copies it from the one before, so undoing an import restores the earlier value.
     pub(crate) last_extract: Option<LastExtract>,
-    /// Passed on in the same way. Versions before 2.0 did not store it.
+    /// Whether the council sends lists of restricted records; copied like `last_extract`. Versions before 2.0 did not store it.
     pub(crate) lists: Option<Lists>,
 }
 
-/// What waits for a confirmation. A worker that resumes the import must not judge again: it skips the children before the
-/// checkpoint, and would compare the files with records that they have changed.
+/// Which parts of an import are held back until the sender confirms them.
+/// A worker that resumes the import must reuse this verdict: the records already contain part of the import, so a second comparison would differ.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(crate) struct Verdict {
@@ -75,7 +77,7 @@ pub(crate) struct Checkpoint {
     pub(crate) warnings: u32,
     pub(crate) notices: u32,
     pub(crate) counts: Counts,
-    /// Whether the plain tables were begun. They have no checkpoint, so another worker starts again.
+    /// Whether work on the council's own tables has begun. They have no checkpoint, so a resumed import starts again.
     pub(crate) has_tables: bool,
 }
 
@@ -85,8 +87,8 @@ impl Progress {
         Self::deserialize(&import.progress).unwrap_or_default()
     }
 
-    /// The progress while the import is running. Limited to the counted children, because those who appear only in tables such as
-    /// reviews are not counted in advance.
+    /// The JSON that is stored while the import runs.
+    /// `childrenDone` is capped at `children`, which omits children who appear only in tables such as reviews.
     pub fn document(&self) -> Value {
         json!({
             "children": self.children,
@@ -101,7 +103,7 @@ impl Progress {
         })
     }
 
-    /// The progress at the end; `whole` if all children have been processed.
+    /// The JSON that is stored when the import ends. `whole` says that all children were processed.
     pub(crate) fn finished(&self, whole: bool) -> Value {
         let done = if whole { self.children } else { self.checkpoint.children.min(self.children) };
         json!({
@@ -128,7 +130,7 @@ impl Checkpoint {
     }
 }
 
-/// A position in the sequence of children.
+/// How far a worker has read through the children of an import, for comparison with the [`Checkpoint`].
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Place {
     children: u32,

@@ -34,7 +34,7 @@ const LEFT_BEHIND_AFTER: TimeDelta = TimeDelta::seconds(60);
 
 /// Number of imports that this process works on at a time, because each needs memory.
 const AT_ONCE: usize = 2;
-/// Number of attempts to return an import whose worker is still writing.
+/// Number of attempts to put an import back in the queue while its worker is still writing.
 const TRIES: u32 = 5;
 
 /// The thread that processes imports; it stops when this value is dropped.
@@ -68,7 +68,7 @@ impl Worker {
 }
 
 async fn work_forever(services: &Services, every: Duration) {
-    // The last process may have ended just after an import.
+    // The previous process may have stopped before it cleared removed files from the database's log.
     services.imports.note_traces();
     loop {
         begin_all(services).await;
@@ -129,7 +129,7 @@ pub(super) async fn release(
     council: &CouncilCode,
     id: ImportId,
 ) -> Result<(), StoreError> {
-    // The worker can write its progress between the two steps.
+    // The worker may store its progress between this read and this update, and then the update is repeated.
     for _ in 0..TRIES {
         let own = council.clone();
         let given_back = services.store.write(async move |tx: &mut Tx| {
@@ -151,7 +151,7 @@ pub(super) async fn release(
     Err(StoreError::busy("another process changes the import"))
 }
 
-/// Claims the next task, if there is one.
+/// Claims the next import or undo in the queue, if there is one.
 async fn claim(services: &Services) -> Result<Option<(CouncilCode, ImportTask)>, StoreError> {
     // Claims use real time, even if the service's clock is fixed.
     let now = permanence_store::clock::Clock::System.now();

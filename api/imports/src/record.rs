@@ -90,11 +90,11 @@ impl ImportIssue {
 pub struct IssueFilter {
     pub severity: Vec<String>,
     pub rule: Vec<String>,
-    /// Not those about these cases.
+    /// Issues about these cases are left out.
     pub hidden: Vec<CaseId>,
 }
 
-/// A task that a worker can start or resume.
+/// An entry of the queue, which a worker can start or resume.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ImportTask {
     Import(Import),

@@ -1,4 +1,4 @@
-//! Issues of an import's report and their positions in it.
+//! Builds the issues of an import's report, and gives each a position so that the report is sorted by file and row.
 
 use std::collections::HashMap;
 
@@ -10,10 +10,10 @@ use permanence_store::ids::CaseId;
 
 use crate::record::ImportIssue;
 
-/// An issue without a position.
+/// An issue of the report that is not stored yet, and so has no position.
 #[derive(Debug, Clone)]
 pub struct Line {
-    /// Reference of the child that it is about.
+    /// Reference of the child whom the issue is about.
     child: Option<String>,
     /// Position of its table, for files with several tables.
     table: i64,
@@ -102,7 +102,7 @@ impl Line {
         }
     }
 
-    /// The same issue with a rule and a message that the reader of returns does not know.
+    /// Replaces the rule id and the message, for issues that `permanence-returns` does not define.
     pub(crate) fn saying(mut self, rule: &str, message: &str) -> Self {
         self.text.rule = rule.to_owned();
         self.text.message = message.chars().take(MAX_MESSAGE).collect();
@@ -123,7 +123,7 @@ impl Line {
         &self.text.severity
     }
 
-    /// Reference of the child that it is about.
+    /// Reference of the child whom the issue is about.
     pub(crate) fn child(&self) -> Option<&str> {
         self.child.as_deref()
     }
@@ -157,7 +157,7 @@ impl From<Issue> for Line {
     }
 }
 
-/// An issue about a case, or about one member of it or of its records.
+/// An issue about a case, or about one field of the case or of its records.
 pub(crate) fn of_rule(reference: &str, rule: Rule, action: Action, member: Option<&str>) -> Line {
     let mut line =
         Line::of_case(reference, rule.id(), rule.severity().as_str(), action.as_str(), rule.text());
@@ -165,7 +165,7 @@ pub(crate) fn of_rule(reference: &str, rule: Rule, action: Action, member: Optio
     line
 }
 
-/// Several cases have references like the child's, so none of them is changed.
+/// The issue for a child whose reference matches several cases, none of which is changed.
 pub(crate) fn several_cases(reference: &str) -> Line {
     Line::of_case(
         reference,
@@ -176,21 +176,21 @@ pub(crate) fn several_cases(reference: &str) -> Line {
     )
 }
 
-/// An earlier release has stored two cases whose references or ids differ only in padding.
+/// The issue for two stored cases whose references or ids differ only in surrounding spaces, as an earlier release allowed.
 pub(crate) fn padded_twin(reference: &str) -> Line {
     let message = "Another case has this reference or id, apart from the spaces around it. If it is the same child, merge the two cases.";
     let (severity, action) = (Severity::Warning.as_str(), Action::KeptAsItStands.as_str());
     Line::of_case(reference, "case_similar", severity, action, message)
 }
 
-/// A contradiction in the records of a child, which the weekly list has under questions.
+/// The issue for a contradiction in a child's records. The weekly list shows the same contradiction as a question.
 pub(crate) fn of_doubt(reference: &str, doubt: Doubt) -> Line {
     let message = format!("{} {}", doubt.message(), doubt.next_step());
     let (severity, action) = (Severity::Warning.as_str(), Action::KeptAsItStands.as_str());
     Line::of_case(reference, doubt.code(), severity, action, &message)
 }
 
-/// A table of an SSD extract lacks rows that the episodes of these children need.
+/// The issue for a table of an SSD extract that lacks rows to which episodes refer.
 pub(crate) fn unlinked(table: Table, children: u32) -> Line {
     let missing = match table {
         Table::SsdClaPlacement => "placement",
@@ -211,7 +211,7 @@ pub(crate) fn unlinked(table: Table, children: u32) -> Line {
         .saying("episode_not_linked", &message)
 }
 
-/// A table of an SSD extract has a change that the child's open episode lacks.
+/// The issue for a table of an SSD extract that has a change which the child's open episode lacks.
 pub(crate) fn outdated(reference: &str, table: Table) -> Line {
     let what = if table == Table::SsdClaPlacement { "placement" } else { "legal status" };
     let name = table.name();
@@ -224,7 +224,7 @@ pub(crate) fn outdated(reference: &str, table: Table) -> Line {
         .saying("episode_out_of_date", &message)
 }
 
-/// A complete SSD extract cannot show a missing plan.
+/// The issue for an SSD extract that is declared complete, but cannot be trusted to show which children have no plan.
 pub(crate) fn plan_doubt(doubt: PlanDoubt, file: &str) -> Line {
     let (rule, message) = match doubt {
         PlanDoubt::Absent => (
@@ -244,7 +244,7 @@ pub(crate) fn plan_doubt(doubt: PlanDoubt, file: &str) -> Line {
     Line::from(Issue { table: Some(Table::SsdClaCarePlan), ..issue }).saying(rule, message)
 }
 
-/// A file names a worker who is not among the council's people.
+/// The issue for a social worker in a file who is not among the council's staff.
 pub(crate) fn unknown_worker(reference: &str) -> Line {
     let message = "No person has the name or registration number of this child's worker, so that worker does not see the child. Add it to the staff.";
     let (severity, action) = (Severity::Warning.as_str(), Action::ValueNotUsed.as_str());
@@ -253,14 +253,14 @@ pub(crate) fn unknown_worker(reference: &str) -> Line {
     line
 }
 
-/// A table has open rows of several people for one post.
+/// The issue for a post, such as social worker, in which several people have an allocation without an end date.
 pub(crate) fn open_rows(reference: &str, member: &str) -> Line {
     let message = "The child has open rows of several people for this post. The person who has the case keeps it until their row ends. End the other rows in the case system.";
     of_rule(reference, Rule::RowContradicted, Action::ValueNotUsed, Some(member))
         .saying(Rule::RowContradicted.id(), message)
 }
 
-/// A source still has a record or a text that a redaction has removed.
+/// The issue for a record or text that a redaction has removed, and that the source has sent again.
 pub(crate) fn redacted(reference: &str, field: &str, action: Action) -> Line {
     let message = "A redaction has removed this record, or a text in it, so that was not stored again. Correct the source.";
     let mut line = Line::of_case(

@@ -1,4 +1,4 @@
-//! Imports uploaded as a form: files are stored while the form is being read.
+//! Reads an import that is uploaded as `multipart/form-data`. Each file is stored while it arrives, so it can have any size.
 
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::{Form, FormPart, FormParts, Reply};

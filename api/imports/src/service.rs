@@ -60,7 +60,7 @@ pub struct Followed {
 pub struct ImportResult {
     /// Rows in all files: the sum of used and unused rows.
     pub rows_read: u32,
-    /// Rows added to a history.
+    /// Rows that were used.
     pub rows_used: u32,
     /// Rows not used, each listed in the report.
     pub rows_not_used: u32,
@@ -76,7 +76,7 @@ pub struct ImportResult {
     pub events_changed: u32,
     /// Care events withdrawn because the returns no longer contain them.
     pub events_withdrawn: u32,
-    /// People, facts and other records that plain tables created.
+    /// People, facts and other records created from the council's own tables.
     pub records_created: u32,
     pub records_changed: u32,
     /// Issues about data that could not be used.
@@ -121,11 +121,11 @@ pub(super) async fn create(
     create_of(services, caller, arriving, hash, dry_run, once).await
 }
 
-/// Creates an import from uploaded files, and removes the files if it does not need them.
+/// Creates an import from files that are already stored. The files are removed if the request fails or repeats an earlier import.
 ///
 /// # Errors
 ///
-/// As [`create`].
+/// As [`create_from_memory`].
 pub async fn create_of(
     services: &Services,
     caller: &Caller,
@@ -184,7 +184,8 @@ pub async fn create_of(
     made
 }
 
-/// Whether a finished import read plain tables. What they do depends on the day, the cases and the people.
+/// Whether a finished import had the council's own tables.
+/// Their effect depends on the day and on the stored records, so the same files are imported again.
 fn has_plain_tables(import: &Import) -> bool {
     let result = ImportResult::deserialize(&import.result).unwrap_or_default();
     let mut tables = result.sections.iter().filter_map(|section| section.table);
@@ -210,7 +211,7 @@ pub(crate) async fn with_undo(
     Ok(Followed { import: without_content(import), undo })
 }
 
-/// Lists the syncs of a system, or without one the imports of files, latest first. Also returns the position of the next page.
+/// Lists the syncs of `system`, or the imports of files if it is `None`, latest first. Also returns the position of the next page.
 pub(crate) async fn list(
     services: &Services,
     caller: &Caller,
@@ -246,7 +247,7 @@ pub async fn list_issues(
     list_issues_for(services, caller, is_sender, id, filter, after, limit).await
 }
 
-/// The same. Those who send the files also get the reference of a child who has no case.
+/// Like [`list_issues`], but `is_sender` decides whether an issue shows the reference of a child who has no case.
 pub(crate) async fn list_issues_for(
     services: &Services,
     caller: &Caller,
@@ -260,7 +261,7 @@ pub(crate) async fn list_issues_for(
         import_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
         let found = import_issue_list(conn, &caller.council, id, &filter, after, one_more(limit));
         let mut found = found.await?;
-        // The case may be hidden from the caller.
+        // A reference is not shown if a case has it by now, because that case may be hidden from the caller.
         let keys: Vec<String> =
             found.iter().filter_map(|it| it.reference.as_deref()).map(index_key).collect();
         let cases = match keys.is_empty() {

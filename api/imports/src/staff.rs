@@ -17,12 +17,12 @@ use crate::tables::staff::REGISTER;
 
 pub(crate) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
 
-/// The people whom a source can name. Only `carers` has the carers.
+/// An index of the council's people. Carers are indexed separately, in `carers`.
 #[derive(Debug, Default)]
 pub(crate) struct Staff {
     today: NaiveDate,
     people: HashMap<PersonId, Person>,
-    /// Everyone who has had an id, an email address or a name.
+    /// The people by the `name_key` of each id, email address and name that they have, or had before an update.
     named: HashMap<String, Vec<PersonId>>,
     pub(crate) carers: Carers,
 }
@@ -68,13 +68,13 @@ impl Staff {
         self.people.values().any(|it| it.team.is_some())
     }
 
-    /// The user id of the person whom a text names, or else the text.
+    /// The user id of the person whom a text names, or the text itself if there is none.
     pub(crate) fn id_or<'a>(&'a self, text: &'a str) -> &'a str {
         self.find(text).ok().and_then(|it| it.reference.as_deref()).unwrap_or(text)
     }
 
-    /// Whether a case system's id gives a child to no one. An id with letters may be the user id of a worker who has no record,
-    /// unless the council keeps registration numbers.
+    /// Whether a worker's id from a case system matches no current member of staff, so that no one would see the child.
+    /// An unknown id with letters is accepted as the user id of a worker without a person record, unless the council keeps registration numbers.
     pub(crate) fn lacks(&self, id: &str) -> bool {
         let has_number = |it: &Person| it.external_refs.iter().any(|it| it.system == REGISTER);
         match self.find(id) {
@@ -97,7 +97,7 @@ impl Staff {
         self.choose(self.with_key(text), text)
     }
 
-    /// The user id of the person whom a system names by one of their ids. Its own id for them comes before those of others.
+    /// The user id of the person with this id. If several people have it, an id in the sending `system` wins.
     pub(crate) fn user_id(&self, system: &str, text: &str) -> Option<&str> {
         let (mut found, wanted) = (self.with_key(text), name_key(text));
         found.retain(|person| ids(person).any(|id| name_key(id) == wanted));
@@ -154,7 +154,7 @@ pub(crate) async fn everyone(
     of_kinds(services, council, vec![PersonKind::Staff, PersonKind::Other]).await
 }
 
-/// The people of these kinds; all if there are none.
+/// Lists the people of these kinds. An empty list of kinds means everyone.
 async fn of_kinds(
     services: &Services,
     council: &CouncilCode,

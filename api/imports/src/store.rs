@@ -1,7 +1,6 @@
-//! Imports with their status, progress and result.
+//! Stores imports with their status, progress and result, in the table `imports`.
 //!
-//! Table `imports`. The content of the files is in `import_chunks` until the import has ended.
-//! See `import_work` for the assignment to workers and `import_issues` for the report.
+//! The content of their files is in `store_chunks`, their reports in `store_issues`, and the queries of the queue in `store_work`.
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;
@@ -29,7 +28,7 @@ row! {
 
 code_fields!(ImportStatus);
 
-/// Lists the syncs of a system, or without one the imports of files, latest first. Statuses, if given, limit the list.
+/// Lists the syncs of `system`, or the imports of files if it is `None`, latest first. An empty `status` matches all.
 pub async fn import_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -70,7 +69,7 @@ pub async fn import_latest(
     Ok(load!(conn, latest.select(Import::as_select()))?.pop())
 }
 
-/// The progress of the import that gives a council its coverage.
+/// The stored progress of the latest import of files that succeeded, apart from dry runs and undone imports.
 pub(crate) async fn import_last_progress(
     conn: &mut Conn,
     council: &CouncilCode,

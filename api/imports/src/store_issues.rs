@@ -166,7 +166,7 @@ pub(crate) async fn import_issue_list_general(
     )
 }
 
-/// Whether an import that was no dry run has an issue with this rule.
+/// Whether any import, apart from dry runs, has an issue with this rule.
 pub(crate) async fn import_issue_exists(
     conn: &mut Conn,
     council: &CouncilCode,

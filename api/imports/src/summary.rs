@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::service::ImportResult;
 
-/// The rules of the notices that are printed with the errors and warnings.
+/// The rule ids of the notices that are important enough to be printed with the errors and warnings.
 pub const PRINTED_NOTICES: [&str; 2] = ["legal_status_read", "cases_restricted"];
 
 /// The column of an issue about the whole list of restricted records.
@@ -26,7 +26,7 @@ pub struct Summary {
     tables: Vec<TableSummary>,
 }
 
-/// A table of a file, with the member names of the API.
+/// The totals of one table in a file, with the field names of the API.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TableSummary {
@@ -42,9 +42,9 @@ pub struct TableSummary {
 }
 
 impl Summary {
-    /// Reads the member `result` of the API's response; empty if the import has no result.
+    /// Reads the field `result` of the API's response. The summary is empty if the import has no result.
     pub fn of_response(mut result: Value) -> Result<Self, serde_json::Error> {
-        // The API names the members of a table differently from the stored result.
+        // The API's names for the fields of a table differ from those in the stored result.
         let tables = result.as_object_mut().and_then(|members| members.remove("sections"));
         let totals: Option<ImportResult> = serde_json::from_value(result)?;
         let tables = tables.map(serde_json::from_value).transpose()?;
@@ -161,7 +161,8 @@ impl TableSummary {
     }
 }
 
-/// Whether a confirmation would accept what an issue is about. A table that waits for one is reported as a file that is not used.
+/// Whether sending the import again with `confirm` would resolve an issue.
+/// A held-back table is reported with the action `file_not_used`.
 pub(crate) fn needs_confirmation(action: &str, rule: &str) -> bool {
     action == "held_back"
         || (action == "file_not_used"
@@ -169,7 +170,7 @@ pub(crate) fn needs_confirmation(action: &str, rule: &str) -> bool {
                 .contains(&rule))
 }
 
-/// What an import that succeeded has left out.
+/// The numbers of files, rows and changes that a successful import did not use.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Shortfall {
     files: usize,

@@ -1,5 +1,5 @@
-//! Whom a report counts for a reader, and how exactly. Every report asks here, so that no two of them can be subtracted to show
-//! a hidden child.
+//! Decides which children a report counts for a caller, and how exact its numbers may be.
+//! All reports use these rules, so that a caller cannot subtract one report from another to learn about a child whom they may not see.
 
 use std::collections::HashSet;
 
@@ -20,8 +20,8 @@ const PAGE: i64 = 100;
 pub enum Precision {
     /// Any period, with exact numbers.
     Days,
-    /// Whole months. Numbers are exact only for periods that cannot overlap, which single months are. Those of a longer period
-    /// are rounded and have no mean or median, because the difference of two could be one child's.
+    /// Whole months. Only a single month has exact numbers, because two such periods cannot overlap.
+    /// A longer period is rounded and has no mean or median, because the difference between two overlapping periods could be one child.
     Months,
     /// Whole quarters, with rounded numbers and no means.
     Quarters,
@@ -35,7 +35,7 @@ pub struct Audience {
     pub precision: Precision,
     /// The cases that the reader may see.
     readable: CaseScope,
-    /// The cases that only the server's seal hides from a reader whose roles cover all cases.
+    /// The cases that are hidden only by the automatic seal after an adoption, if the reader's roles cover all cases.
     sealed: HashSet<CaseId>,
 }
 
@@ -65,7 +65,8 @@ impl Audience {
                 });
                 audience.sealed.extend(sealed.await?);
             }
-            // A reader of some cases could subtract them from the council's exact numbers.
+            // Exact months are only for a caller who can read no case.
+            // One who reads some could subtract them from the council's numbers.
             None if context.caller.rights.has(Right::ReportsMonthly) => {
                 audience.precision = Precision::Months;
             }
@@ -80,6 +81,7 @@ impl Audience {
         CaseFilter { team: self.team.iter().cloned().collect(), ..CaseFilter::default() }
     }
 
+    /// Whether the report counts a case.
     /// A team's report omits a restricted case even if its reader may open it, because reports are passed on.
     #[must_use]
     pub fn counts(&self, case: &Case) -> bool {
@@ -87,13 +89,14 @@ impl Audience {
             || (case.team == self.team && !case.restricted && is_in_scope(&self.readable, case))
     }
 
-    /// Whether a number from 1 to 4 may include this child. A seal alone hides no number from a role that covers every case.
+    /// Whether the reader may see a number from 1 to 4 that includes this child.
+    /// An adoption seal alone does not prevent that if their roles cover all cases.
     #[must_use]
     pub fn may_single_out(&self, case: &Case) -> bool {
         is_in_scope(&self.readable, case) || self.is_only_sealed(case.id)
     }
 
-    /// Whether only the server's seal hides a case from a reader whose roles cover all cases.
+    /// Whether a case is hidden only by the automatic seal after an adoption, from a reader whose roles cover all cases.
     #[must_use]
     pub fn is_only_sealed(&self, id: CaseId) -> bool {
         self.sealed.contains(&id)
@@ -105,7 +108,8 @@ impl Audience {
         self.team.is_some() || (self.readable.all && self.readable.hidden.iter().all(is_no_loss))
     }
 
-    /// If not, figures on adoption and totals that include them are "not known": an adoption order seals the case.
+    /// Whether the report can count adoptions.
+    /// A team's report cannot, because it omits sealed cases and an adoption order seals the case.
     #[must_use]
     pub fn knows_adoptions(&self) -> bool {
         self.team.is_none()

@@ -1,4 +1,4 @@
-//! The audience of a request for a report.
+//! Determines from a request's permissions which children its report counts, and how exactly; see [`Audience`].
 
 use permanence_http::Reply;
 use permanence_http::auth::{Authz, scope};
@@ -6,7 +6,7 @@ use permanence_http::problem::{Problem, ProblemCode};
 
 use crate::audience::Audience;
 
-/// Refuses a caller who sees no case of the team.
+/// Builds the caller's audience. Fails with 403 if they ask for a team of which they can read no case.
 pub(crate) async fn audience(
     who: &Authz<scope::ReportsRead>,
     team: Option<&str>,

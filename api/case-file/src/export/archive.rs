@@ -1,4 +1,4 @@
-//! The export of a case as a zip file: its records, and every version of the files of its papers.
+//! Writes the export of a case as a zip file: its records, and every version of the files of its papers.
 
 use std::fs::File;
 use std::io::{self, Write as _};
@@ -17,7 +17,7 @@ use super::service::CaseExport;
 /// The papers of an export whose files the caller may read.
 pub(super) fn papers(export: &CaseExport, privileged: bool) -> Result<Vec<Paper>, StoreError> {
     let records = export.records.iter().filter(|one| one.record.kind == "paperwork");
-    // The events of early releases have other members, and no files. Files that are left out are a text.
+    // Papers from early releases have no list of files, and a list that was left out has been replaced by a text.
     let records = records
         .filter(|one| one.record.document.pointer("/details/files").is_some_and(Value::is_array));
     let papers = records.map(|one| Paper::deserialize(&one.record.document));

@@ -1,6 +1,6 @@
-//! The parts of an export in words, so that an officer can choose among them on a screen.
+//! Lists the parts of an export that can be left out, in words, so that an officer can choose among them on a screen.
 //!
-//! They are read from the page for staff. So the list has exactly what that page marks, in its order and its words.
+//! The list is derived from the HTML page for staff, so it has exactly the parts that this page marks, in the same order and words.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use super::quotes::sentences;
 use super::service::ExportedRecord;
 use super::wording::{Wording, as_sentence, cleaned, member_name};
 
-/// An entry does not repeat a longer text of one of its parts.
+/// A part's text that is longer than this is shortened to "…" in the text of its entry.
 const MAX_REPEATED: usize = 70;
 
 /// An entry of a child's copy, with the parts that can be left out of it.
@@ -67,7 +67,7 @@ pub struct ExportChoice {
     pub sentences: Vec<String>,
 }
 
-/// The entries of the page for staff that have a part, and then the letters.
+/// One entry for each paragraph or list item of the page that has a marked part, followed by one for each letter.
 pub(super) fn entries(page: &Document, plain: Wording<'_>) -> Vec<ExportEntry> {
     let (mut all, mut heading) = (Vec::new(), String::new());
     for block in &page.blocks {
@@ -106,7 +106,7 @@ fn entry(heading: &str, marked: &Text, plain: Wording<'_>) -> Option<ExportEntry
     Some(ExportEntry { heading: heading.to_owned(), text, parts })
 }
 
-/// No stored text is bold, so only a mark is bold and has a `#`.
+/// The ids of the parts that a run of text marks. Marks are the only bold texts that contain a `#`.
 fn marked_ids(run: &Run) -> Vec<&str> {
     match run {
         Run::Bold(mark) => mark.split_whitespace().filter_map(|it| it.strip_prefix('#')).collect(),

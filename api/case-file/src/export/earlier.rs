@@ -1,4 +1,4 @@
-//! What the audit log has beyond the current records: the values that changes replaced, and the reasons for changes.
+//! Derives the change history for an export from the audit log: the values that each change replaced, and its reason.
 
 use permanence_cases::merged::{MERGE, UNDO_MERGE};
 use permanence_panel::sittings::texts::ON_WHOLE_SITTINGS;
@@ -8,20 +8,20 @@ use serde_json::{Map, Value, json};
 use super::marks::is_empty;
 use crate::history::service::StandingRecord;
 
-/// Members that change with each version or each import, and say nothing about the child.
+/// Fields that change with each version or each import, and say nothing about the child.
 #[rustfmt::skip]
 const BOOKKEEPING: [&str; 11] = [
     "caseId", "createdAt", "dueKey", "file", "imported", "knownOn", "line", "minutesStatus", "recordedAt", "updatedAt", "version",
 ];
 
-/// The first status of a record. Its end is in the record itself.
+/// Initial statuses. A change from one of them is not listed, because the current record shows it.
 const FIRST_STATES: [&str; 3] = ["open", "listed", "awaiting_signatures"];
 
-/// Members that say which record of its kind this is.
+/// Fields that identify a record among others of its kind. The first that a record has describes it in a change.
 const ABOUT: [&str; 9] =
     ["name", "code", "document", "form", "tracker", "requestType", "list", "outcome", "kind"];
 
-/// A record as one event left it.
+/// A record as it was after one audit event.
 pub(super) struct Version {
     pub event: AuditEvent,
     pub document: Value,
@@ -29,7 +29,7 @@ pub(super) struct Version {
 
 /// The changes among the versions of one record, which are oldest first.
 pub(super) fn changes(kind: &str, versions: &[Version]) -> Vec<StandingRecord> {
-    // A merge that was undone can have joined two children.
+    // Merges that were undone are skipped, because they may have joined the records of two different children.
     let undone = versions.iter().rposition(|it| it.event.operation == UNDO_MERGE);
     let mut changes = Vec::new();
     let mut previous = &Value::Null;

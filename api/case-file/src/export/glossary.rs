@@ -6,7 +6,7 @@
 
 use permanence_returns::format::Format;
 
-/// Sentences by the kind of record, or of care event. Records of one day are in this order.
+/// The templates of the chronology, by kind of record or of care event. Records of one day are printed in this order.
 #[rustfmt::skip]
 pub(super) const STORY: &[(&str, &str)] = &[
     ("previous_permanence", "Before this time in care you had a permanent home: {details/option}.[ The order was made in {details/ordered}.]"),
@@ -63,25 +63,25 @@ pub(super) const LISTS: &[(&str, &[(&str, &str)])] = &[
     ]),
 ];
 
-/// For a kind of record without a sentence.
+/// The template for a kind of record that has none of its own.
 pub(super) const ANY_RECORD: &str =
     "[There is a record of {startedOn}|On {createdAt} a record was made].";
 
-/// For a care event that repeats another one, and has a note of its own.
+/// The template for a care event that duplicates another one, but has a note of its own.
 pub(super) const REPEATED: &str =
     "[A further note on the entry of {startedOn} says: {details/note}]";
 
-/// Comes before the sentence of every record.
+/// The prefix of a withdrawn record's sentence. It is empty for other records.
 pub(super) const WITHDRAWN: &str =
     "[This record was withdrawn on {withdrawnOn}, and no longer counts. It said: ]";
 
-/// The same for a decision that another one replaces.
+/// The prefix for a decision that a correction has replaced.
 pub(super) const CORRECTED: &str = "[This entry was made by mistake and was corrected on {withdrawnOn}. It does not count. It said: ]";
 
-/// The same if the other one has the same outcome.
+/// The prefix for a decision that a correction has replaced with the same outcome.
 pub(super) const REWORDED: &str = "[This entry was corrected on {withdrawnOn}, and its outcome stayed the same. Before that it said: ]";
 
-/// The words for an object, by the name of its member.
+/// The templates for nested objects, by the name of the field that holds them.
 #[rustfmt::skip]
 pub(super) const PARTS: &[(&[&str], &str)] = &[
     (&["externalRefs", "mergedIds"], "{id} in {system}"),
@@ -102,7 +102,7 @@ pub(super) const PARTS: &[(&[&str], &str)] = &[
     (&["withdrawal"], "{reason}"),
 ];
 
-/// Labels that are better than the name of their member.
+/// The labels of fields whose own name would not be clear to the child.
 #[rustfmt::skip]
 pub(super) const LABELS: &[(&str, &str)] = &[
     ("assigneeId", "given to"), ("away", "people who took no part"), ("cc", "copies to"), ("childName", "your name"),
@@ -120,7 +120,7 @@ pub(super) const LABELS: &[(&str, &str)] = &[
     ("proForma", "template"), ("wording", "version of the letter"), ("ssdPersonId", "your number in the council’s reporting database"),
 ];
 
-/// Members whose name is a good label.
+/// Fields whose own name is a good label.
 #[rustfmt::skip]
 pub(super) const NAMED: &[&str] = &[
     "absent", "acceptedUntil", "action", "actions", "adjournments", "approvals", "approvedByChairOn", "assessment", "assignedTo", "attendance",
@@ -134,14 +134,14 @@ pub(super) const NAMED: &[&str] = &[
     "toSection", "untilAt", "value", "year", "putOffBecause", "putOffFrom", "reopenedBecause",
 ];
 
-/// Members that name a member of staff or another person by an id.
+/// Fields that name a member of staff or another person by an id.
 #[rustfmt::skip]
 pub(super) const STAFF: [&str; 17] = [
     "approvedBy", "askedBy", "assigneeId", "by", "cancelledBy", "completedBy", "draftedBy", "dueSetBy", "grantedBy", "person",
     "personRef", "placedBy", "recordedBy", "releasedBy", "signedBy", "socialWorker", "submittedBy",
 ];
 
-/// Members that say how the program and the council's rules work, and nothing about the child. The page says that it omits them.
+/// Fields about how the program and the council's rules work, which say nothing about the child. The page says that it omits them.
 #[rustfmt::skip]
 pub(super) const TECHNICAL: &[&str] = &[
     "correctedFrom", "filesDecision", "fittedNowhere", "hasRefusedRow", "keepsOutcome",
@@ -155,7 +155,8 @@ pub(super) const TECHNICAL: &[&str] = &[
     "setByPanel", "severity", "sha256", "silent", "size", "sourceKey", "table", "textVersion", "updatedAt", "version",
 ];
 
-/// What imports and rules note for themselves. It can have free text, so it is marked in the data file.
+/// Fields in which imports and rules keep their own state.
+/// The page omits them, but they can have free text, so the JSON export marks them.
 pub(super) const INTERNAL: [&str; 7] =
     ["allocatedBy", "fromTable", "lastSent", "overridden", "overriddenFacts", "signOff", "synced"];
 
@@ -163,7 +164,7 @@ pub(super) const INTERNAL: [&str; 7] =
 pub(super) const FLAGS: [&str; 6] =
     ["emergency", "excluded", "maintainedByChair", "nonWorkingDay", "restricted", "setAside"];
 
-/// Facts of a decision that list records which have their own sentences.
+/// Facts of a decision that are only copies of other records, which the page already shows.
 #[rustfmt::skip]
 pub(super) const COPIED_LISTS: [&str; 7] =
     ["attended", "documents", "memberViews", "panelDecisions", "panelHearings", "present", "reviews"];
@@ -179,7 +180,7 @@ pub(super) const SOURCES: [(&str, &str); 6] = [
     ("imported_table", "tables that staff kept"),
 ];
 
-/// Words for the reader, by member and code, where the label for staff is too short or unkind.
+/// Plain words for codes, by field, where the label for staff is too short or unkind for the child to read.
 #[rustfmt::skip]
 const PLAIN: &[(&str, &[(&str, &str)])] = &[
     ("legalStatus", &[

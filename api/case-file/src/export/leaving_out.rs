@@ -1,4 +1,5 @@
-//! Takes the marked and the chosen parts out of an export. Every format is written from the result, so none can show more.
+//! Removes from an export the parts that must not go to the child: those that are marked, and those that an officer has chosen.
+//! The JSON, the page and the zip file are all written from the result, so none can show more than the others.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,10 +37,10 @@ pub enum LeftOutKind {
 /// The number of parts that were left out, by the code of their kind.
 pub(super) type LeftOut = BTreeMap<&'static str, usize>;
 
-/// What an officer has chosen for a copy.
+/// An officer's choice of what to leave out of the child's copy.
 pub(super) struct Choice<'a> {
     pub marked: ExportLeaveOut,
-    /// Ids of further parts to leave out, each with the number of a sentence if it is only that.
+    /// Ids of further parts to leave out. `ID.2` names only the second sentence of a part.
     pub omit: &'a [String],
     /// Ids of marked parts to keep.
     pub keep: &'a [String],
@@ -53,8 +54,10 @@ struct Omitted {
 }
 
 impl Choice<'_> {
+    /// Removes the chosen parts from the export, and counts them.
+    ///
     /// # Errors
-    /// The pointer to an entry of `omit` or `keep` that names no part.
+    /// The JSON pointer to an entry of `omit` or `keep` that names no part.
     pub fn apply(&self, export: &mut CaseExport) -> Result<LeftOut, String> {
         let all = || export.records.iter().chain(&export.letters).chain(&export.changes);
         let marked = all().flat_map(|one| {
@@ -79,7 +82,7 @@ impl Choice<'_> {
         Ok(left_out)
     }
 
-    /// Replaces the parts of a record with notes. Returns false if the whole record is left out.
+    /// Replaces the parts that are left out of a record with "[left out: …]". Returns false if the whole record is left out.
     fn is_kept(&self, one: &mut ExportedRecord, omitted: &Omitted, left_out: &mut LeftOut) -> bool {
         for part in &one.marks.parts {
             let is_left_out = self.omit.contains(&part.id)

@@ -1,4 +1,4 @@
-//! The facts of an imported list in the reader's words. Their names are those of the rules, and mean nothing to a child.
+//! Writes the facts from an imported list in plain words for the export page, because their own names would mean nothing to a child.
 
 use permanence_core::code::snake;
 use serde_json::Value;
@@ -25,14 +25,14 @@ const LABELS: &[(&str, &str)] = &[
     ("special_guardianship_order_on", "date of a special guardianship order"),
 ];
 
-/// The facts with these endings say how far a list reaches, or how the program has read it.
+/// Facts with these endings describe the list itself, not the child, and are omitted.
 const OF_THE_LIST: [&str; 4] = ["_known_from", "_known_to", "_is_listed", "_is_order_for_carers"];
 
-/// The facts whose first day tells the reader when something changed.
+/// The facts that are shown with the day from which their value applied.
 const DATED: [&str; 2] = ["legal_status", "looked_after"];
 
 impl Wording<'_> {
-    /// One fact of a list; `None` if it says nothing about the child.
+    /// Writes one fact of a list. Returns `None` if it says nothing about the child.
     pub(super) fn listed_fact(self, at: &str, name: &str, fact: &Value) -> Option<String> {
         let code = snake(name);
         if OF_THE_LIST.iter().any(|ending| code.ends_with(ending)) {

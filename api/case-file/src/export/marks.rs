@@ -1,4 +1,4 @@
-//! Marks in a record what has to be checked before it is given to the child or their representative.
+//! Marks the parts of a record that an officer must check before an export goes to the child or their representative.
 //!
 //! A text is marked unless it is known to be a code, a date, an id or the child's own name.
 
@@ -18,26 +18,26 @@ use crate::history::service::{StandingRecord, pointer_to};
 /// Records that may be withheld as a whole: legal advice, who has access to a restricted case, and holds.
 const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
 
-/// Members that may be withheld.
+/// Fields that may be withheld.
 const RESTRICTED: [&str; 3] = ["advice", "earlierWordings", "privileged"];
 
 /// The facts that a decision copies from legal advice.
 const ADVICE_FACTS: [&str; 5] =
     ["exceptionalReason", "givenBy", "givenOn", "legalAdvice", "legalAdviceConfirmedOn"];
 
-/// Members about other people, beside those of [`STAFF`].
+/// Fields about other people, besides those in [`STAFF`].
 #[rustfmt::skip]
 const OTHERS: [&str; 12] = [
     "carer", "carers", "files", "interests", "livesWithChild", "paragraphs", "personId", "personName", "present", "recipient",
     "relationship", "siblings",
 ];
 
-/// Members of a case with text about the child.
+/// Fields of a case that identify the child, and so need no check.
 #[rustfmt::skip]
 pub(super) const OWN: [&str; 9] =
     ["givenName", "familyName", "childName", "reference", "references", "formerReferences", "otherReference", "ssdPersonId", "id"];
 
-/// Members in which a single word is a code, although it is in no list of the council.
+/// Fields in which a single word is a code, even if none of the council's code lists has it.
 #[rustfmt::skip]
 const CODES: [&str; 21] = [
     "about", "capacity", "code", "decidedBy", "document", "form", "kind", "list", "minutesStatus", "mode", "panel", "role",
@@ -58,12 +58,12 @@ pub struct Marks {
 /// Marks the records of one child.
 pub(super) struct Marker<'a> {
     pub policy: &'a Policy,
-    /// Each text that quotes one of these is restricted.
+    /// Texts that are withheld. Any other text that quotes one of them is marked as restricted.
     pub withheld: Withheld,
 }
 
 impl Marker<'_> {
-    /// Withholds the reasons for which a case is restricted, or a person has access to it.
+    /// Adds the reasons given in a restricted record, such as why a person has access to the case, to the withheld texts.
     pub fn learn(&mut self, record: &StandingRecord) {
         if is_restricted(record) {
             for reason in texts_of(&record.document, &["reason"]) {
@@ -87,7 +87,8 @@ impl Marker<'_> {
         marks
     }
 
-    /// `within` is whether the value is inside a part about other people.
+    /// Marks the field `name` at `pointer`, and all below it.
+    /// `within` says that an enclosing field is already marked as about other people.
     fn examine(
         &self,
         marks: &mut Marks,
@@ -130,7 +131,7 @@ impl Marker<'_> {
         }
     }
 
-    /// Whether no person can have typed a name into this text.
+    /// Whether a text is a code, a date or an id, and so cannot contain a person's name.
     fn is_code(&self, pointer: &str, name: &str, text: &str) -> bool {
         let dictionary = self.policy.dictionary();
         let is_listed = |code: Code| {
@@ -165,7 +166,7 @@ pub(super) fn is_about_others(member: &str) -> bool {
     OTHERS.contains(&member) || STAFF.contains(&member)
 }
 
-/// The texts of the members with these names, at any depth.
+/// The texts of the fields with these names, at any depth.
 pub(super) fn texts_of<'a>(value: &'a Value, names: &[&str]) -> Vec<&'a str> {
     match value {
         Value::Object(members) => {
@@ -177,7 +178,7 @@ pub(super) fn texts_of<'a>(value: &'a Value, names: &[&str]) -> Vec<&'a str> {
     }
 }
 
-/// Whether a value says nothing.
+/// Whether a value is null, or an empty text, list or object.
 pub(super) fn is_empty(value: &Value) -> bool {
     match value {
         Value::Null => true,

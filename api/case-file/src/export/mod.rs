@@ -1,4 +1,7 @@
-//! Everything that is held on one child, for a subject access request.
+//! The export of everything that is held on one child, for a subject access request.
+//!
+//! `service` gathers the records, and `marks` and `withdrawn` mark what an officer must check.
+//! `leaving_out` removes what the officer chooses, and `page` and `archive` write the result.
 
 mod archive;
 mod choices;

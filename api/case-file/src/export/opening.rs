@@ -41,7 +41,8 @@ const COMPUTER: &str = "The system checks dates and papers against the councilâ€
 const WORDS: &str = "A placement is where you lived. Permanence means a home for the rest of your childhood. Special guardianship is a court \
     order that lets a carer bring you up. An IRO (independent reviewing officer) checks the councilâ€™s plan for you. Minutes are the notes of a meeting.";
 
-/// The records that need a permission of their own.
+/// The kinds of record that need a further permission, in words.
+/// The introduction says which of them the exporting user could not read.
 const NEEDS: [(Right, &str); 6] = [
     (Right::PanelRead, "the work of panels"),
     (Right::FormsRead, "forms"),
@@ -59,13 +60,13 @@ const LEFT_OUT: [(LeftOutKind, &str); 5] = [
     (LeftOutKind::Files, "the files of papers"),
 ];
 
-/// What the opening says beyond the records.
+/// The details that the introduction needs besides the exported records.
 pub(super) struct Opening<'a> {
     pub council: &'a str,
     pub readable: &'a Readable,
     /// `None` if the record is kept without an end.
     pub kept_until: Option<NaiveDate>,
-    /// `None` for the copy with the marks.
+    /// What was left out of the child's copy; `None` in the copy for staff, which has everything, with marks.
     pub left_out: Option<&'a LeftOut>,
 }
 

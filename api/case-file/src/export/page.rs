@@ -1,4 +1,5 @@
-//! The export of a case as a document for the person whom it is about.
+//! Writes the export of a case as a document that the child can read: their details, a chronology, changes, letters and readers.
+//! The sentences come from the templates in `glossary`.
 
 use std::collections::BTreeSet;
 
@@ -33,13 +34,13 @@ use super::wording::{Wording, as_sentence, bold, cleaned, day_of, paragraph};
 use crate::history::readable::Readable;
 use crate::overview::views_timeline::TimeInCareView;
 
-/// What the rules looked at for a decision, and what they found. It is written apart from the story.
+/// The fields of a decision with the rules' inputs and findings. They get a section of their own, after the chronology.
 const CHECKS: [&str; 3] = ["/findings", "/details/results", "/facts"];
 
-/// The days of a record whose sentence has none.
+/// A template that only supplies the date of a record whose own template has none.
 const OWN_DAYS: &str = "{startedOn}{endedOn}";
 
-/// Without `left_out` the page shows the marks.
+/// Writes the page. Without `left_out` it is the copy for staff, which shows the marks.
 pub(super) async fn page(
     context: &CouncilContext,
     readable: &Readable,
@@ -122,7 +123,7 @@ impl<'a> Page<'a> {
     fn records(&mut self, timeline: &Timeline) {
         let Some((case, records)) = self.plain.export.records.split_first() else { return };
         let details = self.wording(case).details("", &case.record.document);
-        // Imports keep copies of the members.
+        // Imports store copies of some fields, which would otherwise be printed twice.
         let details: Vec<String> = details.into_iter().unique().collect();
         let opened = self.plain.sentence(
             "This record was opened on {createdAt}.",
@@ -181,7 +182,7 @@ impl<'a> Page<'a> {
         )
     }
 
-    /// A record in words, with its day and its place within that day.
+    /// Writes a record as a paragraph, and returns it with its sort key: its day, and its rank within that day.
     fn entry(
         &self,
         sentences: &[(&str, &str)],
@@ -189,22 +190,22 @@ impl<'a> Page<'a> {
     ) -> ((NaiveDate, usize), Text) {
         let (wording, mut rest) = (self.wording(one), one.record.document.clone());
         let mut kind = one.record.kind.clone();
-        // The member `kind` of a follow-up repeats the kind of its record.
+        // A care event's template is chosen by its field `kind`. In a task, that field only repeats the kind of the record.
         if let Some(own) = rest.get_mut("kind").filter(|own| kind == "care_event" || **own == kind)
         {
             kind = own.take().as_str().unwrap_or_default().to_owned();
         }
         self.repeats.complete(&kind, &mut rest);
-        // The name of a system says nothing to the reader.
+        // The name of the sending system means nothing to the child.
         if rest.get("sourceKey").is_some_and(Value::is_string) {
             rest.get_mut("source").map(Value::take);
         }
-        // Nor does the place in it at which a task files a document.
+        // The place in the case system at which a task files a document means nothing to the child.
         rest.pointer_mut("/details/place").map(Value::take);
         for pointer in CHECKS.iter().filter(|_| kind == "decision") {
             rest.pointer_mut(pointer).map(Value::take);
         }
-        // No panel has ratified it by that, whatever the council calls its yes.
+        // An urgent decision is made outside a panel, so "ratified" would mislead even if it is the council's code for yes.
         let is_urgent = rest.get("kind").is_some_and(|it| it == "urgent");
         if let Some(outcome) = rest.get_mut("outcome").filter(|it| is_urgent && **it == "ratified")
         {
@@ -242,7 +243,7 @@ impl<'a> Page<'a> {
         (!note.is_empty() && !one.is_withdrawn()).then(|| (place, paragraph(&note, &[])))
     }
 
-    /// The first date that a sentence names.
+    /// The value of the first date field in a template. A sitting counts as its date.
     fn day(&self, pattern: &str, document: &Value) -> Option<NaiveDate> {
         pattern.split(['{', '}']).skip(1).step_by(2).find_map(|path| {
             let text = document.pointer(&format!("/{path}"))?.as_str()?;
@@ -301,7 +302,7 @@ impl<'a> Page<'a> {
             self.document.heading(2, wording.title_of_letter(letter));
             self.document.paragraph(wording.mark("/paragraphs").replace(char::is_control, ""));
             let paragraphs = letter.get("paragraphs").cloned().unwrap_or_default();
-            // A letter that is left out is one text.
+            // In a letter that was left out, the list of paragraphs has been replaced by a single text.
             let paragraphs = paragraphs.as_array().cloned().unwrap_or_else(|| vec![paragraphs]);
             for (place, text) in paragraphs.iter().filter_map(Value::as_str).enumerate() {
                 let mark =
@@ -315,7 +316,8 @@ impl<'a> Page<'a> {
         let (mut seen, mut entries) = (BTreeSet::new(), Vec::new());
         for one in self.plain.export.records.iter().filter(|one| one.record.kind == "decision") {
             let (wording, mut decision) = (self.wording(one), one.record.document.clone());
-            // The story has the facts that were sent with it, and the others are copies. An older decision does not say which are which.
+            // The chronology shows the facts that were sent with a decision, and its other facts are copies of records.
+            // Older decisions do not separate the two, so their facts are shown here.
             let is_older = decision.pointer("/details/facts").is_none();
             if let Some(facts) = decision.get_mut("facts").and_then(Value::as_object_mut) {
                 facts.retain(|name, _| {

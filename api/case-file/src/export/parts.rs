@@ -1,7 +1,7 @@
-//! Gives an id to each part that an officer can leave out.
+//! Gives an id to each part of an export that an officer can leave out.
 //!
-//! The id is a keyed digest of the content. So equal texts are left out together, a text that changes after the officer's
-//! check gets a new id, and an id in a URL reveals nothing.
+//! The id is a keyed digest of the part's content. So equal texts are left out together,
+//! a text that changes after the officer's check gets a new id, and an id in a URL reveals nothing.
 
 use std::collections::BTreeSet;
 
@@ -34,7 +34,7 @@ pub struct ExportPart {
 }
 
 impl ExportedRecord {
-    /// Names the marked parts, each paragraph of a letter, and the whole of any record but the case.
+    /// Adds an id for each marked part, for each paragraph of a letter, and for the whole record unless it is the case.
     pub(super) fn with_parts(mut self, key: &[u8]) -> Self {
         let Self { record, marks } = &mut self;
         let mut pointers: BTreeSet<String> =
@@ -44,7 +44,7 @@ impl ExportedRecord {
         pointers.extend((0..paragraphs.map_or(0, Vec::len)).map(|at| format!("/paragraphs/{at}")));
         for pointer in pointers {
             let content = match pointer.is_empty() {
-                // A record shares its id with its changes.
+                // A whole record and its changes share one id, so that they are left out together.
                 true => json!([record.kind, record.id]),
                 false => json!(record.document.pointer(&pointer)),
             };
@@ -66,14 +66,15 @@ impl ExportedRecord {
         self
     }
 
-    /// The parts that are one text.
+    /// The parts whose value is a single text, each with that text.
     pub(super) fn texts(&self) -> impl Iterator<Item = (&ExportPart, &str)> {
         let parts = self.marks.parts.iter();
         parts
             .filter_map(|part| Some((part, self.record.document.pointer(&part.pointer)?.as_str()?)))
     }
 
-    /// Also a task that was cancelled by a user, or with its decision or its import.
+    /// Whether the record was withdrawn.
+    /// That includes a task that was cancelled by a user, or because its decision or import was taken back.
     pub(super) fn is_withdrawn(&self) -> bool {
         let text = |pointer| self.record.document.pointer(pointer).and_then(Value::as_str);
         text("/withdrawnOn").or(text("/withdrawal/on")).or(text("/details/cancelledBy")).is_some()

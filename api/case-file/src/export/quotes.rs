@@ -1,20 +1,20 @@
-//! Finds the copies and quotations of texts.
+//! Detects copies and quotations of a text, so that what an export withholds in one record does not appear in another.
 
 use std::collections::HashSet;
 
-/// A shorter sentence of a withheld text can be in another text by chance.
+/// Minimum length of a sentence that counts as quoted. A shorter one can occur in another text by chance.
 const MIN_QUOTED_WORDS: usize = 4;
-/// The same for a whole text.
+/// Minimum length of a whole text that counts as quoted.
 const MIN_QUOTED_LETTERS: usize = 8;
-/// So many words in a row are a quotation, wherever they begin.
+/// This many consecutive words count as a quotation, even if they are not a whole sentence.
 const RUN_OF_WORDS: usize = 8;
 
-/// Texts that must not come back through a copy.
+/// An index of withheld texts, for finding quotations of them.
 #[derive(Default)]
 pub(super) struct Withheld {
     /// The texts and their sentences, as [`plain`] gives them.
     passages: Vec<String>,
-    /// Their [`runs`].
+    /// Every run of consecutive words in the texts; see [`runs`].
     runs: HashSet<String>,
 }
 

@@ -7,13 +7,14 @@ use serde_json::{Value, json};
 
 use super::service::{CaseExport, ExportedRecord};
 
-/// Codes that often only the return has, and that matter to the reader.
+/// Fields that are copied from a duplicate to the printed event. Often only the statutory return has them.
 const ADDED: [&str; 4] = ["need", "participation", "placementChange", "provider"];
 
 pub(super) struct Repeats(Vec<CareEvent>);
 
 impl Repeats {
-    /// A withdrawn event is a repeat only if it was imported, and another one has its day.
+    /// Finds the events that are not among the `distinct` ones.
+    /// A withdrawn event counts only if it was imported, and a distinct event has its kind and day.
     pub fn of(export: &CaseExport, distinct: &[&CareEvent]) -> Self {
         let events = export.records.iter().filter(|one| one.record.kind == "care_event");
         let events = events.filter_map(|one| CareEvent::deserialize(&one.record.document).ok());
@@ -41,7 +42,7 @@ impl Repeats {
         all.iter().any(|it| !self.has(it.record.id) && note(it) == note(repeat))
     }
 
-    /// Gives an event the codes that only its repeats of the same day have.
+    /// Copies into an event the codes that only its duplicates of the same day have.
     pub fn complete(&self, kind: &str, event: &mut Value) {
         let day = json!(event.get("startedOn"));
         let Some(Value::Object(details)) = event.get_mut("details") else { return };

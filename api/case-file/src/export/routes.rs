@@ -220,7 +220,7 @@ async fn export_case(
     Ok(About::cases([readable.case_id], Exported::Archive(file)))
 }
 
-/// 200 with the records of a child, alone or in a zip file with the files of their papers.
+/// The response of `exportCase`: a child's records as JSON, or a zip file that also has the files of their papers.
 enum Exported {
     Records(CaseExportView),
     Archive(Download),
@@ -244,7 +244,7 @@ impl Answers for Exported {
 
     fn describe(sketch: &mut Sketch) {
         <Json<CaseExportView> as Answers>::describe(sketch);
-        // With the schema of a file, generated clients would return "the records or a file".
+        // The zip file is described with the JSON schema too. Otherwise generated clients would return a union of the two types.
         let same = Content::new(Some(sketch.refer::<CaseExportView>()));
         sketch.answer_with(200, "Success.", &[], ZIP, same);
     }

@@ -1,4 +1,5 @@
-//! Gathers everything that is held on one child.
+//! Gathers everything that is held on one child for an export, and marks the parts that an officer must check.
+//! Most records come from the case's audit log. Minutes, issued letters and legal advice come from their own tables.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +40,7 @@ const ISSUED_LETTER: &str = "issued_letter";
 #[derive(Debug, Clone, PartialEq)]
 pub struct ExportedRecord {
     pub record: StandingRecord,
-    /// What has to be checked before it is given away.
+    /// The parts that an officer must check before the record is given out.
     pub marks: Marks,
 }
 
@@ -51,7 +52,7 @@ pub struct Readers {
     /// Number of people and systems.
     pub people: usize,
     pub reads: usize,
-    /// Time of the last one.
+    /// Time of the last read.
     pub last_at: DateTime<Utc>,
 }
 
@@ -104,7 +105,7 @@ pub(crate) async fn export(
             record.document = advice;
         }
     }
-    // Minutes that were drafted during a merge kept the other child's name when a release undid it.
+    // An earlier release left the other child's name in minutes that were drafted during a merge, when that merge was undone.
     let cases = logs.iter().filter(|((kind, _), _)| kind == "case").flat_map(|(_, all)| all);
     let references: Vec<_> = cases.map(|it| it.document.get("reference")).collect();
     for item in outside.minutes.iter_mut().filter_map(|it| it.document.as_object_mut()) {
@@ -160,7 +161,7 @@ async fn logs_of(
     for event in events {
         let Some(id) = event.subject_id else { continue };
         let key = (event.subject_kind.clone(), id);
-        // The attendance for a booking has the booking's id, and leaves with it.
+        // Records that have moved to another case are dropped. An attendance has the id of its booking, and so goes with it.
         match has_left(&event) {
             true => gone.insert(id),
             false => gone.remove(&id),
@@ -185,11 +186,11 @@ fn is_left_by_merge(Version { event, document }: &Version) -> bool {
 struct OutsideLog {
     advice: BTreeMap<AnyId, Value>,
     minutes: Vec<StandingRecord>,
-    /// Those of the minutes.
+    /// The changes to the child's items in the minutes.
     changes: Vec<StandingRecord>,
     letters: Vec<StandingRecord>,
     sittings: BTreeMap<SittingId, (Code, NaiveDate)>,
-    /// Also if the caller may not read it: its copies in other texts must be marked.
+    /// The legally privileged texts, loaded even if the caller may not read them, so that quotations of them can be marked.
     privileged: Vec<String>,
 }
 
@@ -202,7 +203,7 @@ async fn outside_log(
     let mut found = OutsideLog::default();
     let documents = logs.values().flatten().map(|version| &version.document);
     let items: Vec<&str> = documents.clone().flat_map(|it| texts_of(it, &["itemId"])).collect();
-    // One decision can be for all siblings of an item, and quote the privileged text on any of them.
+    // One decision can cover all siblings of an agenda item, and quote privileged text about any of them.
     let mut heard: BTreeSet<CaseId> = readable.cases.iter().copied().collect();
     let named = documents.flat_map(|document| texts_of(document, &["sittingId", "movedFrom"]));
     let sittings: BTreeSet<Uuid> = named.filter_map(|id| id.parse().ok()).collect();
@@ -239,7 +240,7 @@ async fn outside_log(
     }
     for ((_, id), versions) in logs.iter().filter(|((kind, _), _)| kind == "letter") {
         let code = versions.last().and_then(|last| last.document.get("code"));
-        // A letter that was reopened can have several issues.
+        // A letter that was reopened can have been issued several times.
         for letter in issued_letter_list(conn, council, Uuid::from(*id).into()).await? {
             let (issue, since) = (letter.id.untyped(), letter.issued_at);
             let paragraphs: Vec<String> =

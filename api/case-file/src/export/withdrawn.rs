@@ -1,4 +1,5 @@
-//! Restricts the text that was withdrawn or replaced, and its copies. The usual reason for that is a note on the wrong child.
+//! Marks withdrawn or replaced texts, and copies of them, as restricted in an export.
+//! A text is often withdrawn because it was entered for the wrong child.
 
 use std::collections::BTreeSet;
 
@@ -52,7 +53,8 @@ fn mark_papers_of_withdrawn_bookings(export: &mut CaseExport) {
     }
 }
 
-/// The staff who worked on a record, the reason for a correction and that for an earlier status stay true.
+/// Whether a part counts as withdrawn.
+/// The staff who worked on a record, and the reasons for a correction or an earlier status, remain true and do not.
 fn is_withdrawn(one: &ExportedRecord, part: &ExportPart) -> bool {
     let document = &one.record.document;
     let is_correction =

@@ -22,17 +22,17 @@ use super::marks::{Marks, OWN, is_empty};
 use super::service::CaseExport;
 use crate::history::service::pointer_to;
 
-/// Starts and ends a bold part. It is taken out of all stored text.
+/// A control character that starts and ends bold text. It is removed from all stored text before printing.
 const BOLD: char = '\u{1}';
 
 /// A longer detail gets a line of its own.
 const MAX_INLINE: usize = 70;
 
-/// Members whose own members are written as those of their parent.
+/// Objects whose fields are written as if they were fields of the parent.
 const WRAPPERS: [&str; 7] =
     ["content", "details", "evidence", "facts", "finding", "imported", "results"];
 
-/// The words for one record.
+/// Writes the values of one record in words, with their marks in the copy for staff.
 #[derive(Clone, Copy)]
 pub(super) struct Wording<'a> {
     pub export: &'a CaseExport,
@@ -43,7 +43,8 @@ pub(super) struct Wording<'a> {
 }
 
 impl Wording<'_> {
-    /// Fills a sentence of the glossary, and takes the members that it uses out of `value`.
+    /// Fills a template from the glossary, and removes the fields that it uses from `value`.
+    /// `at` is the JSON pointer of `value` in its record.
     pub fn sentence(self, pattern: &str, at: &str, value: &mut Value) -> String {
         let choose =
             |choices: &str| choices.split('|').find_map(|it| self.fill(it, at, value, true));
@@ -58,7 +59,8 @@ impl Wording<'_> {
         parts.into_iter().map(|(text, _)| text).collect()
     }
 
-    /// A part of a sentence with the members that it uses; `None` if it `needs_all` and one is missing.
+    /// Fills one segment of a template, and returns it with the pointers of the fields used.
+    /// Returns `None` if `needs_all` and a field is missing.
     fn fill(
         self,
         part: &str,
@@ -96,7 +98,7 @@ impl Wording<'_> {
         as_sentence(&title).trim_end_matches('.').to_owned()
     }
 
-    /// The members of an object, each with its label.
+    /// Writes each field of an object as "label: value".
     pub fn details(self, at: &str, value: &Value) -> Vec<String> {
         let mut details = Vec::new();
         for (name, member) in value.as_object().into_iter().flatten() {
@@ -116,7 +118,7 @@ impl Wording<'_> {
         details
     }
 
-    /// Each earlier value as a sentence without its beginning.
+    /// Writes each changed field as a clause, such as "the team was changed from … to …".
     pub fn differences(self, at: &str, before: &Value, after: &Value) -> Vec<String> {
         let mut found = Vec::new();
         for (name, old) in before.as_object().into_iter().flatten() {
@@ -138,7 +140,7 @@ impl Wording<'_> {
         found
     }
 
-    /// A value with its mark; `None` if it says nothing.
+    /// Writes a value, followed by its mark. Returns `None` if it is empty or not shown.
     pub fn value(self, at: &str, value: &Value) -> Option<String> {
         let name = member_name(at);
         let words = match value {
@@ -171,7 +173,7 @@ impl Wording<'_> {
                     return self.listed_fact(at, fact, value);
                 }
             }
-            // As an import last gave them.
+            // An object with `table` holds the worker or team that an import last set.
             "socialWorker" | "team" if value.get("table").is_some() => return text("value"),
             // The minutes copy a decision, which has its own sentence.
             "decision" | "recommendation"
@@ -208,12 +210,12 @@ impl Wording<'_> {
             return sitting.map(meeting);
         }
         Some(match day_of(text) {
-            // The role of the person is beside it.
+            // An unknown user id is omitted, because the person's role is printed beside it.
             _ if name == "personRef" && !text.starts_with('[') => return None,
             _ if OWN.contains(&name) => cleaned(text),
             _ if name == "name" && self.fact_label(text).is_some() => self.fact_label(text)?,
             _ if name == "message" => with_dates_in_words(&cleaned(text)),
-            // The vocabulary has tasks with the same codes.
+            // The vocabulary would give the label of a task that has the same code.
             _ if name == "statusReason" && Code::new(text).is_ok() => self.label(text),
             Some(day) => date_text(day),
             None => match (care_label(name, text), text.parse::<NaiveTime>()) {
@@ -285,7 +287,7 @@ impl Wording<'_> {
         bold(&format!("{mark} #{}", part.id))
     }
 
-    /// A member is written only if the glossary or the council has words for it, or a person can have typed it.
+    /// Whether the page shows a field: only if the glossary or the council has words for it, or a person can have typed its value.
     fn is_written(self, at: &str, name: &str, value: &Value) -> bool {
         // The opening of the page lists the sources.
         let is_listed = value.as_str().is_none_or(|source| look_up(&SOURCES, source).is_some());
@@ -303,12 +305,12 @@ impl Wording<'_> {
     }
 }
 
-/// The name of the member at a pointer. The entries of a list have its name.
+/// The name of the field at a JSON pointer. For an entry of a list, it is the name of the list.
 pub(super) fn member_name(pointer: &str) -> &str {
     pointer.rsplit('/').find(|it| it.parse::<usize>().is_err()).unwrap_or_default()
 }
 
-/// Whether a council's own schema decides what the members at this place mean.
+/// Whether a JSON pointer leads into content whose fields a council defines itself, such as a form's answers.
 pub(super) fn is_own_format(at: &str) -> bool {
     at.contains("/content/") || at.contains("/value/")
 }
@@ -320,7 +322,7 @@ pub(super) fn day_of(text: &str) -> Option<NaiveDate> {
     text.parse().ok().or_else(moment)
 }
 
-/// A stored text without the ids of the program.
+/// A stored text with each UUID replaced by "(an id)", and without the character that marks bold text.
 pub(super) fn cleaned(text: &str) -> String {
     let is_id = |part: &&str| part.parse::<Hyphenated>().is_ok();
     let ids = text

@@ -1,4 +1,4 @@
-//! Checks the day of a fact before it is stored. An impossible one is refused, and an unusual one gets a warning.
+//! Checks the date in a fact that a user sets, before it is stored. An impossible date is refused, and an unusual one gets a warning.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::{Child, child_of};
@@ -13,7 +13,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::uncounted;
 
-/// A birth and an admission can be expected. The weekly list asks about an admission in the future.
+/// Facts whose date may be in the future: an expected birth or admission to care.
 const EXPECTED: [&str; 2] = [DATE_OF_BIRTH, BECAME_LOOKED_AFTER_ON];
 
 /// A planned day that is further ahead than this probably has the wrong year.
@@ -26,7 +26,7 @@ pub(super) async fn check(
     let today = context.services.today();
     let policy = context.policy(today)?;
     let mut child = child_of(context, fact.case_id).await?;
-    // The note of a stored value can be corrected, whatever its day.
+    // An unchanged value is not checked again, so that its note can be corrected.
     let is_stored = child.said.iter().any(|it| it.name == fact.name && it.value == fact.value);
     child.said.retain(|it| it.name != fact.name);
     child.said.push(fact.clone());
@@ -42,7 +42,7 @@ pub(super) async fn check(
     Ok(uncounted.into_iter().chain(unusual(&child, fact, today)).collect())
 }
 
-/// Such a day would count as a step that was taken once it has passed.
+/// Refuses a future date for a fact about the past. Once that day had passed, it would count as something that was done.
 fn refuse_future(
     fact: &CaseFact,
     dictionary: &Dictionary,

@@ -1,4 +1,5 @@
-//! The facts of a case: the value that applies, its source, and the values of the other sources.
+//! Reads the facts of a case, such as its legal status or the date of its plan.
+//! Several sources can give one fact, so each has the value that applies, its source, and the values of the other sources.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,11 +25,11 @@ pub struct KnownFact {
     /// First day on which the value applies, if set.
     pub dated_on: Option<NaiveDate>,
     pub source: String,
-    /// Date for which the source reports the value; none for a fact set by name.
+    /// Date for which the source reports the value; `None` for a fact that was set directly, as with `putCaseFact`.
     pub known_on: Option<NaiveDate>,
     pub note: Option<String>,
     pub recorded_at: DateTime<Utc>,
-    /// Version of the fact set by name, starting at 1; 0 if it only follows from other records.
+    /// Version of the directly set fact, starting at 1; 0 if the fact only follows from other records.
     pub version: i64,
     pub others: Vec<OtherValue>,
 }
@@ -99,7 +100,7 @@ pub(crate) fn of_sheet(sheet: &Sheet<'_>, seal: &Seal) -> Vec<KnownFact> {
         if let Some(fact) = said.filter(|fact| applying.contains(fact)) {
             return Some(of_person(fact, accounts, seal));
         }
-        // A change must name the version of the stored fact, also if it does not apply.
+        // An update must name the version of the stored fact, even while another source's value applies.
         let version = said.map_or(0, |fact| fact.version);
         Some(KnownFact { version, ..of_source(child, name, settled.get(name)?, accounts)? })
     });

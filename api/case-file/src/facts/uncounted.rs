@@ -1,4 +1,5 @@
-//! Says why a value that a user sets changes nothing, so that no one enters it again and again.
+//! Warns a user when the value that they set for a fact has no effect, and says why, so that they do not keep entering it.
+//! The usual cause is a date before the present plan, placement or time in care.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::record::CaseFact;
@@ -14,7 +15,7 @@ use permanence_service::CouncilContext;
 const IF_WRONG: &str = "Correct the day if it is wrong.";
 const IF_TRUE: &str = "If it is right, record the day on which this is done again, or ask a manager to accept the delay.";
 
-/// `None` if the value counts. The child of the sheet has the fact.
+/// Returns the warning, or `None` if the value has an effect. `sheet` must already include the new fact.
 pub(super) fn warning(
     context: &CouncilContext,
     policy: &Policy,

@@ -1,4 +1,5 @@
-//! What a caller may read of the events of a case. Only a redaction changes events, so they are filtered when they are read.
+//! Filters the audit events of a case down to what a caller may read, for the history and the export.
+//! Events are stored complete and cannot be edited, so permissions are applied when they are read.
 
 use std::collections::BTreeSet;
 
@@ -33,7 +34,7 @@ pub struct Readable {
     /// The other cases that the caller may see.
     pub(crate) scope: CaseScope,
     rights: BTreeSet<Right>,
-    /// Whether the caller may read what is typed about whole sittings.
+    /// Whether the caller may read free text about a whole sitting, which can mention other children.
     sitting_texts: bool,
     moves: Vec<PaperMove>,
 }
@@ -70,13 +71,13 @@ impl Readable {
         services.store.read(read).await
     }
 
-    /// Whether the caller has a permission to read for this case.
+    /// Whether the caller has this permission for the case.
     #[must_use]
     pub fn has(&self, right: Right) -> bool {
         self.rights.contains(&right)
     }
 
-    /// Whether an event in these logs has data of this child alone.
+    /// Whether an event is about this child alone: not removed by a redaction, and not another child's from a merge that was undone.
     pub(crate) fn is_own(&self, event: &AuditEvent) -> bool {
         !event.is_removed()
             && !self.foreign.events.contains(&event.seq)
@@ -102,7 +103,7 @@ impl Readable {
     }
 }
 
-/// The record in an event, without what it has copied from records that have other readers.
+/// The record in an audit event, without internal fields and without data that it has copied from records with other permissions.
 pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreError> {
     let Some(text) = event.document.as_ref().filter(|_| !event.is_removed()) else {
         return Ok(None);
@@ -113,7 +114,7 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
         members.shift_remove(BLANKED);
     }
     match event.subject_kind.as_str() {
-        // Earlier versions wrote the interests in all items of a sitting into the event of each.
+        // Earlier versions stored the declared interests for all items of a sitting in the event of each item.
         "attendance" => {
             let booking = document.get("bookingId").cloned();
             let entries = document.get_mut("attendance").and_then(Value::as_array_mut);
@@ -123,7 +124,8 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
                 }
             }
         }
-        // The next import needs these notes. The timeline shows the plans that follow from them, and the periods are about siblings too.
+        // These entries are internal state for the next import, and the periods also cover siblings.
+        // The timeline shows the resulting plans.
         "source_facts" => {
             if let Some(Value::Array(facts)) = document.get_mut("facts") {
                 let is_note = |name: &Value| *name == SsdPlan::ENTRY || *name == SsdPeriod::ENTRY;
@@ -138,7 +140,7 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
         }
         "decision" => {
             let facts = document.get_mut("facts").and_then(Value::as_object_mut);
-            // This text is from the legal advice, where its readers find it.
+            // This text is a copy from the legal advice, which needs its own permission.
             if let Some(facts) = facts.filter(|facts| facts.contains_key(&camel(fact::GIVEN_BY))) {
                 facts.shift_remove(&camel(fact::EXCEPTIONAL_REASON));
             }

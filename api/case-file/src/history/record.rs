@@ -1,4 +1,4 @@
-//! The timeline entry of a case.
+//! An entry in the timeline of a case: a dated care event, booking, decision, task or import.
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
@@ -22,7 +22,7 @@ pub struct TimelineEntry {
     pub standing: Option<RequestStanding>,
     /// The carers whom a booking or a decision names.
     pub carers: Vec<Carer>,
-    /// A decision, with whether the policy takes it as a recommendation.
+    /// The decision, and whether the policy treats it as only a recommendation.
     pub decision: Option<Box<(Decision, bool)>>,
 }
 

@@ -34,7 +34,7 @@ pub(super) async fn entries(
     };
     let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
     let mut decisions = decision_list(conn, council, &all, &filter, page).await?;
-    // The undo of an import takes back what was never this child's history.
+    // A decision whose import was undone was never part of this child's history.
     decisions
         .retain(|it| it.details.withdrawal.as_ref().is_none_or(|why| why.reason != IMPORT_UNDONE));
     let requests = Requests::read(conn, council, &decisions).await?;

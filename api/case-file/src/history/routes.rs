@@ -234,7 +234,7 @@ async fn get_case_timeline(
     listing.page(entries.iter().map(|it| TimelineEntryView::new(it, &context)), next)
 }
 
-/// What the caller's permissions cover of a case.
+/// Determines which of a case's records the caller may read. Fails if some are sealed after an adoption.
 pub(crate) async fn readable<S: Scope>(who: &Authz<S>, case_id: Uuid) -> Reply<Readable> {
     if who.limits().sealed.iter().any(|it| it.case_id == case_id.into()) {
         let detail = "This includes records that were sealed after an adoption. Ask for a grant of access to the case.";

@@ -42,7 +42,7 @@ async fn list_sitting_changes(
     listing.page(changes.into_iter().map(|it| CaseChangeView::new(&it.event, it.differences)), next)
 }
 
-/// Removes the reason for a change, and those of the sitting and its apologies.
+/// Removes the free-text reasons from a change: that of the change itself, of the sitting's date, and of apologies.
 fn remove_texts(change: &mut CaseChange) {
     change.event.why = None;
     change.differences.retain(|one| one.pointer != "/offPatternReason");

@@ -1,4 +1,4 @@
-//! The history of a case: its changes, its state at any time, and its timeline.
+//! Reads the history of a case: its changes and its state at any past time, both from the audit log, and its timeline.
 
 use std::collections::HashMap;
 
@@ -22,16 +22,16 @@ use super::store::{case_timeline, for_each_event, import_entries};
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseChange {
     pub event: AuditEvent,
-    /// Members that changed; empty if the caller may not read the content.
+    /// Fields that changed; empty if the caller may not read the content.
     pub differences: Vec<Difference>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Difference {
-    /// JSON Pointer to the member.
+    /// JSON Pointer to the field.
     pub pointer: String,
     pub before: Option<Value>,
-    /// Value after the change; `None` if the member was removed.
+    /// Value after the change; `None` if the field was removed.
     pub after: Option<Value>,
 }
 
@@ -78,7 +78,7 @@ pub async fn changes_of_record(
     page_of_changes(services.work(caller), vec![filter], before, limit, None).await
 }
 
-/// Without `readable` the whole content is shown.
+/// Loads a page of changes. `readable` limits their content; without it, all is shown.
 async fn page_of_changes(
     work: Work,
     filters: Vec<AuditFilter>,
@@ -130,7 +130,7 @@ pub(crate) async fn as_of(
             let filter = AuditFilter { until, ..changes_of(case_id) };
             for_each_event(conn, &caller.council, &filter, &mut keep).await?;
         }
-        // The attendance for a booking has the booking's id, and leaves with it.
+        // Records that have moved to another case are dropped. An attendance has the id of its booking, and so goes with it.
         let gone = standing.values().filter(|event| has_left(event));
         let gone: Vec<AnyId> = gone.filter_map(|event| event.subject_id).collect();
         standing.retain(|(_, id), _| !gone.contains(id));
@@ -181,7 +181,7 @@ pub async fn timeline(
     Ok(whole_page(entries, limit, key))
 }
 
-/// Adds to each event the members that changed since the previous state; `events` are sorted newest first.
+/// Adds to each event the fields that changed since the previous state; `events` are sorted newest first.
 async fn compared(
     conn: &mut Conn,
     caller: &Caller,
@@ -225,7 +225,7 @@ async fn compared(
     Ok(changes)
 }
 
-/// The members that differ between two states of a record, except version and time of change, which always differ.
+/// The fields that differ between two states of a record, except version and time of change, which always differ.
 pub fn differences(before: Option<Value>, after: Option<Value>) -> Vec<Difference> {
     let mut found = Vec::new();
     compare("", before.as_ref(), after.as_ref(), &mut found);
@@ -258,7 +258,7 @@ fn compare(
     }
 }
 
-/// The JSON Pointer to a member of an object.
+/// The JSON Pointer to a field of an object.
 pub(crate) fn pointer_to(object: &str, member: &str) -> String {
     format!("{object}/{}", member.replace('~', "~0").replace('/', "~1"))
 }

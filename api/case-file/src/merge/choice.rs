@@ -1,4 +1,5 @@
-//! Decides which records move in a merge. A record that belongs to a booking, a decision or a follow-up moves with it.
+//! Decides which records move from a duplicate to the remaining case in a merge, and which move back in an undo.
+//! A record that belongs to a booking, a decision or a task moves with it.
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::{EPISODE, REVIEW};
@@ -19,9 +20,9 @@ use super::record::{Item, Items};
 use crate::tables::CaseFile;
 
 impl CaseFile {
-    /// Its records without withdrawn facts, each with the records to which it belongs.
+    /// All records of the case except withdrawn facts, each with the ids of the records that it belongs to.
     pub(super) fn items(&self) -> Vec<(Item, Vec<AnyId>)> {
-        // Without `..`, so that a new kind cannot be forgotten. A hold stays, and covers both cases.
+        // The pattern has no `..`, so that a new kind of record cannot be forgotten. Holds do not move, and cover both cases.
         let Self {
             facts,
             lists,
@@ -58,19 +59,19 @@ impl CaseFile {
         items
     }
 
-    /// A copy of another case's fact, with the version that lets it replace the one of this case.
+    /// Copies another case's fact for this case, with the version needed to replace any fact of that name here.
     pub(super) fn copy_of_fact(&self, fact: &CaseFact) -> CaseFact {
         let version = self.facts.iter().find(|it| it.name == fact.name).map_or(0, |it| it.version);
         CaseFact { case_id: self.case_id, version, ..fact.clone() }
     }
 
-    /// The same for the facts of a list.
+    /// Like [`Self::copy_of_fact`], for the facts from an imported list.
     pub(super) fn copy_of_list(&self, list: &ListedFacts) -> ListedFacts {
         let version = self.lists.iter().find(|it| it.list == list.list).map_or(0, |it| it.version);
         ListedFacts { case_id: self.case_id, version, ..list.clone() }
     }
 
-    /// These records, and all of this case that belong to them.
+    /// Adds to the `chosen` records all records of this case that belong to them, directly or indirectly.
     fn with_dependants(&self, mut chosen: Items) -> Items {
         let mut others = self.items();
         loop {
@@ -106,7 +107,7 @@ pub(super) async fn for_merge(
     left.extend(repeated(&duplicate.events, &own.events, is_same_event).map(Item::of));
     left.extend(repeated(&duplicate.entries, &own.entries, is_same_entry).map(Item::of));
     left.extend(repeated(&duplicate.follow_ups, &own.follow_ups, is_same_task).map(Item::of));
-    // Access to a case that is not restricted has no effect, and must not get any.
+    // A grant of access to an unrestricted duplicate had no effect, and must not start to open a restricted case.
     left.extend(duplicate.access.iter().filter(|it| !it.excluded && !is_restricted).map(Item::of));
     for booking in repeated(&duplicate.bookings, &own.bookings, is_same_item) {
         let sitting = sitting_get(unit.tx, unit.council, booking.sitting_id).await?;
@@ -126,7 +127,7 @@ pub(super) async fn for_merge(
     Ok((all.difference(&left).cloned().collect(), left))
 }
 
-/// The records of the remaining case that go back.
+/// The records of the remaining case that go back to the duplicate.
 pub(super) fn for_undo(own: &CaseFile, moved: &Items) -> Result<Items, ServiceError> {
     let back = own.with_dependants(moved.clone());
     for decision in own.decisions.iter().filter(|it| it.withdrawn_on.is_none()) {
@@ -150,7 +151,7 @@ fn repeated<'a, T>(
     new.iter().filter(move |new| known.iter().any(|known| is_same(new, known)))
 }
 
-/// Events of different sources are never the same: they are weighed against each other when the child's facts are read.
+/// Whether two care events are the same. Those of different sources are both kept, and compared when the child's facts are read.
 fn is_same_event(new: &CareEvent, known: &CareEvent) -> bool {
     let content = |event: &CareEvent| {
         let mut details = event.details.as_object().cloned().unwrap_or_default();
@@ -160,7 +161,7 @@ fn is_same_event(new: &CareEvent, known: &CareEvent) -> bool {
     let is_alike = (&new.kind, new.started_on) == (&known.kind, known.started_on)
         && new.withdrawn_on.or(known.withdrawn_on).is_none()
         && Teller::of(&new.source) == Teller::of(&known.source)
-        // An open episode may show that the end of the other is wrong.
+        // An open episode is kept beside an ended one, because it may show that the end is wrong.
         && (new.ended_on.is_some() || known.ended_on.is_none())
         && ([EPISODE, REVIEW].contains(&new.kind.as_str()) || content(new) == content(known));
     is_alike
@@ -177,7 +178,7 @@ fn is_same_entry(new: &TrackerEntry, known: &TrackerEntry) -> bool {
         && [new, known].iter().all(|entry| entry.left_on.is_none() && entry.section.is_some())
 }
 
-/// Whether the records of the remaining case have already started a task that is open for the duplicate.
+/// Whether an open automatic task of the duplicate already exists for the remaining case.
 fn is_same_task(new: &Task, known: &Task) -> bool {
     let [occasion, known_occasion] = [new, known].map(|task| {
         let is_alone = task.booking_id.is_none() && task.decision_id.is_none();

@@ -1,4 +1,5 @@
-//! What a merge and its undo change in the two cases themselves.
+//! Changes the two case records themselves in a merge and in its undo: names, ids, status, and what imports have stored in them.
+//! `moves` handles the records that belong to the cases.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Imported, SYNCED, Synced, details_of};
@@ -13,11 +14,11 @@ use serde_json::{Map, Value, json};
 
 use super::record::{Before, Merge};
 
-/// The member of a duplicate's details that has the [`Merge`].
+/// The field of a duplicate's details that holds the [`Merge`].
 const MERGE: &str = "merge";
 /// The reason for closing a duplicate.
 const MERGED: &str = "merged";
-/// The names of members that only imports read begin with this.
+/// The prefix of those names in [`Merge::filled`] that only imports use. Responses omit them.
 pub(super) const MARK: &str = "imported.";
 
 pub(super) fn merge_of(duplicate: &Case) -> Result<Merge, StoreError> {
@@ -55,7 +56,7 @@ pub(super) fn note_merged_id(
 ) -> Result<(), StoreError> {
     let mut details = details_of(case)?;
     let ids = &mut details.imported.merged_ids;
-    // A repeated job names a record that has been merged into a third one since.
+    // A client that repeats an old request must not overwrite a later merge.
     if !ids.contains(gone) {
         ids.retain(|id| id != kept);
         ids.push(gone.clone());
@@ -64,7 +65,8 @@ pub(super) fn note_merged_id(
     Ok(())
 }
 
-/// Changes both cases, and completes `merge`. `has_imported` says whether the remaining case has imported records.
+/// Merges the duplicate's fields into the case, closes the duplicate, and notes the filled fields in `merge`.
+/// `has_imported` says whether the remaining case has imported records.
 pub(super) fn join(
     case: &mut Case,
     duplicate: &mut Case,
@@ -77,7 +79,7 @@ pub(super) fn join(
         details_of(duplicate)?.imported;
     references.push(duplicate.reference.clone());
     let mut details = details_of(case)?;
-    // They come first, because a return to a former reference forgets those after it.
+    // The duplicate's references come first, because changing a case back to a former reference drops all later ones.
     details.imported.former_references.splice(0..0, references.iter().cloned());
     details.imported.merged_ids.extend(merged_ids);
     details.write(&mut case.details);
@@ -102,7 +104,7 @@ pub(super) fn join(
     Ok(())
 }
 
-/// Reverts [`join`] for the last duplicate of a case, except for the members that have been changed since.
+/// Reverts [`join`] for the last duplicate of a case, except for fields that have been changed since.
 pub(super) fn part(
     case: &mut Case,
     duplicate: &mut Case,
@@ -146,7 +148,8 @@ fn set(case: &mut Case, member: &str, value: Option<Value>) {
     }
 }
 
-/// Gives empty members the duplicate's value and notes their names; or empties those that still have it.
+/// In a merge, fills the empty fields of a case from the duplicate and records their names.
+/// In an undo, empties those of the recorded fields that still have the duplicate's value.
 struct Filling<'a> {
     names: &'a mut Vec<String>,
     is_undo: bool,
@@ -165,14 +168,14 @@ impl Filling<'_> {
         let mut people = case_people::stored(&case.details);
         let theirs = case_people::stored(&duplicate.details);
         self.one("people", &mut people, &theirs);
-        // The list can have grown since, and each entry gives access.
+        // People may have been added since the merge. The duplicate's are removed one by one, because each has access to the case.
         if self.is_undo && self.names.iter().any(|it| it == "people") {
             people.retain(|one| {
                 !theirs.iter().any(|it| (&it.person, &it.name) == (&one.person, &one.name))
             });
         }
         case_people::store(case, &people);
-        // Without its marks, the next import would take a team from the files for a user's correction.
+        // The import's own state is copied too. Otherwise the next import would mistake a copied team for a user's correction.
         let (mut details, other) = (details_of(case)?, details_of(duplicate)?.imported);
         let own = &mut details.imported;
         let officer = self.names.iter().any(|it| it == "people").then_some("reviewingOfficer");
@@ -221,7 +224,7 @@ impl Filling<'_> {
     }
 }
 
-/// Takes back what systems have changed in the case under ids that it has lost.
+/// Reverts the changes that syncs made to the case under external ids that have gone back to the duplicate.
 fn unsync(case: &mut Case, before: &Before) -> Result<(), StoreError> {
     let (mut details, own) = (details_of(case)?, case.external_refs());
     let is_lost = |system: &String, _: &mut Synced| own.iter().all(|id| id.system != *system);

@@ -1,4 +1,4 @@
-//! Gives records to another case. Each has an event in the logs of both cases.
+//! Moves records from one case to another, for a merge or its undo. Each move has an event in the audit logs of both cases.
 //!
 //! Only the audit log, holds, redactions and the issues of imports keep the duplicate's id.
 
@@ -16,7 +16,7 @@ use super::record::{Item, Items};
 use super::store::minutes_of_case;
 use crate::tables::CaseFile;
 
-/// Moves those of the chosen records that have an id, and the items of minutes with their bookings.
+/// Moves the chosen records, except facts and lists, and with each booking its items in minutes.
 pub(super) async fn records(
     unit: &mut Unit<'_>,
     from: &CaseFile,
@@ -25,7 +25,7 @@ pub(super) async fn records(
 ) -> Result<(), ServiceError> {
     macro_rules! give {
         ($($list:ident),+) => {
-            // Without `..`, so that a new kind cannot be forgotten. Facts and lists are copied.
+            // The pattern has no `..`, so that a new kind of record cannot be forgotten. Facts and lists are copied by `facts`.
             let CaseFile { $($list,)+ facts: _, lists: _, holds: _, case_id: _ } = from;
             $(for record in $list.iter().filter(|it| chosen.contains(&Item::of(*it))) {
                 let mut record = record.clone();
@@ -46,7 +46,7 @@ pub(super) async fn records(
         for item in minutes.content.items.iter_mut().filter(|it| bookings.contains(&it.booking_id))
         {
             item.case_id = to.id;
-            // Approved text does not change, unless it names the child with whom this one was merged.
+            // The text of minutes stays as approved, except that an undo removes the other child's name and reference.
             if merged_into(to).is_some()
                 && item.reference != to.reference
                 && !details_of(to)?.imported.former_references.contains(&item.reference)
@@ -61,7 +61,7 @@ pub(super) async fn records(
     Ok(())
 }
 
-/// Takes out of the minutes a name that the remaining case had only through the merge.
+/// Corrects the child's name in minutes after an undo, if the remaining case had that name only through the merge.
 pub(super) async fn rename(
     unit: &mut Unit<'_>,
     merged_name: &str,
@@ -109,7 +109,7 @@ pub(super) async fn facts(
     Ok(())
 }
 
-/// Ends the entries that the server added to the remaining case, where staff have written in the duplicate's.
+/// Ends the remaining case's untouched tracker entries where the duplicate has an entry that staff have edited, which then replaces them.
 pub(super) async fn end_replaced_entries(
     unit: &mut Unit<'_>,
     own: &mut CaseFile,
@@ -126,7 +126,7 @@ pub(super) async fn end_replaced_entries(
     Ok(())
 }
 
-/// Takes the duplicate off the trackers on which the remaining case is too; with `None`, puts it back.
+/// Ends the duplicate's tracker entries that did not move, as of the day `on`. With `None`, it reopens them for an undo.
 pub(super) async fn end_entries(
     unit: &mut Unit<'_>,
     duplicate: &CaseFile,

@@ -1,4 +1,5 @@
 //! Splits imported data when a merge is undone: each child keeps the data that was sent under their own reference or id.
+//! The audit log shows for which of the two cases each version of a record was sent.
 
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
 use permanence_cases::care_events::history::EPISODE;
@@ -23,7 +24,7 @@ use crate::tables::CaseFile;
 
 pub(super) struct Parting {
     log: Owners,
-    /// The duplicate, with those that were merged into it.
+    /// The duplicate, and any cases that were merged into it before.
     leaving: Vec<CaseId>,
     /// The position of the merge in the log.
     since: i64,
@@ -56,7 +57,8 @@ impl Parting {
         items.filter(|item| item.id.and_then(is_theirs) == Some(true)).collect()
     }
 
-    /// Takes back what was sent for one child in the care events of the other. Returns the changed events that stay.
+    /// Reverts the changes that were sent for one child but applied to the other's care events.
+    /// Returns the reverted events that stay with the remaining case.
     pub(super) fn events(
         &self,
         own: &mut CaseFile,
@@ -72,7 +74,7 @@ impl Parting {
                 *event = CareEvent { case_id: event.case_id, version: event.version, ..earlier };
                 staying.extend((!goes).then(|| event.clone()));
             }
-            // The duplicate has kept this record, and its source will bring that up to date.
+            // The duplicate still has its own copy of this event, which its source will update, so this one is withdrawn.
             let is_repeat =
                 |it: &CareEvent| it.source_key.is_some() && it.source_key == event.source_key;
             if goes && duplicate.events.iter().any(is_repeat) {
@@ -109,7 +111,7 @@ impl Parting {
         }
         for list in own.lists.iter().filter(|it| !it.is_undone()) {
             let Some(last) = self.last(list).filter(|it| is_theirs(it)) else { continue };
-            // As after the undo of an import.
+            // A list without an earlier version is emptied, as when its import is undone.
             let empty =
                 ListedFacts { known_on: NaiveDate::default(), facts: Vec::new(), ..list.clone() };
             let earlier = self.before(list, is_theirs)?.unwrap_or(empty);
@@ -133,7 +135,7 @@ impl Parting {
         Ok(Case { version: case.version, ..Case::deserialize(now)? })
     }
 
-    /// Files update only one child of a merged case. The data of the other ends where it did at the merge.
+    /// Records that one of the two children has missed the imports since the merge, because files update a merged case under only one reference.
     pub(super) async fn note_missed_imports(
         &self,
         unit: &mut Unit<'_>,
@@ -167,7 +169,7 @@ impl Parting {
         }
     }
 
-    /// `None` unless a source wrote this version since the merge.
+    /// Whether a source sent this version for the duplicate. Returns `None` unless a source sent it after the merge.
     fn is_for_duplicate(&self, version: &Version) -> Option<bool> {
         version
             .sent_for
@@ -179,7 +181,7 @@ impl Parting {
         self.log.of_record(record.subject().id).next_back()
     }
 
-    /// If the last version of a record is wrong, the latest that is not.
+    /// If the last version of a record `is_wrong`, returns the latest one that is not.
     fn before<T: Audited + DeserializeOwned>(
         &self,
         record: &T,
@@ -191,7 +193,7 @@ impl Parting {
     }
 }
 
-/// Takes back a change in the members that have not changed again.
+/// Reverts the change from `before` to `after` in those fields of `now` that have not changed again.
 fn revert(now: &mut Value, before: &Value, after: &Value) {
     let (Value::Object(now), Value::Object(before), Value::Object(after)) = (now, before, after)
     else {

@@ -1,4 +1,5 @@
-//! Keeps a merge and its undo from lifting a restriction, an exclusion or a hold.
+//! Keeps a merge and its undo from weakening the protection of either case.
+//! Restrictions, exclusions of users and holds are copied to the other case.
 
 use permanence_cases::access::record::CaseAccess;
 use permanence_cases::holds::record::Hold;
@@ -11,7 +12,7 @@ use permanence_store::ids::{CaseAccessId, CaseId, HoldId};
 use super::record::Before;
 use crate::tables::CaseFile;
 
-/// The reason of a copy. The original one may name the other child.
+/// The reason given in a copied grant, exclusion or hold. The original reason may name the other child.
 const SHARED: &str = "It applied while this case was merged with another one.";
 
 /// Gives a case the restrictions of the other one.
@@ -32,7 +33,7 @@ pub(super) async fn restrict(
     store_in_txn(unit.tx, unit.caller, unit.now, after, why).await
 }
 
-/// Ends the access to a case that was not restricted, which would otherwise open the records of the restricted duplicate.
+/// Revokes the grants of access to an unrestricted case, which would otherwise open the records of its restricted duplicate.
 pub(super) async fn revoke_unused(unit: &mut Unit<'_>, own: &CaseFile) -> Result<(), ServiceError> {
     let now = unit.now;
     for access in own.access.iter().filter(|it| !it.excluded && it.is_current(now)) {
@@ -41,8 +42,8 @@ pub(super) async fn revoke_unused(unit: &mut Unit<'_>, own: &CaseFile) -> Result
     Ok(())
 }
 
-/// After an undo, gives a case the exclusions of the other one. If it has become restricted since, it also gets the access, so
-/// that work on the child goes on.
+/// After an undo, copies the other case's exclusions to this one.
+/// If this case has become restricted since the merge, the grants of access are copied too, so that staff can keep working on it.
 pub(super) async fn share(
     unit: &mut Unit<'_>,
     (case, before): (&Case, &Before),
@@ -70,7 +71,7 @@ pub(super) async fn share(
     Ok(())
 }
 
-/// Gives a duplicate its own hold, because one was placed on both children.
+/// Gives the duplicate a copy of a hold that was placed while the cases were merged.
 pub(super) async fn hold(
     unit: &mut Unit<'_>,
     duplicate: CaseId,

@@ -1,4 +1,4 @@
-//! What a merge did.
+//! The stored description of a merge: which records moved, and what both cases were like before. The undo works from it.
 
 use std::collections::BTreeSet;
 
@@ -17,14 +17,14 @@ pub struct Merge {
     pub moved: Items,
     /// The records that stayed with the duplicate.
     pub left: Items,
-    /// The members of the remaining case that were empty, and got the duplicate's value.
+    /// The fields of the remaining case that were empty, and got the duplicate's value.
     pub filled: Vec<String>,
     /// The remaining case before the merge.
     pub case: Before,
     pub duplicate: Before,
 }
 
-/// The members of a case that a merge overwrites, or a sync after it.
+/// The fields of a case that a merge, or a sync after it, can overwrite.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Before {
@@ -32,7 +32,7 @@ pub struct Before {
     pub closed_on: Option<NaiveDate>,
     pub closed_reason: Option<String>,
     pub restricted: bool,
-    /// Those that a sync can change, by their names in the API.
+    /// The fields that a sync can change, by their names in the API.
     pub members: Map<String, Value>,
 }
 

@@ -104,7 +104,7 @@ pub struct UnmovedRecord {
 
 impl From<Outcome> for CaseMergeView {
     fn from(Outcome { case_id, duplicate_id, merge }: Outcome) -> Self {
-        // Only those who manage access may know of it.
+        // Grants and exclusions are not listed, because only callers who manage access may know of them.
         let is_shown = |item: &Item| item.kind != "case_access";
         let mut counts: BTreeMap<String, u32> = BTreeMap::new();
         for item in merge.moved.into_iter().filter(is_shown) {

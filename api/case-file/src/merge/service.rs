@@ -1,4 +1,4 @@
-//! Merging two cases, in one transaction.
+//! Merges two cases of the same child, in one transaction. The duplicate is closed, and its records move to the remaining case.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::kind::is_childs;
@@ -105,7 +105,7 @@ pub async fn merge(
         merge_in_txn(unit, case, duplicate, new.reason, today).await
     });
     let merged = logged(services, &caller.council, merged).await;
-    // The router records a refused attempt for the ids of this service only.
+    // The router logs refused attempts only for this service's case ids, so those that use external ids are logged here.
     if matches!(merged, Err(ServiceError::Invalid(_))) && !caller.scope.is_whole_council() {
         let external = names.into_iter().filter_map(|name| match name {
             Name::External(key) => Some((ReferredKind::Case, key)),
@@ -166,7 +166,7 @@ impl Name {
     }
 }
 
-/// The case with this name, or the one that remains of it.
+/// Finds the case that a request names. If it was merged, the remaining case is returned.
 async fn find(unit: &mut Unit<'_>, name: &Name, stem: &str) -> Result<CaseId, ServiceError> {
     let id = match name {
         Name::Id(id) => Some(*id),
@@ -208,7 +208,7 @@ async fn locked(unit: &mut Unit<'_>, ids: [CaseId; 2]) -> Result<[Case; 2], Serv
     cases.try_into().map_err(|_| ServiceError::conflict_at("", "case_merged", message))
 }
 
-/// Stores two cases. The first gives up ids in other systems, and the second gets them.
+/// Stores both cases. Any external ids that move must go from the first to the second.
 pub(super) async fn store(
     unit: &mut Unit<'_>,
     cases: [Case; 2],
@@ -219,7 +219,7 @@ pub(super) async fn store(
     for case in cases {
         unit.update(case, Some(why.clone())).await?;
     }
-    // An adoption can have moved, or have lost the return to care that kept its case open.
+    // An adoption may have moved to the other case, or a later time in care away from it, so either may need sealing.
     for id in both {
         seal_changed(unit, id).await?;
     }

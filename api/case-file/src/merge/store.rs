@@ -9,7 +9,8 @@ use permanence_store::ids::CaseId;
 use permanence_store::schema::{external_refs, minutes};
 use permanence_store::{Conn, Prepared, StoreError, Tx, load, on};
 
-/// The minutes with an item on this case. They are searched, because a booking forgets the sittings before its last move.
+/// The minutes with an item on this case.
+/// Their content is searched, because a booking does not list all the sittings that it was moved from.
 pub(super) async fn minutes_of_case(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -22,7 +23,7 @@ pub(super) async fn minutes_of_case(
     load!(conn, found.select(Minutes::as_select()))
 }
 
-/// Makes the access to a duplicate follow that to another case; with `None`, ends this.
+/// Links a duplicate to the remaining case, so that both are hidden from the same callers. `None` removes the link.
 pub(super) async fn duplicate_link_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

@@ -1,4 +1,4 @@
-//! Undoing a merge, in one transaction.
+//! Undoes a merge, in one transaction: the duplicate gets its records, ids and status back.
 
 use chrono::NaiveDate;
 use permanence_cases::merged::{Duplicate, duplicates, merged_into};
@@ -23,13 +23,13 @@ struct Plan {
     /// The remaining case.
     case: Case,
     duplicate: Case,
-    /// What the remaining case says about the duplicate.
+    /// The remaining case's entry for the duplicate, with the references and ids that it took over.
     last: Duplicate,
     merge: Merge,
     /// The records of the remaining case.
     own: CaseFile,
     parting: Parting,
-    /// Those that go back.
+    /// The records that go back to the duplicate.
     back: Items,
 }
 

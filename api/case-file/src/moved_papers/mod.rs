@@ -15,12 +15,12 @@ use serde_json::Value;
 pub(crate) struct PaperMove {
     pub wrong: (AnyId, CaseId),
     pub right: (AnyId, CaseId),
-    /// The version of the wrong paper after the move. A copy that was only emptied can get content of its own later.
+    /// The version of the wrong paper after the move. Later versions can have other content, which is not hidden.
     pub version: i64,
 }
 
 impl PaperMove {
-    /// Whether this version of a paper can have the content that has moved.
+    /// Whether this version of a paper can have the content that was moved away.
     pub(crate) fn covers(&self, id: AnyId, version: i64) -> bool {
         self.wrong.0 == id && version <= self.version
     }

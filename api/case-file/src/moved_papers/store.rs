@@ -9,7 +9,7 @@ use permanence_store::{Conn, Moment, StoreError, load};
 
 use super::PaperMove;
 
-/// All moves in a council, oldest first. A move is a withdrawal whose request ends by creating a paper of another case.
+/// All moves in a council, oldest first. A move is a `withdrawPaper` request that ends by creating a paper for another case.
 pub(crate) async fn paper_moves(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -19,7 +19,7 @@ pub fn configure(routes: &mut Routes) {
     routes.add(get_case_overview);
 }
 
-/// The context for another permission of the caller; `None` without it.
+/// The caller's context under a further permission `T`, or `None` if they lack it.
 pub(crate) async fn also<T: Scope>(who: &Authz<impl Scope>) -> Reply<Option<CouncilContext>> {
     who.if_permitted::<T>().await?.map(|who| who.context()).transpose()
 }
@@ -56,7 +56,7 @@ async fn get_case_overview(
     Ok(Json(overview(&context, &readers, &sheet).await?))
 }
 
-/// A permission from another role of the caller may cover fewer cases.
+/// Keeps a context only if its scope includes the case. A permission that comes from another role may cover fewer cases.
 async fn covering(reader: Option<CouncilContext>, case: &Case) -> Reply<Option<CouncilContext>> {
     let Some(reader) = reader else { return Ok(None) };
     Ok(is_in_scope(&reader.caller.scope, case).then_some(reader))

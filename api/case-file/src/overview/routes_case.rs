@@ -1,4 +1,5 @@
-//! One case. Permission: `cases.read`, within the caller's scope. It is here because the offers of a duplicate depend on the whole file.
+//! Reads one case. Permission: `cases.read`, within the caller's scope.
+//! The route is in this crate because its response says whether a merge can be undone, which depends on all records of the case.
 
 use permanence_api_macros::op;
 use permanence_cases::retention::views::tag;

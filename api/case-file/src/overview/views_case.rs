@@ -1,4 +1,4 @@
-//! A single case with its offers.
+//! Builds the view of a single case, including which operations the caller can use on it.
 
 use permanence_cases::merged::merged_into;
 use permanence_cases::record::Case;

@@ -26,7 +26,8 @@ pub struct LaterDeadline {
 }
 
 impl LaterDeadline {
-    /// From an answer about due dates, the earliest first. The overview has the law's next review by itself.
+    /// Reads the deadlines from the policy's answer about due dates, earliest first.
+    /// It omits those that `steps` already have, and the next statutory review, which has its own field.
     pub(super) fn all(answer: &Answer, steps: &[ChildStep], policy: &Policy) -> Vec<Self> {
         let reasons = steps.iter().flat_map(|it| it.further_reasons.iter().chain([&it.reason]));
         let listed = reasons.flat_map(|it| &it.clauses).map(ToString::to_string).collect_vec();
@@ -43,7 +44,7 @@ impl LaterDeadline {
     }
 }
 
-/// Each due date has its status beside it, under the same name.
+/// The earliest open due date in a clause's results, where each `…DueOn` has a matching `…Status`.
 fn first_open(results: &Map<String, Value>) -> Option<NaiveDate> {
     let open = results.iter().filter(|(_, status)| *status == "open");
     let days = open.filter_map(|(name, _)| {

@@ -1,4 +1,4 @@
-//! A child's moves, and the bookings that they put in doubt.
+//! The parts of the overview about a child's moves between placements, and about bookings whose carers the child has since left.
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
@@ -52,7 +52,7 @@ impl BookingToCheck {
 }
 
 impl CareMove {
-    /// Oldest first, without those that are sealed.
+    /// The child's moves, oldest first, without those that are sealed after an adoption.
     pub(super) fn all(sheet: &Sheet<'_>, seal: &Seal) -> Vec<Self> {
         let lost = lost_homes(&sheet.facts(), &sheet.timeline, sheet.as_of);
         let sealed_to = seal.up_to(sheet.child.case.id);
@@ -72,7 +72,7 @@ impl CareMove {
         let at_home = || time.episodes.iter().filter(is_at_home);
         let last =
             at_home().rfind(|it| (left.started_on..next.started_on).contains(&it.started_on));
-        // A home has its latest code, which may be of a later day.
+        // `next.code` is the placement's latest code, so the code at the time of the move is taken from its first episode.
         let first = at_home().find(|it| it.started_on == next.started_on);
         Self {
             moved_on: next.started_on,

@@ -61,7 +61,7 @@ use crate::facts::routes::CaseFactView;
 /// Maximum number of entries in each list.
 const MAX_ENTRIES: u16 = 200;
 
-/// The caller with each further permission; `None` unless it covers the case.
+/// The caller's context under each further permission; `None` unless that permission covers the case.
 pub(super) struct Readers {
     pub(super) panel: Option<CouncilContext>,
     pub(super) drift: Option<CouncilContext>,

@@ -1,4 +1,4 @@
-//! A child's story in brief: the picture of their life, and the day of their next review.
+//! The parts of the overview that sum up a child's story: a timeline of their life to draw, and the due date of their next review.
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
@@ -7,7 +7,7 @@ use permanence_core::Answer;
 use permanence_drift::weekly::picture::picture;
 use permanence_pages::timeline::{Span, SpanKind};
 
-/// The results of the law that date a child's statutory reviews begin with these names.
+/// The prefixes of the results in which the statutory rules give the due dates of reviews.
 pub(super) const REVIEWS: [&str; 3] =
     ["firstStatutoryReview", "secondStatutoryReview", "nextStatutoryReview"];
 
@@ -81,7 +81,7 @@ impl From<SpanKind> for PictureSpanKind {
     }
 }
 
-/// The last day in law for the review that has not been held yet, from an answer about due dates.
+/// The legal due date of the next review that has not been held, from the policy's answer about due dates.
 pub(super) fn next_review_due_on(answer: &Answer) -> Option<NaiveDate> {
     let all = answer.statute.values().flat_map(|results| REVIEWS.map(|name| (results, name)));
     let days = all.filter_map(|(results, name)| {

@@ -1,4 +1,5 @@
-//! Writes a pack to a temporary file. These files have no name, so only this process reads them and they end with it.
+//! Writes the pack of a sitting as one PDF file or as a zip file.
+//! It uses temporary files without a name, so no other process can read them and none is left after a crash.
 
 use std::fs::File;
 use std::io::{self, Write as _};
@@ -18,7 +19,7 @@ use super::record::{Contents, Gap};
 
 const LOG_TARGET: &str = "permanence_api::pack";
 
-/// The packs that this process builds at once.
+/// Limits how many packs this process builds at once.
 static TURNS: Semaphore = Semaphore::const_new(2);
 
 const MAX_WAIT: Duration = Duration::from_secs(120);
@@ -32,7 +33,7 @@ pub(super) async fn turn() -> Option<Turn> {
     tokio::time::timeout(MAX_WAIT, TURNS.acquire()).await.ok()?.ok().map(Turn)
 }
 
-/// A file that is being written. The turn goes with the work, which continues if the client hangs up.
+/// A file that is being written. It holds the [`Turn`], because a step on another thread continues even if the client hangs up.
 struct Writing<W>(W, Turn);
 
 impl<W: Send + 'static> Writing<W> {
@@ -64,7 +65,8 @@ fn scratch(context: &CouncilContext) -> Result<File, ServiceError> {
     tempfile::tempfile_in(&context.services.scratch).map_err(not_written)
 }
 
-/// The bytes of a paper in a file. A fault in what is stored concerns only this paper.
+/// Copies a paper's stored file to a temporary one.
+/// If the stored file is missing or damaged, the pack gets a substitute page instead of failing.
 async fn fetched(
     context: &CouncilContext,
     stored: &PaperFile,
@@ -122,7 +124,7 @@ pub(super) async fn as_pdf(
     .await
 }
 
-/// The files have the number of their place as their name, because a name of a child must not be in one.
+/// Writes the pack as a zip file. Folders and files are named by their numbers on the agenda, so that no path has a child's name.
 pub(super) async fn as_zip(
     context: &CouncilContext,
     contents: Contents,
@@ -172,7 +174,7 @@ pub(super) async fn as_zip(
     zip.0.finish().map_err(|cause| not_written(cause.into()))
 }
 
-/// Papers are compressed already.
+/// Options that store a file without compression, because papers are compressed already.
 fn unpacked() -> SimpleFileOptions {
     SimpleFileOptions::default().compression_method(CompressionMethod::Stored)
 }

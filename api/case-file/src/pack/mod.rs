@@ -1,4 +1,5 @@
-//! The pack of a sitting: all that one reader has to read for it, as one PDF file or as a zip file.
+//! The pack of a sitting: the agenda, a summary of each child and their papers, as one PDF file or as a zip file.
+//! It is built for one reader, and has only what they may see. `service` collects the contents, and `binding` writes the file.
 
 mod binding;
 mod page;

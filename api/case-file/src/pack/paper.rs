@@ -1,4 +1,4 @@
-//! What the pack has for one paper: its file, the record that counts as it, or a page that says why it has neither.
+//! Decides what the pack of a sitting has for one paper: its file, the form or report that counts as that paper, or a page that says why it has neither.
 
 use permanence_cases::service::visible;
 use permanence_core::contract::record::RecordKind;
@@ -26,7 +26,8 @@ use super::service::Reader;
 /// Maximum number of a child's forms of one kind, and of their exception reports.
 const MAX_RECORDS: u16 = 200;
 
-/// A record has a new id whenever it is counted as a paper.
+/// Whether two papers are the same.
+/// A form or report that counts as a paper gets a new id each time, so it is compared by type and time.
 pub(super) fn is_same(one: &Paper, other: &Paper) -> bool {
     one.id == other.id
         || (one.record().is_some()
@@ -38,7 +39,7 @@ pub(super) fn is_on_item(entry: &AgendaItem, paper: &Paper, entries: &[AgendaIte
     entries.iter().any(|it| it.number == entry.number && it.listed.booking.id == paper.booking_id)
 }
 
-/// `entries` are those that the reader sees on the agenda.
+/// Returns a paper's file with its name, or the page that replaces it. `entries` are the agenda items that the reader sees.
 pub(super) async fn content(
     reader: &Reader,
     policy: &Policy,
@@ -67,7 +68,7 @@ pub(super) async fn content(
         let name = paper.file_name(&file);
         return Ok(Ok((file, name)));
     }
-    // A record may have changed since the sitting, and a former member keeps only what they could read then.
+    // A former panel member must not see a record that was changed after their access to the sitting ended.
     let is_later =
         Some(local_day(paper.updated_at)) > item.sitting.held_on.checked_add_days(SEAT_LASTS);
     let context = match (is_later && paper.record().is_some(), &reader.panel_today) {
@@ -112,7 +113,7 @@ async fn form(
         .max_by_key(|it| (it.form == paper.document, it.case_id == Some(paper.case_id))))
 }
 
-/// A report that an item is about is one of its papers, so it needs only the permission to read these.
+/// Loads the exception report that counts as this paper. Like any paper of the item, it needs only `panel.read`.
 async fn report(
     context: &CouncilContext,
     paper: &Paper,

@@ -1,4 +1,4 @@
-//! What is in the pack of one reader.
+//! The reader of a sitting's pack, and the contents that are collected for them before the file is written.
 
 use permanence_pages::{Block, Document, Entry};
 use permanence_panel::papers::record::PaperFile;
@@ -25,18 +25,18 @@ pub(super) struct PackItem {
 }
 
 pub(super) struct PackPaper {
-    /// Its type, in words.
+    /// The type of the paper, in words.
     pub title: String,
-    /// Its file with a name for it, or why there is none.
+    /// The paper's file and its name, or the page that replaces it.
     pub file: Result<(PaperFile, String), Gap>,
 }
 
 /// The page in place of a file: the record that counts as the paper, or why the paper is not in the pack.
 #[derive(Clone)]
 pub(super) struct Gap {
-    /// A few words for the contents.
+    /// A few words for the table of contents.
     pub note: String,
-    /// The explanation for its page.
+    /// The explanation on the page.
     pub text: String,
     /// The record, if it is printed.
     pub blocks: Vec<Block>,

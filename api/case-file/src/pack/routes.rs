@@ -21,7 +21,7 @@ pub fn configure(routes: &mut Routes) {
     routes.add(get_sitting_pack);
 }
 
-/// 200 with a pack.
+/// The response of `getSittingPack`: a PDF or zip file.
 pub struct PackFile(Download);
 
 impl Restrict for PackFile {}

@@ -1,4 +1,5 @@
-//! Collects the pack for one reader. Each part needs the same permission and scope as the operation that returns it alone.
+//! Collects the contents of a sitting's pack for one reader.
+//! Each part needs the same permission and scope as the operation that returns it alone.
 
 use itertools::Itertools as _;
 use permanence_cases::facts::child::{Child, child_to_show};
@@ -29,10 +30,10 @@ use super::summary::Summary;
 /// Maximum number of findings of drift, and of decisions, for one child.
 const MAX_ENTRIES: u16 = 200;
 
-/// The caller under each permission; `None` without it.
+/// The reader of a pack: their context under each permission, or `None` if they lack it.
 pub(super) struct Reader {
     pub panel: CouncilContext,
-    /// The same without the cases of a seat that has ended.
+    /// Like `panel`, but without the cases that the reader may see only as a former panel member.
     pub panel_today: Option<CouncilContext>,
     pub cases: Option<CouncilContext>,
     pub drift: Option<CouncilContext>,
@@ -129,8 +130,8 @@ async fn earlier_decisions(
     Ok(found)
 }
 
-/// The papers of a booking in the order in which they were recorded, the forms that go with them, and then those that are missing.
-/// `printed` are the forms of that kind that the item has so far.
+/// The papers of a booking in the order in which they were recorded, then the forms that go with them, and then the missing papers.
+/// `printed` has the forms that siblings of the same agenda item have already included.
 async fn papers(
     reader: &Reader,
     policy: &Policy,

@@ -1,4 +1,4 @@
-//! The page about one child: history, plan, findings and earlier decisions.
+//! The summary page about one child in the pack of a sitting: history, plan, findings and earlier decisions.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;

@@ -27,7 +27,7 @@ pub enum ReaderAction {
     Refused,
 }
 
-/// The requests of one person in one role on one day that had the same result.
+/// The requests of one person in one role on one day that did the same: read, changed or were refused.
 pub(super) struct Visit {
     pub actor: Actor,
     pub action: ReaderAction,
@@ -73,7 +73,7 @@ fn add(visits: &mut BTreeMap<Key, Visit>, event: AuditEvent) {
     (visit.first_at, visit.last_at) = (visit.first_at.min(at), visit.last_at.max(at));
 }
 
-/// `None` for a read of the audit log, which has nothing of the records.
+/// What an event did to the case. A read of the audit log gives `None`, because it shows nothing of the records.
 fn action_of(event: &AuditEvent) -> Option<ReaderAction> {
     match event.subject_kind.as_str() {
         kind if kind == ReadKind::RefusedAttempt.as_str() => Some(ReaderAction::Refused),

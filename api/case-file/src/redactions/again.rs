@@ -1,4 +1,5 @@
-//! Repeats a redaction from the destruction log in a restored database.
+//! Repeats an approved redaction in a database that was restored from a backup, and so has the removed data again.
+//! The redaction comes from the destruction log, which is kept outside the database.
 
 use permanence_cases::merged::{merged_into, with_duplicates};
 use permanence_cases::store::case_get;
@@ -19,11 +20,11 @@ use super::restore::Outcome;
 use super::service::carry_out;
 use super::store::{redaction_get, redaction_list};
 
-/// Holds and periods of retention do not stop it: the data was already destroyed.
+/// Repeats one redaction. Holds and retention periods do not stop it, because the data was already destroyed once.
 ///
 /// # Errors
-/// [`ServiceError::ConflictAt`] if the records must be corrected first, as they were before the redaction; or if the data should
-/// be there and is not found, unless it `may_be_missing`.
+/// [`ServiceError::ConflictAt`] if the records must be corrected first, as they were before the redaction;
+/// or if the data should be there and is not found, unless it `may_be_missing`.
 pub(super) async fn redact(
     unit: &mut Unit<'_>,
     entry: Entry,
@@ -107,7 +108,8 @@ async fn is_newer(unit: &mut Unit<'_>, redaction: &Redaction) -> Result<bool, Se
     Ok(next.first().is_none_or(|event| event.seq != first))
 }
 
-/// No other request was pending at the approval, so the restore has lost its rejection. It has a copy of its text.
+/// Rejects the other pending redactions of these cases, which hold a copy of their text.
+/// None was pending when this one was approved, so the restore has lost their rejection.
 async fn reject_others(
     unit: &mut Unit<'_>,
     approved: &Redaction,

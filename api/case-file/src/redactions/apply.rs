@@ -42,7 +42,7 @@ pub(super) async fn records(
                 if table.delete(unit.tx, unit.council, piece.id, &piece.document).await? != 1 {
                     return Err(StoreError::Corrupt("a redacted record was not deleted").into());
                 }
-                // One event for a case stands for all its records.
+                // If a whole case is deleted, its one event covers all its records.
                 if table == Table::Cases || (cases.is_empty() && table != Table::Attendance) {
                     note_removal(unit, piece)?;
                 }
@@ -105,16 +105,16 @@ fn note_removal(unit: &mut Unit<'_>, piece: &Piece) -> Result<(), ServiceError> 
 }
 
 impl Gathered {
-    /// Edits what follows from the edited pieces.
+    /// Updates the versions and digests that depend on the edited pieces.
     fn edit_dependent(&mut self, now: DateTime<Utc>) -> Result<(), ServiceError> {
         let of = |table| self.changed().filter(move |it| it.place == Place::Record(table));
         // The version of a sitting changes with its attendance.
         let sittings: Ids =
             of(Table::Attendance).filter_map(|it| id_at(&it.document, "/sittingId")).collect();
-        // With the old digest of privileged text, a guess of it could be confirmed.
+        // The old digest of a privileged text is removed, because it would let someone confirm a guess of that text.
         let sealed: Ids =
             of(Table::LegalAdvice).chain(of(Table::Minutes)).map(|it| it.id).collect();
-        // A follow-up has the digest of its issued letter.
+        // A letter's task stores the digest of the issued letter, which must match the edited text.
         let mut digests = Vec::new();
         for letter in of(Table::IssuedLetters).filter(|it| it.state == State::Edited) {
             let member = |name| letter.document.get(name).unwrap_or(&Value::Null);

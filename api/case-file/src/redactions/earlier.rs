@@ -1,6 +1,6 @@
-//! Removes the earlier values of a record from its history.
+//! The redaction of a record's earlier values: blanks them in its audit events, and keeps the current record.
 //!
-//! The versions themselves stay: imports read from them which members users have corrected.
+//! The events themselves stay, because imports read from them which fields users have corrected.
 
 use permanence_cases::disposed::text::{REMOVED, has, is_free, is_name, is_value};
 use permanence_cases::imported::BLANKED;
@@ -15,7 +15,7 @@ use super::plan::Texts;
 use crate::tables::reader_of;
 use crate::tables::store::Reader;
 
-/// Members that say when a version was made and to what it belongs. Those that end in `Id` do too.
+/// Fields that say when a version was made. They are never blanked, and nor are fields that end in `Id`.
 const BOOKKEEPING: [&str; 5] = ["version", "createdAt", "updatedAt", "recordedAt", BLANKED];
 
 impl Gathered {
@@ -53,7 +53,7 @@ impl Gathered {
         );
         texts.retain(|text| !left.contains(text));
         dates.retain(|date| !current.contains(date));
-        // After this, a disposal no longer knows these names.
+        // Former names are removed from minutes and letters too, because a later disposal of the case could not find them any more.
         let mut now = record.clone();
         now.document.as_object_mut().map(|members| members.shift_remove("details"));
         let current = names([&now].into_iter());
@@ -65,7 +65,7 @@ impl Gathered {
         Ok(self.remove_copies(texts).into_iter().chain(dates).chain(former_names).collect())
     }
 
-    /// A case also has the names that its sources last sent. One that a user has corrected is an earlier value.
+    /// Removes corrected names from the values that the case's sources last sent, where they would otherwise survive.
     fn remove_sent_names(&mut self, record: &Piece) {
         let is_own = |it: &Piece| it.id == record.id && it.kind == "case";
         let is_corrected = |leaf: &Leaf<'_>| {
@@ -92,7 +92,8 @@ fn is_sent(leaf: &Leaf<'_>) -> bool {
     leaf.path.iter().any(|name| name == "lastSent")
 }
 
-/// Empties each member that differs from the current one, unless the record cannot do without it. Returns whether any did.
+/// Empties each field of an `earlier` version that differs from the `current` one, unless the record needs it.
+/// Returns whether it changed any.
 fn blank(earlier: &mut Value, current: &Value, table: Option<&Reader>) -> bool {
     let Value::Object(members) = earlier else { return false };
     let mut is_edited = false;
@@ -108,7 +109,7 @@ fn blank(earlier: &mut Value, current: &Value, table: Option<&Reader>) -> bool {
         let emptied = match &*value {
             Value::String(text) if is_free(std::slice::from_ref(name), text) => REMOVED.into(),
             Value::Object(inner) => {
-                // A disposal follows the id of a merge to what that left with the other case.
+                // The id of the remaining case stays, because a disposal follows it to the data that the merge left there.
                 let same = inner
                     .iter()
                     .filter(|(name, value)| now.get(name) == Some(value) || *name == MERGED_INTO);

@@ -1,4 +1,5 @@
-//! Loads all records, audit events and stored responses that can contain data about one child.
+//! Loads everything that a redaction must search for one child's data: records, audit events and stored responses.
+//! Each becomes a `Piece`. Those of the child's sittings, siblings and formerly merged cases are included.
 
 use std::collections::BTreeSet;
 
@@ -26,12 +27,12 @@ pub(super) struct Gathered {
     /// The ids of these cases, and of every record that they have or had.
     pub(super) own: Ids,
     pub(super) pieces: Vec<Piece>,
-    /// Empty unless a merge was undone.
+    /// Which child each version of a record is about. It is empty unless a merge was undone.
     pub(super) owners: Owners,
     pub(super) rows: Vec<Changes>,
     pub(super) responses: Vec<StoredResponse>,
     pub(super) moves: Vec<PaperMove>,
-    /// The other children who own a text that the plan changes.
+    /// The other children who share a text in minutes that the plan changes.
     pub(super) shared_with: Vec<CaseId>,
     /// The names that the plan removes from what a source last sent.
     pub(super) sent_names: BTreeSet<String>,
@@ -52,7 +53,7 @@ pub(super) async fn gather(
     all.add(changes, |_| About::Child)?;
     all.own.extend(all.pieces.iter().map(|piece| piece.id));
 
-    // A booking forgets the sittings before its last move, but its history has them.
+    // Earlier versions count too, because a booking does not list all the sittings that it was moved from.
     let mut sittings: Ids = all.ids_at("/sittingId");
     let mut actions = Ids::new();
     for name in names(all.pieces.iter()) {
@@ -122,7 +123,7 @@ pub(super) async fn with_responses(
 }
 
 impl Gathered {
-    /// Adds the rows of the log that it does not have yet.
+    /// Adds these rows of the audit log as pieces, unless they are already gathered.
     pub(super) fn add(
         &mut self,
         rows: Vec<Changes>,
@@ -163,7 +164,7 @@ impl Gathered {
         self.pieces.iter().filter_map(|piece| id_at(&piece.document, pointer)).collect()
     }
 
-    /// Counts what an undone merge has left of this child with another as the child's own.
+    /// Marks as this child's the pieces that an undone merge has left in the other child's log.
     fn claim_left_behind(&mut self) {
         for piece in self.pieces.iter_mut().filter(|it| matches!(it.about, About::Other(_))) {
             let mut versions = self.owners.of_record(piece.id);
@@ -192,14 +193,14 @@ impl Gathered {
         self.pieces.iter().find(|it| it.is_record() && it.about == About::Child && it.id == id)
     }
 
-    /// What recognises any version of a record of the child, if a source can send it again.
+    /// The values by which any version of this record can be recognised if a source sends it again.
     pub(super) fn source_marks(&self, id: AnyId) -> BTreeSet<String> {
         let versions = self.pieces.iter().filter(|it| it.id == id && it.about == About::Child);
         versions.flat_map(|it| marks(&it.kind, &it.document)).collect()
     }
 
-    /// Secrets of the database: the hash of the first event of each case, oldest first. Every backup with one of these cases has
-    /// the first, so a new fingerprint uses that.
+    /// The secret keys for fingerprints: the hash of the first audit event of each case, oldest first.
+    /// A new fingerprint uses the first key, which every backup with one of these cases has.
     pub(super) fn keys(&self) -> Vec<Vec<u8>> {
         let mut left: BTreeSet<CaseId> = self.cases.iter().copied().collect();
         let events = self.rows.iter().flat_map(|row| &row.events);

@@ -1,4 +1,7 @@
-//! Finds the entries of a destruction log that a database lacks.
+//! Finds the entries of the destruction log that a database lacks, as it does after a restore from a backup.
+//!
+//! The log is a file outside the database with all redactions, restrictions and holds.
+//! A copy of the database, such as a test system, may have written to it too; its entries are marked `is_of_copy`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,16 +19,17 @@ use super::log::{Line, Log, entries};
 use super::record::Target;
 use super::waiting::{Content, Waiting};
 
-/// The protections that were logged, by whether a copy wrote them and by their branch. Positions can be compared only within one.
+/// The logged restrictions, grants and holds, grouped by whether a copy wrote them and by the branch of the database's history.
+/// Positions in the audit log can be compared only within one group.
 type Branches = BTreeMap<(bool, Option<AnyId>), Vec<Protections>>;
 
-/// What a log has, seen from a database.
+/// The result of comparing a destruction log with a database.
 pub(super) struct Found {
     /// The undecided entries that the database lacks.
     pub waiting: Vec<Waiting>,
-    /// The names of the redactions that it has.
+    /// The names of the logged redactions that the database has.
     pub present: Vec<String>,
-    /// The number of removals that it lacks and that may be its own, also the rejected ones.
+    /// The number of redactions that the database lacks and that no known copy wrote, including rejected ones.
     pub removals: i64,
 }
 
@@ -90,7 +94,7 @@ pub(super) async fn find(
         }
     }
     let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
-    // Only a known copy's entry: an exact clone can have rejected the real ones.
+    // A rejection in the log settles only entries of a known copy, because an exact clone may have rejected genuine ones.
     let is_settled = |it: &Waiting| it.is_of_copy && rejected.get(&it.id) == Some(&true);
     let removals = all.iter().map(|it| i64::from(it.stops_start())).sum();
     all.retain(|it| !(decided.contains(&it.id) || is_settled(it)));
@@ -109,14 +113,14 @@ async fn protections(
     for (&(is_of_copy, branch), lines) in branches {
         let (code, lines) = (council.clone(), lines.clone());
         let lost = store.list(async move |conn: &mut Conn| lost::find(conn, &code, &lines).await);
-        // A copy logs again what it has taken from the log.
+        // A copy logs the protections that it applied from the log a second time. These repeats are ignored.
         let is_repeat = |line: &Protections| {
             is_of_copy && branch.is_some() && trunk.clone().any(|it| it.is_like(line))
         };
         let new = lost.await?.into_iter().filter(|(_, it)| !it.lines.iter().all(is_repeat));
         found.extend(new.map(|(of, lost)| (is_of_copy, of, lost)));
     }
-    // One branch can put back what an earlier one has lifted.
+    // A later branch can restore what an earlier one lifted, so only the latest branch of a case may lift anything.
     let position = |it: &Lost| it.lines.iter().map(|it| it.position).max();
     let own = found.iter().filter(|it| !it.0).map(|(_, of, it)| (*of, position(it)));
     let latest: BTreeMap<_, _> = own.sorted().collect();
@@ -134,7 +138,7 @@ async fn protections(
     Ok(all)
 }
 
-/// The ids of the entries whose protecting part is applied, and what they would still open.
+/// Finds the entries that were applied only as far as they add protection. Returns their ids, and what they would still lift.
 async fn openings(
     store: &Store,
     council: &CouncilCode,

@@ -1,4 +1,5 @@
-//! The destruction log: approved redactions, restrictions and holds as lines of JSON, kept outside the database.
+//! The destruction log: approved redactions, restrictions and holds as lines of JSON, in a file outside the database.
+//! After a restore from a backup it shows which removals and protections were lost, so that they can be applied again.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -71,21 +72,21 @@ impl Entry {
     }
 }
 
-/// What is known outside the database.
+/// A destruction log as read from its files, with the checkpoints of the audit log.
 #[derive(Default)]
 pub struct Log {
-    /// In the order in which they were written.
+    /// The valid lines, in the order in which they were written.
     pub lines: Vec<Labelled<Line>>,
-    /// The place of each damaged line, after the number of good ones before it.
+    /// For each damaged line, the number of valid lines before it, and its file name and line number.
     pub damaged: Vec<(usize, String)>,
-    /// The checkpoints beside it. `None` if an operator named the files, which need not be the whole log.
+    /// The checkpoints in the log's folder. `None` if an operator named the files, which then need not be the whole log.
     pub(super) checkpoints: Option<Vec<Checkpoint>>,
 }
 
 impl Log {
     /// Reads a council's files in the folder of checkpoints.
     pub fn read(folder: &Path, council: &CouncilCode) -> Result<Self, StoreError> {
-        // The server may be allowed only to add to this file, and no entry depends on it.
+        // A read error is ignored: the server may only have permission to append to this file, and no entry depends on it.
         let checkpoints =
             read_or_empty(&folder.join(format!("{council}.checkpoints"))).unwrap_or_default();
         let checkpoints = Some(checkpoints.lines().filter_map(|it| it.parse().ok()).collect());
@@ -112,7 +113,7 @@ impl Log {
         }
     }
 
-    /// A council's periods, each with the number of its line.
+    /// The lines with which a database began a period of writing to this log, each with its index in `lines`.
     #[must_use]
     pub fn periods(&self, council: &CouncilCode) -> Vec<(usize, Period)> {
         let period = |(number, it): (usize, &Labelled<Line>)| match &it.line {
@@ -150,7 +151,7 @@ pub(super) async fn entries(
     Ok(approved.into_iter().map(entry).collect())
 }
 
-/// The lines that the server's own log lacks.
+/// The lines that the database has and that the server has not written to the log file yet.
 pub(super) async fn unwritten(
     store: &Store,
     council: &CouncilCode,
@@ -172,7 +173,7 @@ pub(super) async fn unwritten(
     Ok(redactions.chain(calendars).chain(protections.into_iter().map(Line::Protections)).collect())
 }
 
-/// Adds them.
+/// Appends the [`unwritten`] lines to the log file.
 pub(super) async fn keep(
     store: &Store,
     council: &CouncilCode,
@@ -183,7 +184,8 @@ pub(super) async fn keep(
     file.add(store, &lines).await
 }
 
-/// Follows an approval. The redaction is committed, so a failure here is only logged.
+/// Does the work after an approval: writes the log and a checkpoint, and overwrites the deleted data.
+/// The redaction is already committed, so a failure here is only logged.
 pub(super) async fn finish(services: &Services, council: &CouncilCode) {
     let kept = async {
         if let Some(folder) = services.log_folder(council) {

@@ -1,10 +1,12 @@
 //! Removes a text, a record or a whole case from the records, their history and every copy.
 //!
-//! Every place that can have data of a child becomes a [`piece::Piece`] of JSON. A [`plan`] edits the pieces in memory, so the
-//! preview and the removal are the same code. [`apply`] stores them in one transaction.
+//! One person asks for a redaction and another approves it (`service`).
+//! Everything that can have data of the child becomes a [`piece::Piece`] of JSON (`gather`).
+//! A [`plan`] edits the pieces in memory, so the preview and the removal are the same code. [`apply`] stores them in one transaction.
+//! The disposal of a whole case deletes its rows, so no other code has to expect an empty record.
 //!
-//! An approval is checked against the audit log. A digest of the preview would also change when the approver is given access. A
-//! disposal deletes rows, so no reader has to expect an empty record.
+//! Approved redactions are also written to the destruction log (`log`), a file outside the database.
+//! After a restore, `review` finds what the database has lost, and `restore` applies it again.
 
 mod again;
 mod apply;

@@ -10,7 +10,8 @@ use super::store::{redaction_list_not_overwritten, redaction_note_overwritten_in
 
 const LOG_TARGET: &str = "permanence_api::redactions";
 
-/// More bytes of records in SQLite are rebuilt at night, because writers would wait for more than seconds.
+/// Maximum size of the SQLite tables that are rebuilt straight away.
+/// Larger ones wait for the night, because a rebuild blocks all writers.
 const REBUILT_AT_ONCE: u64 = 64 << 20;
 
 /// Removes the last traces of approved redactions from the files of the database. Returns whether none is left.

@@ -15,7 +15,8 @@ use crate::moved_papers::PaperMove;
 use crate::moved_papers::store::paper_moves;
 
 impl Gathered {
-    /// Loads the moves of papers, and returns the cases from which or to which one of the child has moved. They can share a file.
+    /// Loads the moves of papers, and returns the other cases from or to which a paper of this child has moved.
+    /// Those papers can share a file.
     pub(super) async fn load_moves(
         &mut self,
         conn: &mut Conn,
@@ -33,7 +34,7 @@ impl Gathered {
         Ok(cases)
     }
 
-    /// Empties the papers from which the changed ones came, and removes the reasons for the moves, which often name the child.
+    /// Empties the wrongly filed papers from which the changed papers came, and removes the reasons for the moves, which often name the child.
     pub(super) fn empty_wrong_papers(&mut self) {
         let moves = self.moves_to_changed();
         self.remove_responses(&moves.iter().map(|it| it.wrong.0).collect());
@@ -49,7 +50,7 @@ impl Gathered {
         }
     }
 
-    /// A hold covers all that was ever recorded for its case, so also a paper that has moved since.
+    /// Fails if a changed paper came from a case that is on hold. A hold covers all that was ever recorded for its case.
     pub(super) async fn refuse_held_papers(
         &self,
         conn: &mut Conn,
@@ -66,7 +67,7 @@ impl Gathered {
         Ok(())
     }
 
-    /// The moves, also through several children, that brought the papers which the plan changes.
+    /// The moves that brought the papers which the plan changes to this child, including chains through several children.
     pub(super) fn moves_to_changed(&self) -> Vec<PaperMove> {
         let changed = self.changed().filter(|it| it.about == About::Child);
         let mut papers: Ids = changed.map(|it| it.id).collect();

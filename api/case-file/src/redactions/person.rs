@@ -36,13 +36,14 @@ pub(super) async fn gather_person(
 }
 
 impl Gathered {
-    /// The values that a member of the person has had, the current one first.
+    /// The values that a field of the person has had, the current one first.
     pub(super) fn of_person(&self, member: &str) -> impl Iterator<Item = &str> {
         let versions = self.pieces.iter().filter(|it| it.kind == PERSON.name);
         versions.filter_map(move |it| it.document.get(member)?.as_str())
     }
 
-    /// Earlier versions count too: a child's history must still say who their worker or their carer was.
+    /// Fails if any other record names the person.
+    /// Earlier versions count too, because a child's history must still say who their worker or carer was.
     pub(super) async fn refuse_named(
         &self,
         conn: &mut Conn,
@@ -51,13 +52,13 @@ impl Gathered {
     ) -> Result<(), ServiceError> {
         let [mut names, mut references] =
             ["name", "reference"].map(|it| self.of_person(it).collect::<BTreeSet<_>>());
-        // Otherwise a person who was entered twice could never be erased.
+        // A name or reference that another person shares is ignored. Otherwise a person who was entered twice could never be erased.
         let everyone = person_list(conn, council, &PersonFilter::default(), None, ALL_ROWS).await?;
         for other in everyone.iter().filter(|it| it.id.untyped() != id) {
             names.remove(other.name.as_str());
             references.remove(other.reference.as_deref().unwrap_or_default());
         }
-        // A reference counts only as a whole value, so it keeps its quotes.
+        // A reference is searched for with its JSON quotes, so that it matches only a whole value.
         let references = references.iter().map(|it| json!(it).to_string());
         let names = names.iter().map(|it| it.replace('"', "\\\""));
         let texts: Vec<String> = names.chain(references).chain([id.to_string()]).collect();
@@ -86,7 +87,7 @@ impl Gathered {
 
 fn has_any(row: &Mention, texts: &[String]) -> bool {
     [&row.document, &row.why].into_iter().flatten().any(|stored| {
-        // A case or a paper can have the same number as its own reference, and an escaped line break is not a letter.
+        // A record's own `reference` is not a mention of the person, and the `n` of an escaped line break must not join the next word.
         let stored = stored.replace(r#""reference":""#, " ").replace("\\n", " ");
         texts.iter().any(|text| has(&stored, text))
     })

@@ -1,4 +1,5 @@
-//! One place that can have data of a child, as JSON: a record, a version of it in the audit log, or a stored response.
+//! A piece is one JSON document that a redaction searches and edits: a record, a version of it in the audit log, or a stored response.
+//! This file also walks the texts of a piece, and tracks which child each is about.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,7 @@ pub(super) enum Place {
     Record(Table),
     /// The document of an event, by the indexes of its row and of the event in the row.
     Event(usize, usize),
-    /// The reason in a row of the log, as the member `reason`.
+    /// The reason in a row of the audit log, by the index of that row. The piece has it in the field `reason`.
     Reason(usize),
     /// A response that is stored under an idempotency key, by its index.
     Response(usize),
@@ -43,7 +44,7 @@ pub(super) enum State {
 pub(super) struct Piece {
     pub(super) place: Place,
     pub(super) about: About,
-    /// The record, as the audit log names it.
+    /// The kind of record, as the audit log names it.
     pub(super) kind: String,
     pub(super) id: AnyId,
     pub(super) version: i64,
@@ -54,12 +55,12 @@ pub(super) struct Piece {
 /// A text in a piece.
 pub(super) struct Leaf<'a> {
     pub(super) text: &'a mut String,
-    /// The names of the members that lead to it.
+    /// The names of the fields that lead to the text.
     pub(super) path: &'a [String],
     pub(super) about: About,
 }
 
-/// The members by which a part of a shared record names what it belongs to.
+/// The fields by which a part of a shared record, such as an item of minutes, names what it belongs to.
 const OWNERS: [&str; 3] = ["caseId", "bookingId", "decisionId"];
 
 pub(super) fn id_at(document: &Value, pointer: &str) -> Option<AnyId> {
@@ -73,10 +74,11 @@ impl Piece {
 
     /// Visits each text. `own` are the ids of the child's records; `edit` returns whether it has changed the text.
     pub(super) fn visit(&mut self, own: &Ids, mut edit: impl FnMut(Leaf<'_>) -> bool) {
-        // The event of an attendance names one booking, but its entries are those of the sitting.
+        // An attendance event names one booking, but lists people of the whole sitting, so it is not that child's alone.
         let skips_root = self.kind == "attendance" && !self.is_record();
         let about = if skips_root { self.about } else { owner(&self.document, self.about, own) };
-        // A joint discussion is also this child's, wherever it is stored. It is taken out, so that it is visited once.
+        // A discussion of siblings is this child's too, even if it is stored in a sibling's item.
+        // It is taken out here and visited separately below.
         let (shared, mut taken) = (self.sharing_with(own), Vec::new());
         let items = self.document.pointer_mut("/content/items").and_then(Value::as_array_mut);
         for (place, item) in
@@ -134,7 +136,7 @@ pub(super) fn names<'a>(pieces: impl Iterator<Item = &'a Piece>) -> BTreeSet<Str
             let member = |name: &str| members.get(name)?.as_str().filter(|it| *it != REMOVED);
             let full = member("givenName").zip(member("familyName"));
             names.extend(full.map(|(given, family)| format!("{given} {family}")));
-            // A shorter one could be any number.
+            // A reference of up to three characters would match unrelated numbers.
             names.extend(member("reference").filter(|it| it.len() > 3).map(str::to_owned));
         }
     }

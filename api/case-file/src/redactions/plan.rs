@@ -15,12 +15,12 @@ use super::piece::{About, Ids, Leaf, Piece, Place, State, belongs_to, id_at, nam
 use super::record::Target;
 use crate::tables::Table;
 
-/// The members by which a record belongs to another, and so is removed with it.
+/// The fields by which a record belongs to another, and so is removed with it.
 const PARENTS: [&str; 5] =
     ["/bookingId", "/decisionId", "/followUpId", "/details/followUpId", CARRIED_FROM];
 const CARRIED_FROM: &str = "/details/carriedFrom";
 
-/// The members in which the server keeps what it has read in other records.
+/// The fields in which the server stores copies of values from other records.
 const COPIES: [&str; 5] = ["facts", "finding", "findings", "quorum", "results"];
 
 /// A shorter text of a removed record is too common to be recognised in a copy, unless it is a name.
@@ -81,7 +81,7 @@ impl Gathered {
         self.edit(&texts, |_, leaf| {
             !matches!(leaf.about, About::Other(_)) && is_searched(leaf.path, leaf.text)
         });
-        // An idempotency key can have the text although its response does not.
+        // An idempotency key can contain the text even if its response does not.
         let in_key: Vec<bool> = self.responses.iter().map(|it| has(&it.key, text)).collect();
         self.mark(|it| matches!(it.place, Place::Response(at) if in_key.get(at) == Some(&true)));
         Ok(texts)
@@ -94,7 +94,7 @@ impl Gathered {
             self.texts(is_case, |leaf| leaf.path == ["givenName"] && leaf.text != REMOVED);
         let records = self.pieces.iter().filter(|it| it.is_record() && it.about == About::Child);
         let ids: Ids = records.map(|it| it.id).collect();
-        // Until a merge was undone, the versions of the other case had the details of both children.
+        // Versions of the other case from the time of an undone merge have details of both children, and are removed too.
         let is_blend = |it: &Piece| !it.is_record() && it.merged_with().any(|id| ids.contains(&id));
         self.mark(|piece| piece.about == About::Child || is_blend(piece));
         self.remove_records(&ids);
@@ -102,7 +102,7 @@ impl Gathered {
         names.into_iter().chain(given_names).collect()
     }
 
-    /// A record with those that belong to it. All copies of a paper count as one.
+    /// The ids of a record and of all records that belong to it. All copies of a paper count as one record.
     fn with_dependants(&self, mut id: AnyId) -> Ids {
         let original = |id| self.record(id_at(&self.record(id)?.document, CARRIED_FROM)?);
         while let Some(paper) = original(id).filter(|paper| paper.id < id) {
@@ -131,7 +131,8 @@ impl Gathered {
         }
     }
 
-    /// The operations that withdraw a decision or a booking also put right what followed from it. A redaction does not.
+    /// Fails if a decision or booking among these records is still in force.
+    /// It must be withdrawn first, because only that corrects what followed from it.
     fn refuse_counting(&self, ids: &Ids) -> Result<(), ServiceError> {
         let has_status = |piece: &Piece, status: &str| {
             piece.document.get("status").is_some_and(|it| it == status)
@@ -200,7 +201,8 @@ impl Gathered {
         texts
     }
 
-    /// Removes texts from letters, minutes and the facts of other records, unless a record that stays gave them too.
+    /// Removes copies of the `removed` texts from letters, minutes and facts, unless a remaining record has the same text.
+    /// Returns `removed`.
     pub(super) fn remove_copies(&mut self, removed: Texts) -> Texts {
         let copied = self.only_removed(removed.clone());
         self.edit(&copied, |is_copy, leaf| {
@@ -213,7 +215,7 @@ impl Gathered {
 
     pub(super) fn mark(&mut self, is_removed: impl Fn(&Piece) -> bool) {
         let rows = &self.rows;
-        // The events of a shared row have one reason, which stays as long as the case does.
+        // Several events in one row of the audit log share a reason, which is removed only with the whole case.
         let is_shared = |piece: &Piece| matches!(piece.place, Place::Reason(row) if rows.get(row).is_some_and(|it| it.events.len() > 1));
         let whole_case =
             self.pieces.iter().any(|it| it.place == Place::Record(Table::Cases) && is_removed(it));
@@ -239,11 +241,12 @@ impl Gathered {
         texts
     }
 
-    /// Replaces the texts where `within` allows it; its first argument says whether the whole piece is a copy.
+    /// Removes the texts from each leaf that `within` accepts.
+    /// Its first argument says whether the whole piece is a copy of other records.
     pub(super) fn edit(&mut self, texts: &Texts, within: impl Fn(bool, &Leaf<'_>) -> bool) {
         let mut parts: Vec<&str> = texts.iter().map(String::as_str).collect();
         parts.sort_by_key(|part| std::cmp::Reverse(part.len()));
-        // A letter has each line of a text on its own.
+        // A letter stores each line of a text as a separate paragraph.
         let lines = parts.iter().flat_map(|part| part.lines()).map(str::trim);
         let lines: Vec<&str> = lines.filter(|line| line.len() >= MIN_COPIED).collect();
         for piece in self.pieces.iter_mut().filter(|it| it.state != State::Removed) {
@@ -252,7 +255,7 @@ impl Gathered {
             let lines = lines.iter().filter(|_| piece.place == Place::Record(Table::IssuedLetters));
             let parts: Vec<&str> = parts.iter().chain(lines).copied().collect();
             piece.visit(&self.own, |leaf| {
-                // An edited response is deleted, so it need not stay readable.
+                // An edited response is deleted anyway, so any of its texts may be changed, even codes.
                 (is_response || within(is_copy, &leaf))
                     && parts.iter().filter(|part| remove(leaf.text, part)).count() > 0
             });

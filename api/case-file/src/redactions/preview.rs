@@ -34,7 +34,7 @@ impl Gathered {
             .collect()
     }
 
-    /// The members that still have one of the texts, in any case of letters. Those of hidden cases are left out.
+    /// The fields that still have one of the texts, in upper or lower case. Those of hidden cases are left out.
     pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<RemainingText> {
         let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
         let mut found = BTreeSet::new();
@@ -63,7 +63,7 @@ impl Gathered {
     }
 }
 
-/// Whether it is in the log of another child, who may be hidden from the caller.
+/// Whether a piece is in the audit log of another child, who may be hidden from the caller.
 fn is_of_other_child(piece: &Piece) -> bool {
     matches!(piece.about, About::Other(_))
         || (piece.about == About::Sitting && piece.kind == "attendance" && !piece.is_record())

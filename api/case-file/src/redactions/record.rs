@@ -52,13 +52,14 @@ pub enum RedactionStatus {
 #[serde(rename_all = "camelCase")]
 pub struct Redaction {
     pub id: RedactionId,
-    /// The nil id for a person, because the field is required.
+    /// The case, or the nil id in the redaction of a person.
     pub case_id: CaseId,
     pub target: Target,
     /// The text to remove, until the request is decided.
     #[serde(skip)]
     pub text: Option<String>,
-    /// Finds that text again in a restored database, and a removed child, record or text in an import or a sync.
+    /// Keyed digests of the removed data.
+    /// They find it again in a restored database, and recognise it if an import or a sync sends it again.
     #[serde(skip)]
     pub fingerprint: Option<String>,
     pub reason: RedactionReason,
@@ -67,7 +68,7 @@ pub struct Redaction {
     pub decided_by: Option<String>,
     pub decided_at: Option<DateTime<Utc>>,
     pub removed: Removed,
-    /// When the last traces left the files of the database. It is not a change of the record.
+    /// When the deleted data was overwritten in the database's files. Setting it creates no new version.
     #[serde(skip)]
     pub overwritten_at: Option<DateTime<Utc>>,
     pub version: i64,
@@ -76,7 +77,7 @@ pub struct Redaction {
 }
 
 impl Redaction {
-    /// Returns the text, which a decided request no longer has.
+    /// Records the decision. Takes the text to remove out of the request, and returns it.
     pub(super) fn decide(
         &mut self,
         status: RedactionStatus,
@@ -136,11 +137,11 @@ impl Target {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Removed {
-    /// The merged duplicates of the case, which it covered too.
+    /// The merged duplicates of the case, which the redaction covered too.
     pub duplicate_ids: Vec<CaseId>,
     pub deleted_records: usize,
     pub edited_records: usize,
-    /// The position of the oldest event that had the data. A backup without that event does not have it.
+    /// The position of the oldest audit event that had the data. A backup from before that event does not have the data.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first_position: Option<i64>,
     /// The papers of other children from which the data had come.
@@ -153,7 +154,7 @@ pub struct Removed {
 pub struct RedactionFilter {
     pub status: Option<RedactionStatus>,
     pub cases: Vec<CaseId>,
-    /// Not those of these cases.
+    /// Redactions of these cases are left out.
     pub hidden: Vec<CaseId>,
 }
 

@@ -1,5 +1,6 @@
-//! Applies the entries of a destruction log that a database lacks: what protects at once, and what opens or destroys once an operator
-//! has confirmed it.
+//! Applies the entries of the destruction log that a database has lost, as after a restore from a backup.
+//! Whatever adds protection is applied at once.
+//! Whatever lifts protection ("opens") or destroys data waits for an operator's confirmation.
 
 use std::fmt;
 use std::path::Path;
@@ -29,16 +30,16 @@ use super::waiting::{Content, Waiting};
 /// What applying an entry did.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Outcome {
-    /// The database already has it.
+    /// The database already has the entry.
     Before,
     Now,
-    /// Its protecting part is applied, if it has one.
+    /// The entry is applied as far as it adds protection, and the rest waits for an operator.
     Opens,
-    /// The data is newer than the database.
+    /// There was nothing to remove, because the data was entered after the backup.
     NothingFound,
-    /// The protected case is newer than the database.
+    /// The case to protect was created after the backup. It is protected when the child is entered again.
     NoCase,
-    /// The same, and the line cannot recognise the child.
+    /// Like `NoCase`, but the log line has no digests by which to recognise the child.
     UnknownCase,
     Failed(String),
 }
@@ -62,7 +63,8 @@ impl fmt::Display for Outcome {
 }
 
 impl Review {
-    /// Applies entries that an operator has confirmed, and returns the name and the outcome of each. The data of the `accepted` ones need not be found.
+    /// Applies entries that an operator has confirmed, and returns the name and the outcome of each.
+    /// For the `accepted` redactions it is not an error if their data is not found.
     pub async fn apply(
         &self,
         store: &Store,
@@ -74,7 +76,7 @@ impl Review {
             self.record_recovery(store).await?;
         }
         let mut outcomes = Vec::new();
-        // First, because a hold would stop a removal that followed its release.
+        // Protections are lifted first, because a hold would stop a redaction that was approved after its release.
         for entry in chosen.iter().filter(|it| matches!(it.content, Content::Opening(..))) {
             self.open(store, now, entry.id.clone()).await?;
             outcomes.push((entry.name.clone(), Outcome::Now));
@@ -94,14 +96,15 @@ impl Review {
                 outcome => outcomes.push((entry.name(), outcome)),
             }
         }
-        // A later entry, such as a disposal, can have removed the obstacle.
+        // Failed entries are tried again, because a later one, such as a disposal, may have removed the obstacle.
         for entry in failed {
             outcomes.push((entry.name(), redact(entry).await));
         }
         Ok(outcomes)
     }
 
-    /// Applies whatever protects, and notes what the same entries would open. Returns the name and the outcome of each.
+    /// Applies each waiting entry as far as it adds protection, and stores the rest for an operator.
+    /// Returns the name and the outcome of each.
     pub async fn protect(
         &self,
         store: &Store,
@@ -160,7 +163,7 @@ impl Review {
                     }
                 }
             }
-            // Last, because the child of a lost case can be among the others under a new id.
+            // Missing cases come last, because their child may be among the other cases under a new id.
             for line in &absent {
                 remember_in_txn(unit, line).await?;
             }
@@ -209,16 +212,16 @@ impl Review {
             .await
     }
 
-    /// For a snapshot, which does not know that it was put back.
+    /// Records in the audit log that the database was restored. A snapshot that was put back cannot detect that by itself.
     pub async fn record_recovery(&self, store: &Store) -> Result<(), StoreError> {
-        // That of another council covers this one.
+        // A recovery is recorded for all councils at once, so another council's review may have done it.
         if Database::read(store, &self.council, false).await?.has_recovered {
             return Ok(());
         }
         store.write(async |tx: &mut Tx| recovery_record_in_txn(tx).await).await
     }
 
-    /// Adds to the log in this folder what it lacks.
+    /// Appends the missing lines to the destruction log in this folder.
     pub async fn write_log(&self, store: &Store, folder: &Path) -> Result<(), StoreError> {
         LogFile::read(folder, &self.council)?.add_periods(store).await?;
         keep(store, &self.council, folder).await
@@ -234,7 +237,7 @@ fn outcome_of(lost: &Lost) -> Outcome {
     }
 }
 
-/// Applies the protecting part of some lines. Returns them if the database lacks their case.
+/// Applies some log lines as far as they add protection. Returns the lines if the database lacks their case.
 async fn protect_case(
     unit: &mut Unit<'_>,
     of: Protected,

@@ -1,4 +1,5 @@
-//! Compares a database with a destruction log, and changes nothing.
+//! Compares a database with the destruction log and the checkpoints, which are kept outside it, and changes nothing.
+//! The result shows whether a restore has lost redactions or protections, and so whether the server may start.
 
 use std::fmt;
 
@@ -12,19 +13,20 @@ use super::lacking;
 use super::log::Log;
 use super::waiting::Waiting;
 
-/// Only a recovery moves an audit trail on by this many positions.
+/// A gap between positions in the audit log that only a recorded restore creates.
 const JUMP: i64 = 1_000_000_000;
 
 pub struct Review {
     pub council: CouncilCode,
     pub database: Database,
     pub waiting: Vec<Waiting>,
-    /// The names of the redactions that both have.
+    /// The names of the redactions that both the log and the database have.
     pub present: Vec<String>,
     pub doubts: Vec<Doubt>,
-    /// Whether the log has none of the database's periods.
+    /// Whether the log has no line from this database although the database has written to one, so that the log itself is lost.
     pub is_lost: bool,
-    /// Whether it lacks events that the checkpoints show, and has recorded no restore: it is a snapshot, or an exact clone has run.
+    /// Whether the database lacks events that the checkpoints show, without having recorded a restore.
+    /// Either a snapshot was put back, or an exact clone has run.
     pub is_behind: bool,
     pub(super) has_new_branch: bool,
 }
@@ -82,7 +84,7 @@ impl Review {
         if let Some(checkpoints) = &log.checkpoints {
             let (own_line, is_new) = (lineage.last_own_line(), database.periods.is_empty());
             is_lost = !is_new && own_line.is_none();
-            // A database without periods may come from a version that needed no log.
+            // A database that has never written to a log is not suspect: it may come from a version that needed none.
             doubts.extend((is_lost && !database.is_intact()).then_some(Doubt::NoLog));
             is_behind =
                 !is_running && has_lost_events(checkpoints, &lineage, &database, store).await?;
@@ -103,12 +105,13 @@ impl Review {
                 };
                 doubts.extend(checkpoints.iter().any(is_newer).then_some(Doubt::OldLog));
             }
-            // A power failure can cut a line, but loses no change.
+            // Damaged lines matter only if the database may have been restored. A power failure can cut a line, but loses no change.
             if is_behind || (!database.is_intact() && (is_new || database.has_moved())) {
                 let later = log.damaged.iter().filter(|(number, _)| Some(*number) > own_line);
                 doubts.extend(later.map(|(_, place)| Doubt::Damaged(place.clone())));
             } else if is_new {
-                // An upgrade. Version 1.0.0 has applied its own lines, except those of cases that an earlier restore lost.
+                // This is the first start after an upgrade.
+                // Version 1.0.0 has applied its own lines, except those of cases that an earlier restore lost.
                 waiting.retain(|it| it.lost().is_none_or(|it| it.change.is_some()));
                 let is_of_copy = |it: &&mut Waiting| {
                     it.redaction().is_some() || it.position() > Some(database.head + JUMP)
@@ -135,7 +138,7 @@ impl Review {
         })
     }
 
-    /// The entries that open or destroy, and so wait for an operator.
+    /// The entries that lift protection or destroy data, and so wait for an operator.
     pub fn undecided(&self) -> impl Iterator<Item = &Waiting> {
         self.waiting.iter().filter(|it| it.needs_decision())
     }
@@ -150,7 +153,7 @@ impl Review {
             .collect()
     }
 
-    /// Whether the log shows that the audit trail has had later positions, unless a copy wrote them.
+    /// Whether the database has lost changes: the log or the checkpoints have later positions that no known copy wrote.
     #[must_use]
     pub fn shows_loss(&self) -> bool {
         let is_later = |it: &Waiting| !it.is_of_copy && it.position() > Some(self.database.head);
@@ -158,7 +161,7 @@ impl Review {
     }
 }
 
-/// Whether the database lacks the last checkpoint that can be its own.
+/// Whether the audit log lacks the event of the last checkpoint that this database may have written.
 async fn has_lost_events(
     checkpoints: &[Checkpoint],
     lineage: &Lineage<'_>,
@@ -170,7 +173,7 @@ async fn has_lost_events(
             && (it.period.is_some() || it.position < Some(database.head + JUMP))
     };
     let last = match checkpoints.iter().rfind(may_be_own) {
-        // A database that has never used this folder is not the one that filled it.
+        // If the database has never used this folder, any checkpoint there must have come from another database.
         None if database.periods.is_empty() => checkpoints.first(),
         last => last,
     };

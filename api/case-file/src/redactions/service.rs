@@ -1,4 +1,4 @@
-//! Asks for a redaction, shows what it would do, and lets a second person decide.
+//! The use cases of redactions: one person asks for data to be removed and gets a preview, and a second person approves or rejects the request.
 
 use std::collections::BTreeSet;
 
@@ -44,7 +44,7 @@ pub enum Wanted {
 #[derive(Clone)]
 pub enum Named {
     Id(AnyId),
-    /// A fact has no id in the API.
+    /// A fact is named by its name, because it has no id in the API.
     Fact(FactName),
 }
 
@@ -111,7 +111,7 @@ pub async fn get(
             covered(conn, caller, redaction.case_id, redaction.target.person()).await?;
         match preview(conn, &services, caller, case.as_ref(), &redaction, all).await {
             Ok(preview) => Ok((redaction, Some(preview))),
-            // The records have changed. An approval says how.
+            // The records have changed, so the redaction cannot be carried out. An attempt to approve it returns the reason.
             Err(ServiceError::ConflictAt(_) | ServiceError::Invalid(_)) => Ok((redaction, None)),
             Err(fault) => Err(fault),
         }
@@ -194,7 +194,8 @@ pub async fn decide(
     services.store.read(async |conn: &mut Conn| visible(conn, caller, id).await).await
 }
 
-/// Stores the records of a plan, and notes in the redaction what it did. Returns the edited rows of the log.
+/// Stores the edited records, and notes in the redaction what was removed.
+/// Returns the edited rows of the audit log, which the caller stores.
 pub(super) async fn carry_out(
     unit: &mut Unit<'_>,
     redaction: &mut Redaction,
@@ -209,7 +210,7 @@ pub(super) async fn carry_out(
     Ok(rows)
 }
 
-/// The case with its pieces, or the pieces of a person.
+/// Loads what a redaction covers: a case with its pieces, or the pieces of a person.
 async fn covered(
     conn: &mut Conn,
     caller: &Caller,
@@ -230,7 +231,8 @@ async fn covered(
     Ok((Some(case), all))
 }
 
-/// Every role with the permission covers the whole council, so only hidden cases are outside its scope.
+/// Loads a redaction unless its case is hidden from the caller.
+/// No other scope applies, because the permission always covers the whole council.
 async fn visible(
     conn: &mut Conn,
     caller: &Caller,
@@ -240,7 +242,8 @@ async fn visible(
     found.filter(|it| !caller.scope.hidden.contains(&it.case_id)).ok_or(ServiceError::NotFound)
 }
 
-/// The checks of a request, which its approval repeats.
+/// Fails if a redaction is not allowed at present, for example during a hold or an import.
+/// Both the request and its approval run these checks.
 async fn refuse(
     conn: &mut Conn,
     services: &Services,
@@ -259,7 +262,8 @@ async fn refuse(
     if let Some(hold) = hold_in_force(conn, council, &reached, today).await?.or(shared) {
         return Err(conflict("on_hold", &format!("The hold {hold} forbids removing any data.")));
     }
-    // A pending request has a copy of its text, which another redaction would miss. It can be from before an undone merge.
+    // Another pending request holds a copy of its text, which this redaction would miss.
+    // That includes requests from before an undone merge.
     let cases = distinct(owners.versions.iter().filter_map(|it| it.event.case_id).chain(cases));
     let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
     let pending = redaction_list(conn, council, &pending, None, ALL_ROWS).await?;
@@ -353,7 +357,7 @@ impl Gathered {
         }
     }
 
-    /// The checks that need the plan.
+    /// Fails if the planned edits are empty, or reach data that must stay.
     async fn refuse_plan(
         &self,
         conn: &mut Conn,

@@ -1,5 +1,5 @@
-//! A text in minutes can belong to several children: a joint discussion to the siblings of its item, and the opening and the
-//! closing to all children of the sitting.
+//! Handles the texts in minutes that belong to several children, so that a redaction for one child respects the others.
+//! A joint discussion belongs to all siblings of its item, and the opening and the closing to all children of the sitting.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use super::piece::{Ids, Piece, belongs_to, id_at};
 
 const ITEMS: &str = "/content/items";
 const DISCUSSION: &str = "discussion";
-/// The booking of the item that stores a sibling's discussion.
+/// The field of an item that names the sibling's booking whose item stores their joint discussion.
 const WITH: &str = "/discussedWith";
 
 fn items(document: &Value) -> &[Value] {
@@ -19,7 +19,7 @@ fn items(document: &Value) -> &[Value] {
 }
 
 impl Piece {
-    /// The bookings whose items store a discussion that is also that of one of these records.
+    /// The bookings of the sibling items that store a joint discussion for one of the `own` records.
     pub(super) fn sharing_with(&self, own: &Ids) -> Ids {
         let own = items(&self.document).iter().filter(|it| belongs_to(it, own));
         own.filter_map(|it| id_at(it, WITH)).collect()
@@ -45,7 +45,7 @@ impl Piece {
 }
 
 impl Gathered {
-    /// The other children who own a text that the plan has changed. `before` has the pieces as they were gathered.
+    /// The other children who share a text in minutes that the plan has changed. `before` has the minutes as they were gathered.
     pub(super) fn other_owners(&self, before: &[Value]) -> Vec<CaseId> {
         let mut owners: BTreeSet<AnyId> = BTreeSet::new();
         let minutes = self.pieces.iter().filter(|it| it.kind == "minutes");

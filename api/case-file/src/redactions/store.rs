@@ -87,13 +87,13 @@ pub(super) async fn attendance_subjects(
     Ok(ids.into_iter().flatten().collect())
 }
 
-/// The sittings of which a version, a reason or the minutes may have this text.
+/// The sittings whose record, minutes or reasons for changes may contain this text, in any version.
 pub(super) async fn sittings_naming(
     conn: &mut Conn,
     council: &CouncilCode,
     text: &str,
 ) -> Result<Vec<AnyId>, StoreError> {
-    // Letters that JSON or the pattern would escape match any others.
+    // Characters that JSON or `LIKE` would escape are replaced by a wildcard.
     let part = format!("%{}%", text.replace(['"', '\\'], "%"));
     let mut sittings = Vec::new();
     for kind in ["sitting", "minutes"] {
@@ -112,7 +112,7 @@ pub(super) async fn sittings_naming(
     Ok(sittings)
 }
 
-/// The actions without a case of which a version may have this text.
+/// The tasks without a case that may contain this text, in any version.
 pub(super) async fn actions_naming(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -157,8 +157,9 @@ pub(super) async fn response_list_naming(
     })
 }
 
-/// Deletes a response. A key that is a UUID stays and fits no request afterwards, so that a retry cannot store the data again.
-/// Any other key is deleted, because clients make keys from references and names.
+/// Deletes a stored response.
+/// If its idempotency key is a UUID, the key stays and matches no request, so that a retry cannot store the data again.
+/// Any other key is deleted, because clients build keys from references and names.
 pub(super) async fn response_delete_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -180,7 +181,7 @@ pub(super) async fn response_delete_in_txn(
     Ok(())
 }
 
-/// Deletes what only points to these records: their ids in other systems and, for cases, import issues and fingerprints.
+/// Deletes the rows that only refer to these records: their external ids and, for cases, import issues and fingerprints.
 pub(super) async fn links_delete_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -195,7 +196,7 @@ pub(super) async fn links_delete_in_txn(
     if cases.is_empty() {
         return Ok(());
     }
-    // A row of the child may have been refused before they had a case.
+    // Issues are also found by reference, because a row may have been refused before the child had a case.
     let of_cases = cases::table.filter(cases::council.eq(council)).filter(cases::id.eq_any(cases));
     let references: Vec<String> = on!(tx, load(of_cases.select(cases::reference)))?;
     let issues = import_issues::table.filter(import_issues::council.eq(council)).filter(
@@ -209,7 +210,7 @@ pub(super) async fn links_delete_in_txn(
     Ok(())
 }
 
-/// Whether the database has the files of an import, which it does until that ends.
+/// Whether the database still holds the files of an import, as it does until the import has ended.
 pub(super) async fn import_is_running(
     conn: &mut Conn,
     council: &CouncilCode,

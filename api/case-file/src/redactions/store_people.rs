@@ -1,4 +1,4 @@
-//! Reads the records of a person, and searches the audit log for them.
+//! The queries for erasing a person: loads their own records, and searches the audit log for mentions of them.
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
@@ -42,7 +42,7 @@ pub(super) async fn pieces_of_person(
     all.map(|(table, record)| Ok(piece(table, About::Child, record?))).collect()
 }
 
-/// The next changes that may have one of these texts.
+/// The next page of audit events that may contain one of these texts.
 pub(super) async fn mentions(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -53,7 +53,7 @@ pub(super) async fn mentions(
     load!(conn, {
         let columns = (dsl::seq, dsl::subject_kind, dsl::subject_id, dsl::document, dsl::why);
         let mut query = dsl::audit_events.select(columns).into_boxed::<Db>();
-        // Only one of the databases reads a backslash as an escape.
+        // A backslash becomes a wildcard, because PostgreSQL reads it as an escape and SQLite does not.
         for part in texts.iter().map(|text| format!("%{}%", text.replace('\\', "_"))) {
             query = query.or_filter(dsl::document.like(part.clone()).or(dsl::why.like(part)));
         }

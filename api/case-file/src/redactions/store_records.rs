@@ -1,7 +1,7 @@
-//! Reads the records of a case or a sitting as pieces.
+//! Loads the records of a case or a sitting as pieces, the JSON documents that a redaction edits.
 //!
-//! A test plants a marker in every text of the API, disposes of the case and searches the whole database. It also fails for a
-//! table that it does not know.
+//! To keep this complete, a test puts a marker in every text of the API, disposes of the case and searches the whole database.
+//! That test also fails for a table that it does not know.
 
 use std::cmp::Reverse;
 
@@ -29,13 +29,13 @@ pub(super) fn piece(table: Table, about: About, (subject, document): Stored) -> 
     }
 }
 
-/// A row that has no events of its own.
+/// The piece for a row that has no audit events of its own.
 fn unaudited(table: Table, about: About, kind: &str, id: AnyId, document: Value) -> Piece {
     let (place, kind) = (Place::Record(table), kind.to_owned());
     Piece { place, about, kind, id, version: 1, document, state: State::Kept }
 }
 
-/// Nothing if the case does not exist.
+/// The case, its records and its issued letters as pieces; empty if the case does not exist.
 pub(super) async fn pieces_of_case(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -48,7 +48,7 @@ pub(super) async fn pieces_of_case(
     let file = CaseFile::load(conn, council, id).await?;
     let mut pieces = vec![piece(Table::Cases, about, stored(&case)?)];
     pieces.extend(file.documents()?.into_iter().map(|(table, it)| piece(table, about, it)));
-    // A refusal names a record before those that belong to it.
+    // Parent records come first, so that an error names a booking before its decision.
     pieces.sort_by_key(|piece| Reverse(piece.place));
 
     let follow_ups: Vec<TaskId> = file.follow_ups.iter().map(|it| it.id).collect();
@@ -94,7 +94,7 @@ pub(super) async fn pieces_of_sitting(
     Ok(pieces)
 }
 
-/// Those of these actions that belong to the whole council, each with its kind. They are treated like the records of a sitting.
+/// Loads those of these tasks that have no case or sitting, each with its kind. Like a sitting's records, they can mention any child.
 pub(super) async fn pieces_of_actions(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -53,7 +53,7 @@ fn event_of<'a>(plan: &'a Gathered, piece: &Piece) -> Option<&'a AuditEvent> {
     }
 }
 
-/// Such as the access that the second person needs, the release of a hold, or a task that follows from the other records.
+/// Whether an event may come between request and approval: a change of access or holds, a restriction, or the server's own work.
 fn is_bookkeeping(event: &AuditEvent) -> bool {
     [CASE_ACCESS.name, HOLD.name].contains(&event.subject_kind.as_str())
         || event.operation == RESTRICT

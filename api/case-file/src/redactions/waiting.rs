@@ -1,4 +1,5 @@
-//! The entries of a destruction log that a database lacks.
+//! An entry of the destruction log that the database lacks, as after a restore, and how it is described to an operator.
+//! Entries that destroy data or lift protection wait for the operator to apply or reject them.
 
 use std::collections::BTreeMap;
 
@@ -22,21 +23,23 @@ use super::log::Entry;
 use super::record::Target;
 
 pub struct Waiting {
-    /// What an operator types. The redaction's id would not do: a copy can approve a request that is pending in both databases.
+    /// The short id that an operator types.
+    /// It is not the redaction's id, because a copy of the database can approve the same request.
     pub id: String,
     pub name: String,
-    /// Whether it is known to be no past of this database. It then does not stop the start.
+    /// Whether another copy of the database, such as a test system, is known to have written the entry.
+    /// It then does not stop the server's start.
     pub is_of_copy: bool,
-    /// Whether the log has a rejection of it, which a restore has lost or a clone has made.
+    /// Whether the log has a rejection of the entry, which a restore has lost or a clone has made.
     pub was_rejected: bool,
     pub(super) content: Content,
 }
 
 pub(super) enum Content {
     Redaction(Box<Entry>),
-    /// Lines whose protecting part is still to be applied.
+    /// Restrictions, grants or holds of which nothing is applied yet.
     Protections(Protected, Box<Lost>),
-    /// The rest of such lines.
+    /// What remains of such lines once the added protection is applied: the part that lifts protection.
     Opening(Protected, Box<Lost>),
     RevokedCalendar(CalendarFeedId),
 }
@@ -47,19 +50,19 @@ impl Waiting {
         Self { id, name, is_of_copy, was_rejected: false, content }
     }
 
-    /// Whether it opens or destroys something. Any other entry is applied without asking.
+    /// Whether the entry lifts protection or destroys data. Any other entry is applied without asking.
     #[must_use]
     pub const fn needs_decision(&self) -> bool {
         matches!(self.content, Content::Redaction(_) | Content::Opening(..))
     }
 
-    /// Whether it is a removal that this database may have lost.
+    /// Whether the entry is a redaction that this database may have lost.
     #[must_use]
     pub fn stops_start(&self) -> bool {
         self.redaction().is_some() && !self.is_of_copy
     }
 
-    /// What applying it does, in words.
+    /// What applying the entry does, in words.
     #[must_use]
     pub fn effect(&self) -> String {
         match &self.content {
@@ -76,7 +79,7 @@ impl Waiting {
         }
     }
 
-    /// When it was done and by which user, as far as its line says.
+    /// When the logged change was made and by which user, as far as the log says.
     #[must_use]
     pub fn done(&self) -> (Option<DateTime<Utc>>, Option<&str>) {
         let last = self.lost().and_then(|it| it.lines.iter().max_by_key(|it| it.position));
@@ -91,7 +94,7 @@ impl Waiting {
         self.redaction().map(|it| it.redaction.id)
     }
 
-    /// The references of its children, as far as the database has them.
+    /// The references of the cases that the entry is about, as far as the database has them.
     pub async fn references(
         &self,
         store: &Store,
@@ -101,7 +104,7 @@ impl Waiting {
         Ok(store.read(read).await?.into_iter().map(|it| it.reference).collect())
     }
 
-    /// Whether it is about a child who is on hold or may be in care.
+    /// Whether the entry is about a child who is on hold or may be in care.
     pub async fn needs_confirmation(
         &self,
         store: &Store,
@@ -137,7 +140,7 @@ impl Waiting {
         }
     }
 
-    /// A position that the audit trail of its writer had reached.
+    /// A position that the audit log had reached in the database that wrote the entry.
     pub(super) fn position(&self) -> Option<i64> {
         let of_lines = self.lost().and_then(|it| it.lines.iter().map(|it| it.position).max());
         self.redaction().map_or(of_lines, |it| it.redaction.removed.first_position)

@@ -1,6 +1,7 @@
-//! What a server does with its own destruction log.
+//! Keeps a running server's database and its destruction log (the file with all redactions, restrictions and holds) in step.
 //!
-//! It applies whatever protects, at the start and later. Whatever opens or destroys raises an alert.
+//! New changes are appended to the log. If the log has entries that the database lacks, as after a restore,
+//! those that add protection are applied, and those that lift protection or destroy data raise an alert.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -18,14 +19,14 @@ use super::review::{Review, notice_recovery};
 const LOG_TARGET: &str = "permanence_api::redactions";
 
 const LOOK_EVERY: Duration = Duration::from_millis(500);
-/// Also without a change of the file, for a failover or a line that a crash has left out.
+/// Interval of comparisons while the file is unchanged. They detect a failover, or a line that a crash kept from being written.
 const COMPARE_EVERY: Duration = Duration::from_secs(60);
 const COMPARE_DURING_ALERT_EVERY: Duration = Duration::from_secs(3);
 
-/// The next step for each problem of a log.
+/// The advice that follows each message about a problem with the log.
 pub const TO_REVIEW: &str = "run `permanence redactions review`";
 
-/// Applies whatever protects, and returns the reasons not to start.
+/// Runs when the server starts: applies the entries that add protection, and returns the reasons not to start, if any.
 pub async fn start(
     services: &Services,
     council: &CouncilCode,
@@ -61,7 +62,7 @@ pub async fn check(services: &Services, council: &CouncilCode) {
     }
 }
 
-/// The same for the scheduled jobs, which can run in another process.
+/// Like [`check`], for the scheduled jobs, which can run in another process.
 ///
 /// # Errors
 /// [`ServiceError::Conflict`] if such a process finds that data may be lost.
@@ -129,7 +130,7 @@ async fn compare(
     let (has_more, is_complete) =
         (alert(services, &found) || has_protected, found.problems().is_empty());
     let needs_period = match found.database.is_running {
-        // A clone of the running machine writes in this period, without a branch of its own.
+        // An exact clone of this machine would write under the current period's id, so a new period separates its lines from this server's.
         true => found.has_new_branch || found.database.has_recovered || has_more,
         false => {
             is_server
@@ -147,13 +148,13 @@ async fn compare(
     Ok(found)
 }
 
-/// Returns whether more entries wait than before.
+/// Updates the alerts from a review. Returns whether more entries wait than before.
 fn alert(services: &Services, found: &Review) -> bool {
     let (council, waiting) = (&found.council, found.waiting.len() + found.doubts.len());
     let before = services.logs.with(council, |it| {
         let before = it.alerts;
         it.alerts.waiting = waiting;
-        // A log that could not be created was never there.
+        // A log that could not be created does not count as lost.
         it.alerts.was_lost |= found.is_lost && !before.is_failing;
         before
     });
@@ -175,7 +176,7 @@ async fn review(
     Review::of(&Log::read(folder, council)?, &services.store, council, is_running).await
 }
 
-/// Returns whether there were any such entries.
+/// Applies and logs the entries that add protection. Returns whether there were any.
 async fn protect(services: &Services, found: &Review) -> Result<bool, ServiceError> {
     let outcomes = found.protect(&services.store, services.now()).await?;
     for (name, outcome) in &outcomes {

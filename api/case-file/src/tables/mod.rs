@@ -1,6 +1,6 @@
-//! The table and the type of each kind of record. Merges, redactions and verification all follow from this list.
+//! Lists the database table and the Rust type of each kind of record. Merges, redactions and verification all work from this list.
 //!
-//! Tests require each table with a `case_id` here, and each kind that has records.
+//! Tests check that it has every table with a `case_id`, and every kind of audit event that has records.
 
 pub(crate) mod store;
 
@@ -33,7 +33,8 @@ use serde_json::Value;
 use self::store::{Hook, Reader, Stored, Upload, delete, load, reader, stored, typed};
 use crate::redactions::record::Redaction;
 
-/// An entry is `Row in table(key) for [kinds]`, after its field of [`CaseFile`] and its variant of [`Table`].
+/// Generates [`CaseFile`], [`Table`] and [`READERS`] from one list.
+/// An entry is `Row in table(key) for [kinds]`, preceded by its field of `CaseFile` and its variant of `Table` if it has them.
 macro_rules! tables {
     (
         of_case { $($field:ident, $own:ident: $own_row:ident in $own_table:ident $own_key:tt for $own_kinds:tt;)+ }
@@ -50,7 +51,7 @@ macro_rules! tables {
         /// The tables that a redaction can change, in the order in which rows are deleted.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub(crate) enum Table {
-            // The rows of the first two have no events of their own.
+            // Issued letters and attendance rows have no audit events of their own.
             IssuedLetters,
             Attendance,
             $($own,)+
@@ -92,7 +93,8 @@ macro_rules! tables {
                 }
             }
 
-            /// Returns the number of deleted rows. Records that children share are never deleted.
+            /// Deletes a record, and returns the number of deleted rows.
+            /// Minutes and sittings are shared by children, and are never deleted.
             pub(crate) async fn delete(self, tx: &mut Tx, council: &CouncilCode, id: AnyId, document: &Value) -> Result<usize, StoreError> {
                 Ok(match self {
                     Self::IssuedLetters => delete!(tx, council, id, document, issued_letters(id)),

@@ -1,4 +1,5 @@
-//! The queries that are the same for every table of records.
+//! Queries that work on any table of records, mostly as macros that `tables!` expands for each table.
+//! They page through a table, load a case's rows, and update or delete a record given as JSON.
 
 use chrono::{DateTime, Utc};
 use diesel::{ExpressionMethods as _, QueryDsl as _};
@@ -20,15 +21,15 @@ pub(super) const PAGE: i64 = 500;
 
 type Answer<'a, T> = std::pin::Pin<Box<dyn Future<Output = Result<Vec<T>, StoreError>> + 'a>>;
 
-/// A record as the audit log names it, and in the JSON form that its events have.
+/// A record's kind, id and version, and its JSON as an audit event would store it.
 pub(crate) type Stored = (Subject, Value);
 
 /// Reads a whole table in pages.
 pub struct Reader {
     pub name: &'static str,
-    /// The kinds of event that have its records.
+    /// The kinds of audit event that are about this table's records.
     pub kinds: &'static [&'static str],
-    /// Reads the document of an event as the record, which gives an old event the members that it lacks.
+    /// Converts the document of an audit event to the record's current JSON form, which fills in fields that old events lack.
     pub as_today: fn(&Value) -> Option<Value>,
     /// The next page of keys. Several rows can have one key.
     pub keys: for<'a> fn(&'a mut Conn, &'a CouncilCode, AnyId) -> Answer<'a, AnyId>,
@@ -114,7 +115,7 @@ pub(super) async fn attendance_put_in_txn(
     Ok(())
 }
 
-/// An edit that would leave a record unreadable undoes the whole redaction.
+/// Parses an edited record. If the edit has made it invalid, the error rolls back the whole redaction.
 pub(crate) fn typed<T: DeserializeOwned>(document: &Value) -> Result<T, ServiceError> {
     let message = "The text is part of a code. Correct the record, or remove it as a whole.";
     T::deserialize(document).map_err(|_| ServiceError::conflict_at("/text", "in_use", message))
@@ -128,7 +129,7 @@ pub(crate) fn stored(record: &impl Audited) -> Result<Stored, StoreError> {
     Ok((record.subject(), serde_json::to_value(record)?))
 }
 
-/// What the events of a webhook have: not its keys.
+/// A webhook as its audit events store it, without its signing keys.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Hook {
@@ -151,7 +152,7 @@ row! {
 
 audited!(Hook as WEBHOOK);
 
-/// What never changes in an import. Its progress changes without events.
+/// The fields of an import that never change. Its progress is left out, because it changes without audit events.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Upload {

@@ -1,4 +1,5 @@
-//! Compares attendance lists. A list is replaced as a whole, with one event for each booking that has the booking's part of it.
+//! Verifies the stored attendance lists against the audit log.
+//! Saving a list replaces it as a whole, and writes one event for each booking with the entries that apply to that booking.
 
 use std::collections::BTreeMap;
 
@@ -16,13 +17,13 @@ use super::record::{Compared, RowFault};
 use super::records::{digest, readable};
 use super::store::attendance_sittings;
 
-/// The last saved list of each sitting.
+/// The last logged attendance of each sitting, by booking.
 #[derive(Default)]
 pub(super) struct Lists(BTreeMap<AnyId, BTreeMap<BookingId, Part>>);
 
 struct Part {
     digest: [u8; 32],
-    /// Earlier versions left out those who stood down.
+    /// Whether the event lists the people who stood down. Earlier versions left them out.
     has_away: bool,
 }
 
@@ -81,7 +82,8 @@ impl Lists {
     }
 }
 
-/// The digest of a booking's part. An entry is shared by bookings, so a change for one of them must not show in the others.
+/// The digest of the entries that apply to a booking.
+/// Versions and times are ignored, because a change for another booking updates a shared entry.
 fn part(sitting: SittingId, booking: BookingId, list: &[Attendance], has_away: bool) -> [u8; 32] {
     let timeless = |entry: &Attendance| Attendance {
         version: 1,

@@ -1,4 +1,5 @@
-//! Compares the rows that have no events of their own, but follow from those of a record: `external_refs` and `import_undos`.
+//! Verifies the tables `external_refs` and `import_undos` against the audit log.
+//! Their rows have no events of their own, but can be derived from the events of other records.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -15,10 +16,10 @@ use serde_json::Value;
 use super::record::{Compared, RowFault};
 use super::store::{ExternalRow, link_rows};
 
-/// The rows that the log requires.
+/// The rows that should exist according to the audit log.
 #[derive(Default)]
 pub(super) struct Links {
-    /// By the record whose last event has them.
+    /// The rows of `external_refs`, by the record whose last event implies them.
     external: HashMap<AnyId, Vec<ExternalRow>>,
     undone: BTreeSet<AnyId>,
 }
@@ -61,7 +62,7 @@ impl Links {
         for row in rows {
             found.add("external_refs", row.0, fault(logged.remove(&row)));
         }
-        // A paper loses its row to a later paper with the same id, and does not get it back when that one drops the id.
+        // A missing row of a paper is allowed: a later paper with the same external id takes the row over, and it is not given back.
         for (id, ..) in logged.iter().filter(|row| row.1 != ReferredKind::Paper.as_str()) {
             found.add("external_refs", *id, Some(RowFault::Deleted));
         }

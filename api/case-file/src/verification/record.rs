@@ -1,4 +1,4 @@
-//! What a verification finds.
+//! The result of verifying an audit log: the state of its hash chain, and the rows that differ from their last events.
 
 use permanence_api_macros::dto;
 use permanence_service::audit::checkpoint::{Checkpoint, Found};
@@ -19,15 +19,15 @@ pub enum RowFault {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
     pub table: &'static str,
-    /// As in the audit log. For `attendance` it is that of the sitting, for `issued_letters` that of the follow-up, and
-    /// for `external_refs` that of the record to which the row leads.
+    /// The id of the record, as in the audit log. For `attendance` it is that of the sitting,
+    /// for `issued_letters` that of the task, and for `external_refs` that of the record to which the row leads.
     pub id: AnyId,
     pub fault: RowFault,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Compared {
-    /// Number of rows.
+    /// Number of rows that were compared.
     pub count: u64,
     /// Number of records whose privileged text or issued letter is from a version without digests.
     pub without_digest: u64,
@@ -41,7 +41,7 @@ pub struct Verified {
     pub continued_from: Option<i64>,
     /// The checkpoints that are not in the chain.
     pub unmet: Vec<(Checkpoint, Found)>,
-    /// `None` if they were not compared.
+    /// The comparison of the records with their events; `None` if it was not made.
     pub records: Option<Compared>,
 }
 

@@ -1,7 +1,7 @@
-//! Compares each record with its last event.
+//! Compares each stored record with its last audit event, to detect rows that were changed outside the server.
 //!
-//! The changes in the log are read once, and only a digest of each record is kept. Then each table is read in pages. Nothing is
-//! locked: a record and its event are committed together, so a record that got an event meanwhile is left to the next run.
+//! The changes in the log are read once, and only a digest of each record is kept. Then each table is read in pages.
+//! Nothing is locked: a record and its event are committed together, so a record that got an event meanwhile is left to the next run.
 
 use std::collections::{HashMap, HashSet};
 
@@ -30,7 +30,7 @@ use crate::tables::{reader_of, readers};
 /// Number of events in one database read.
 const STRIDE: i64 = 500;
 
-/// How often a comparison starts. A redaction changes old events, so one that ran beside it starts again.
+/// Maximum number of comparisons. A redaction changes old events, so a comparison during which one was approved is repeated.
 const ATTEMPTS: u8 = 3;
 
 /// What the log says about the records that exist.
@@ -39,14 +39,14 @@ struct Logged {
     records: HashMap<(&'static str, AnyId), Last>,
     attendance: Lists,
     links: Links,
-    /// The follow-ups whose last event has the digest of a letter.
+    /// The tasks whose last event has the digest of an issued letter.
     letters: HashSet<AnyId>,
 }
 
 /// The last event of a record.
 struct Last {
     digest: [u8; 32],
-    /// Events of earlier versions have no digest of privileged text.
+    /// The digest of the record's privileged text. Events of earlier versions have none.
     seal: Option<String>,
 }
 
@@ -132,7 +132,7 @@ impl Logged {
         let seal = document.get(SEAL).and_then(Value::as_str).map(str::to_owned);
         let mut record = match (table.as_today)(&document) {
             Some(record) => record,
-            // The end of an undo is an event of its import, with another document.
+            // This event records the end of an undo. It has the import's id, but not the import as its document.
             None if table.name == "imports" => return,
             None => document,
         };
@@ -140,7 +140,7 @@ impl Logged {
         self.records.insert((table.name, id), Last { digest: digest(record), seal });
     }
 
-    /// Takes the records of a table out of the log's, so that only deleted ones are left.
+    /// Compares the rows of a table with their events, and removes them from `records`. What remains there at the end was deleted.
     async fn compare(
         &mut self,
         store: &Store,
@@ -197,7 +197,7 @@ impl Compared {
 struct Page {
     last: AnyId,
     rows: Vec<Stored>,
-    /// The keys of rows with a value that their record does not allow.
+    /// The keys of rows that cannot be parsed as their record.
     unreadable: Vec<AnyId>,
 }
 
@@ -223,7 +223,7 @@ async fn page(
     Ok(Some(page))
 }
 
-/// `None` if a row has a value that its record does not allow.
+/// Turns the error for a row that cannot be parsed into `None`.
 pub(super) fn readable<T>(read: Result<T, StoreError>) -> Result<Option<T>, StoreError> {
     match read {
         Err(fault) if is_bad_value(&fault) => Ok(None),
@@ -231,7 +231,8 @@ pub(super) fn readable<T>(read: Result<T, StoreError>) -> Result<Option<T>, Stor
     }
 }
 
-/// Compares what a record has the digest of: an issued letter, or the files of a paper. Copies of a paper share their files.
+/// Compares an issued letter, or the files of a paper, with the digests in their record.
+/// `seen` skips files that copies of a paper share.
 async fn contents(
     store: &Store,
     council: &CouncilCode,
@@ -267,8 +268,8 @@ async fn contents(
     Ok(())
 }
 
-/// The same for two documents that differ only in their form. PostgreSQL does not keep the order of members or the form of numbers,
-/// and old events lack members that are empty today.
+/// A digest that ignores the order of fields, the form of numbers and empty fields.
+/// PostgreSQL does not keep the first two, and old events lack fields that were added later.
 pub(super) fn digest(mut document: Value) -> [u8; 32] {
     fn plain(value: &mut Value) {
         match value {

@@ -1,4 +1,4 @@
-//! The verification that the command and the API share.
+//! Verifies a council's audit log, for both the command line and the API: the checkpoints, the hash chain, and then the records.
 
 use permanence_core::CouncilCode;
 use permanence_service::audit::checkpoint::{Checkpoint, Found};
@@ -14,7 +14,8 @@ pub struct VerifyOptions {
     pub checkpoints: Vec<Checkpoint>,
     /// Leaves out the events before this checkpoint. If it is not in the chain, all are verified.
     pub from: Option<Checkpoint>,
-    /// Whether to compare the records with their last events. Events of a broken chain prove nothing, so then they are not.
+    /// Whether to compare the records with their last events.
+    /// This is skipped if the chain is broken, because its events then prove nothing.
     pub records: bool,
 }
 

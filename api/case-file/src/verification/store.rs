@@ -1,4 +1,4 @@
-//! Reads the rows that have no events of their own.
+//! The queries with which the verification reads rows that have no audit events of their own.
 
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
@@ -17,7 +17,7 @@ pub(super) async fn attendance_sittings(
     load!(conn, all.select(attendance::sitting_id).distinct())
 }
 
-/// The record to which an id leads, the kind of that record, the other system and the id.
+/// A row of `external_refs`: the record's id, its kind, the other system, and the id in that system.
 pub(super) type ExternalRow = (AnyId, String, String, String);
 
 /// The ids of other systems, and the imports with a request to undo them.
@@ -32,7 +32,7 @@ pub(super) async fn link_rows(
     Ok((rows, load!(conn, undos.select(import_undos::import_id))?))
 }
 
-/// The follow-ups that have an issued letter.
+/// The tasks that have an issued letter.
 pub(super) async fn issued_tasks(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -66,7 +66,7 @@ pub(super) async fn file_piece(
     Ok(on!(conn, get_result(piece.select(file_chunks::content))).optional()?)
 }
 
-/// Whether a read failed because a row has a value that its record does not allow.
+/// Whether a read failed because a row cannot be parsed as its record.
 pub(super) fn is_bad_value(fault: &StoreError) -> bool {
     match fault {
         StoreError::Database(cause) => {

@@ -21,7 +21,7 @@ use super::mime::Content;
 use super::smtp::{Blame, Failure, Server, SignIn};
 use super::{mime, token};
 
-/// Sends the messages of one round. It keeps an OAuth token only for so long.
+/// Sends the messages of one round of the mail worker. An OAuth token is fetched once, and kept for that round.
 pub struct Mailer {
     settings: Mail,
     from: Mailbox,
@@ -35,7 +35,7 @@ enum Target {
 }
 
 impl Mailer {
-    /// Reads the sender and the file of authorities. It opens no connection.
+    /// Validates the addresses in the settings and reads `mail.ca_file`. It opens no connection.
     pub fn new(settings: &Mail) -> Result<Self, ConfigError> {
         let from = settings.from.parse::<Mailbox>().ok();
         let from = from.filter(|from| mime::address(from.email.as_ref()).is_some());
@@ -66,7 +66,8 @@ impl Mailer {
         Sender { link, address: self.from.email.to_string() }
     }
 
-    /// Signs in and names the sender, without sending a message. Returns the reply if mail to the sender's own address is refused.
+    /// Tests the settings by signing in and naming the sender, without sending a message.
+    /// Returns the server's reply if it refuses mail to the sender's own address.
     pub async fn check(&mut self) -> Result<Option<String>, String> {
         match self.hand_over(String::new(), None).await {
             Ok(()) => Ok(None),

@@ -1,4 +1,4 @@
-//! A message in the form in which it is sent: plain text, with an invitation as its alternative.
+//! Composes an e-mail in MIME format: plain text, with a calendar invitation as an alternative part if there is one.
 
 use chrono::{DateTime, Utc};
 use lettre::Address;
@@ -17,7 +17,7 @@ pub(super) fn id_of(council: &CouncilCode, message: &Message) -> AuditEventId {
     uuid::Builder::from_custom_bytes(bytes).into_uuid().into()
 }
 
-/// The typed text, if it is exactly one address. Other scripts would need a mail server with `SMTPUTF8`.
+/// Parses a text that must be exactly one ASCII e-mail address. Other characters would need a mail server with `SMTPUTF8`.
 pub fn address(typed: &str) -> Option<Address> {
     let typed = typed.trim();
     typed.bytes().all(|byte| byte.is_ascii_graphic()).then(|| typed.parse().ok())?
@@ -31,7 +31,7 @@ pub(super) struct Content<'a> {
     pub(super) invitation: Option<&'a Invitation>,
 }
 
-/// The message with its headers; `None` if its address is not one.
+/// Returns the recipient and the message with its headers, or `None` if the recipient's address is invalid.
 pub(super) fn compose(
     from: &Mailbox,
     id: AuditEventId,

@@ -1,7 +1,7 @@
-//! Mail: hands the messages that `permanence_panel::mail` finds due to the mail server, through the queue of webhooks.
+//! Sends the e-mails that `permanence_panel::mail` finds due.
 //!
-//! Its claim and deliveries belong to a disabled webhook with a fixed id. After a crash a message may be sent again, with the
-//! same `Message-ID`.
+//! Mail reuses the queue of webhooks: its deliveries and its claim are stored under a disabled webhook with a fixed id.
+//! After a crash a message may be sent again, with the same `Message-ID`.
 
 mod mailer;
 pub mod mime;

@@ -1,6 +1,7 @@
-//! One conversation with the mail server. It blocks its thread.
+//! Sends one message over SMTP. The calls block their thread.
 //!
-//! The step at which it fails shows whose the fault is. The words of a reply are never interpreted.
+//! A failure is blamed on the server, the message or the address by the SMTP command that failed and its reply code.
+//! The text of a reply is never interpreted.
 
 use std::error::Error as _;
 use std::io::ErrorKind;
@@ -16,18 +17,18 @@ use permanence_service::config::MailTls;
 
 use crate::webhooks::failure::find;
 
-/// Replies to a recipient that are about the server: it is closing, or wants a sign-in.
+/// Reply codes to `RCPT TO` that are about the server, not the recipient: it is shutting down, or requires a sign-in.
 const ABOUT_THE_SERVER: [u16; 2] = [421, 530];
 
 /// Why a message was not accepted.
 #[derive(Debug, Clone)]
 pub(super) struct Failure {
     pub blame: Blame,
-    /// As in the list of deliveries.
+    /// The code of the problem, as the list of deliveries shows it.
     pub problem: &'static str,
     /// The code of the server's reply.
     pub status: Option<u16>,
-    /// For the log. It has none of the server's words, which may repeat an address.
+    /// Details for the log. They omit the text of the server's reply, which may contain an address.
     pub detail: String,
 }
 
@@ -57,7 +58,7 @@ pub(super) struct Server {
 pub(super) type SignIn = (&'static [Mechanism], Credentials);
 
 impl Server {
-    /// Sends a message. Without one it only checks that the server accepts the sender, and mail to that address.
+    /// Sends a message. With `None` it only checks that the server accepts the sender's address, both as sender and as recipient.
     pub(super) fn send(
         &self,
         sign_in: Option<&SignIn>,
@@ -113,7 +114,7 @@ fn of_server(error: &Error, step: &'static str) -> Failure {
     Failure { blame: Blame::Server, problem, status: status(error), detail: detail(error) }
 }
 
-/// A reply to the content is usually about the sender's rights or quota.
+/// Classifies a failure at the recipient or at the content. A refusal of the content is usually about the sender's rights or quota.
 fn of_message(error: &Error, is_recipient: bool) -> Failure {
     let (status, detail) = (status(error), detail(error));
     let (blame, problem) = match status {
@@ -136,7 +137,7 @@ fn is_timeout(error: &Error) -> bool {
     matches!(kind, Some(ErrorKind::TimedOut | ErrorKind::WouldBlock))
 }
 
-/// Of a reply only its codes, such as `550 5.1.1`.
+/// Describes an error for the log. Of a server's reply it keeps only the codes, such as `550 5.1.1`.
 fn detail(error: &Error) -> String {
     let Some(code) = status(error) else {
         return if error.is_response() { "no valid reply".to_owned() } else { error.to_string() };

@@ -20,7 +20,7 @@ struct Answer {
 
 /// Gets a token with the client's secret. The error is a text for the log.
 pub(super) async fn fetch(settings: &Mail) -> Result<String, String> {
-    // A form is encoded like a query.
+    // A form body is encoded like a URL's query, so a dummy URL does the encoding.
     let mut form = Url::parse("form:").map_err(|cause| cause.to_string())?;
     form.query_pairs_mut().extend_pairs([
         ("grant_type", "client_credentials"),

@@ -31,7 +31,7 @@ use crate::webhooks::store_deliveries::{
 
 const LOG_TARGET: &str = "permanence_api::events::mail";
 
-/// For so long after a crash no other server sends.
+/// How long a claim on the mail queue lasts. After a crash, no other server sends for this long.
 const CLAIM_LASTS: TimeDelta = TimeDelta::seconds(15);
 
 /// Time between two renewals of the claim while the mail server is slow.
@@ -40,7 +40,7 @@ const RENEW_EVERY: Duration = Duration::from_secs(5);
 /// Time between two attempts to get a claim that another server has.
 const ASK_EVERY: Duration = Duration::from_millis(200);
 
-/// For so long an accepted message shows that the mail server is set up.
+/// For this long after it accepted a message, the mail server is assumed to be set up correctly.
 const WORKS_FOR: TimeDelta = TimeDelta::days(30);
 
 /// What became of the messages of a council.
@@ -115,7 +115,7 @@ async fn round(
     sent
 }
 
-/// One look at the messages of one council.
+/// One pass over the due messages of one council.
 struct Round {
     context: CouncilContext,
     server: ServerId,
@@ -143,7 +143,7 @@ impl Round {
     async fn send_all(&self, mailer: &mut Mailer) -> Result<Sent, ServiceError> {
         let due = mail::due(&self.context, &mailer.sender()).await?;
         let (mut sent, mut is_down) = (Sent::default(), false);
-        // The due work can take longer than a claim lasts.
+        // Finding the due messages can take longer than a claim lasts, so it is renewed.
         if self.claim().await?.is_none() {
             return Ok(sent);
         }
@@ -170,7 +170,7 @@ impl Round {
                     }
                     self.keep(delivery, failure).await?
                 }
-                // `Delivered`: a server ended before it had completed the notice.
+                // A delivery can already be `Delivered` if a server stopped before it recorded that in the message's task.
                 status => status,
             };
             match status {
@@ -190,8 +190,8 @@ impl Round {
         Ok(sent)
     }
 
-    /// Blames the addresses if the server has accepted another message, or works and has failed for only one person. Otherwise it is an
-    /// outage.
+    /// Decides whether refused recipients mean wrong addresses or an outage.
+    /// The addresses are blamed if the server accepted another message in this round, or has worked lately and refused only one person.
     async fn settle_unclear(
         &self,
         refusals: Vec<(&Message, Delivery, Failure)>,
@@ -228,7 +228,7 @@ impl Round {
         Ok(last.await?.iter().any(|it| it.updated_at > Clock::System.now() - WORKS_FOR))
     }
 
-    /// Gives each message its delivery, and ends the waiting deliveries whose message is no longer due.
+    /// Returns a delivery for each due message, creating it if needed, and ends the waiting deliveries whose message has stopped being due.
     async fn queue(&self, due: &[Message]) -> Result<Vec<Delivery>, ServiceError> {
         let now = Clock::System.now();
         let fresh = |message: &Message| {

@@ -1,6 +1,6 @@
-//! Keeps the secrets in the database in step with `secrets.key_file`.
+//! Encrypts the secrets in the database with the current key in `secrets.key_file`, and discards those whose key is lost.
 //!
-//! They are the keys of webhooks, and the stored responses to `createWebhook` and `createCalendarFeed`.
+//! The secrets are the signing keys of webhooks, and the stored responses to `createWebhook` and `createCalendarFeed`.
 
 mod store;
 
@@ -40,7 +40,7 @@ fn webhook_record(council: &str, id: WebhookId) -> String {
 }
 
 impl Secret {
-    /// The form in which this key of a webhook is stored.
+    /// Encrypts a webhook's signing key for storage, if the server has an encryption key.
     pub(crate) fn sealed(
         &self,
         keys: &SecretKeys,
@@ -52,7 +52,7 @@ impl Secret {
 }
 
 impl Webhook {
-    /// The stored webhook with keys that can sign.
+    /// Decrypts the signing keys of a stored webhook.
     pub(crate) fn opened(
         mut self,
         keys: &SecretKeys,
@@ -87,7 +87,8 @@ pub async fn check(store: &Store, keys: &SecretKeys) -> Result<usize, SecretsErr
     }
 }
 
-/// Encrypts with the first key what is plain or has another key, and returns the number of records. With none it only reads.
+/// Encrypts with the first key every secret that is unencrypted or uses another key.
+/// Returns the number of records; if it is 0, nothing is written.
 pub async fn encrypt(store: &Store, keys: &Arc<SecretKeys>) -> Result<usize, SecretsError> {
     let outdated = check(store, keys).await?;
     if outdated > 0 {
@@ -110,12 +111,12 @@ pub async fn encrypt(store: &Store, keys: &Arc<SecretKeys>) -> Result<usize, Sec
 /// What [`discard_lost`] has changed.
 #[derive(Debug, Default)]
 pub struct Discarded {
-    /// Each is disabled, and has a new key that is known to no one.
+    /// The webhooks that were disabled. Each has a new signing key that is known to no one.
     pub webhooks: Vec<(CouncilCode, WebhookId)>,
     pub responses: usize,
 }
 
-/// Gives up the secrets that none of the keys can read.
+/// Discards the secrets that none of the keys can decrypt.
 pub async fn discard_lost(
     store: &Store,
     keys: Arc<SecretKeys>,

@@ -23,7 +23,7 @@ pub(super) enum Place {
 }
 
 impl SecretRow {
-    /// The name to which its secrets are bound.
+    /// The name of the row. Encryption binds each secret to it, so that a secret cannot be copied to another row.
     pub(super) fn record(&self) -> String {
         match &self.place {
             Place::Webhook(id) => webhook_record(&self.council, *id),
@@ -68,7 +68,7 @@ pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<SecretRow>, Store
     Ok(hooks.chain(responses).collect())
 }
 
-/// Stores the secrets in another form, unless another server has changed them. The record keeps its version.
+/// Replaces a row's secrets with their newly encrypted form, unless another server has changed them. The record keeps its version.
 pub(super) async fn secret_replace_in_txn(
     tx: &mut Tx,
     held: &SecretRow,

@@ -1,4 +1,5 @@
-//! Which addresses may receive changes. Without this check a caller could let the server send requests into its own network.
+//! Checks the URLs of webhooks, and the IP addresses that they resolve to.
+//! Without this, a caller could make the server send requests into its own private network.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 
@@ -41,7 +42,7 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
         return is_public_v4(address);
     }
     match (a, b) {
-        // Translated (NAT64) and 6to4 addresses contain one of version 4.
+        // NAT64 and 6to4 addresses embed an IPv4 address, which decides.
         (0x64, 0xff9b) => c == 0 && d == 0 && embedded(y, z),
         (0x2002, high) => embedded(high, c),
         // Teredo, benchmarks and documentation.
@@ -51,7 +52,7 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
     }
 }
 
-/// Why the name in an address cannot be used.
+/// Why the host name in a URL cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Unusable {
     #[error("the address is not public")]
@@ -85,7 +86,7 @@ impl Resolve for Resolver {
     }
 }
 
-/// Whether this address may be private, or without TLS.
+/// Whether the settings allow this URL to have a private address, or to use plain HTTP.
 pub(super) fn is_trusted(url: &Url, settings: &Webhooks) -> bool {
     settings.allow_private_addresses || settings.lists(url)
 }

@@ -1,4 +1,4 @@
-//! Why a delivery got no response.
+//! Classifies the error of a webhook request that got no response, such as a DNS, TLS or connection failure.
 
 use std::error::Error;
 use std::io;
@@ -21,7 +21,7 @@ pub(super) fn problem(error: &reqwest::Error, is_through_proxy: bool) -> &'stati
 
 /// The error of this type among the causes.
 pub(crate) fn find<'e, T: Error + 'static>(error: &'e (dyn Error + 'static)) -> Option<&'e T> {
-    // The source of an I/O error skips the error that it wraps.
+    // `io::Error::source` skips the error that it wraps, so that one is fetched with `get_ref`.
     let next = match error.downcast_ref::<io::Error>().and_then(io::Error::get_ref) {
         Some(wrapped) => Some(wrapped as &(dyn Error + 'static)),
         None => error.source(),

@@ -1,4 +1,4 @@
-//! What webhooks and mail share: the claim of one server, pauses, and the schedule of attempts.
+//! The delivery queue that webhooks and mail share: the claim that lets only one server send, the pause after failures, and the schedule of retries.
 
 use chrono::{DateTime, TimeDelta, Utc};
 use permanence_core::CouncilCode;
@@ -53,7 +53,7 @@ pub fn attempted(
         (Some(_), None) => (DeliveryStatus::Failed, None),
         (Some(_), Some(wait)) => {
             let wait = i64::from((*wait).max(outcome.retry_after.unwrap_or_default()));
-            // Receivers that failed together are not tried again together.
+            // A jitter of up to a tenth keeps deliveries that failed together from being retried together.
             let spread = wait / 10 * i64::from(delivery.id.as_uuid().as_bytes()[15]) / 255;
             (DeliveryStatus::Retrying, Some(now + TimeDelta::seconds(wait + spread)))
         }

@@ -8,10 +8,12 @@ use permanence_store::ids::{AuditEventId, PersonId, ServerId, WebhookDeliveryId,
 use serde::Serialize;
 use uuid::Uuid;
 
-/// The ending of an address whose receiver reads a body only as `application/json`. As a fragment, it is not sent.
+/// A URL with this fragment gets its events as `application/json` instead of the CloudEvents media type.
+/// The fragment itself is not sent.
 pub(super) const PLAIN_JSON: &str = "#json";
 
-/// The webhook under which a council's mail is queued. Its id is lower than all others, and only its deliveries can be read.
+/// The id of the hidden webhook under which a council's mail is queued.
+/// It sorts before all other ids, and the API shows only its deliveries.
 pub(crate) fn mail_webhook() -> WebhookId {
     Uuid::from_u128(0x0000_0000_0000_7000_8000_0000_0000_0001).into()
 }
@@ -25,7 +27,7 @@ pub enum WebhookStatus {
     Disabled,
 }
 
-/// A key that signs deliveries. It is not printed. As read from the database, it can be encrypted.
+/// A key that signs deliveries. `Debug` does not print it. When read from the database, it may still be encrypted.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Secret(pub String);
 
@@ -42,24 +44,24 @@ pub struct Webhook {
     pub id: WebhookId,
     pub url: String,
     pub description: Option<String>,
-    /// Types of records whose changes it receives; all if empty.
+    /// The kinds of record whose changes the webhook receives; all if empty.
     pub record_kinds: Vec<String>,
     pub status: WebhookStatus,
-    /// Why the server disabled it.
+    /// Why the server disabled the webhook.
     pub status_reason: Option<String>,
     #[serde(skip)]
     pub secret: Secret,
-    /// The key before it, and until when it signs too.
+    /// The previous key, and the time until which deliveries are signed with it too.
     #[serde(skip)]
     pub former: Option<(Secret, DateTime<Utc>)>,
-    /// The caller who set its address. It receives only the changes that this caller may know of.
+    /// The caller who set the URL. The webhook receives only the changes that this caller may see.
     pub created_by: String,
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
 }
 
-/// How far a webhook has got. Unlike the webhook it changes with every delivery.
+/// The delivery progress of a webhook. It is stored apart from the webhook, because it changes with every delivery.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WebhookState {
     /// Position in the audit trail of the last change that was sent.
@@ -68,7 +70,7 @@ pub struct WebhookState {
     pub failures: i64,
     /// Nothing is sent before this time.
     pub paused_until: Option<DateTime<Utc>>,
-    /// The server that works for it, and until when.
+    /// The server that is delivering to the webhook, and when its claim expires.
     pub claim: Option<(ServerId, DateTime<Utc>)>,
 }
 
@@ -135,13 +137,14 @@ impl Delivery {
         }
     }
 
-    /// The delivery, ended without a further attempt.
+    /// Ends the delivery as failed, without a further attempt.
     pub(crate) fn withheld(self) -> Self {
         let problem = Some("withheld".to_owned());
         Self { status: DeliveryStatus::Failed, problem, next_at: None, ..self }
     }
 
-    /// The text of an e-mail is not stored, so it can be repeated only while it waits.
+    /// Whether the delivery can be sent again.
+    /// The text of an e-mail is not stored, so it can be repeated only while it is still waiting.
     pub(super) fn can_be_repeated(&self) -> bool {
         self.webhook_id != mail_webhook() || self.status == DeliveryStatus::Retrying
     }

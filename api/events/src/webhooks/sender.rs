@@ -1,4 +1,4 @@
-//! Sends one delivery.
+//! Sends one signed event to a webhook over HTTP, directly or through the configured proxy, and reports the outcome.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -60,7 +60,8 @@ impl Sender {
         Self { settings: settings.clone(), clients: RefCell::default() }
     }
 
-    /// A client is created for its first delivery. If the machine has no CA certificates then, each attempt looks for them again.
+    /// Returns the HTTP client for a route, creating it on first use.
+    /// If that fails for lack of CA certificates, the next attempt tries again.
     fn client(&self, route: Route) -> reqwest::Result<Client> {
         if let Some(client) = self.clients.borrow().get(&route) {
             return Ok(client.clone());
@@ -79,7 +80,7 @@ impl Sender {
         Ok(client)
     }
 
-    /// The way to this address; `None` if it is not allowed.
+    /// Chooses the route to a URL. Returns `None` if its address is not allowed.
     async fn route_to(&self, url: &Url) -> Option<Route> {
         let is_trusted = is_trusted(url, &self.settings);
         if !self.settings.uses_proxy(url) {

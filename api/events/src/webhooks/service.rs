@@ -1,4 +1,4 @@
-//! Registering webhooks, and looking at their deliveries.
+//! The use cases of webhooks: registering, changing and removing them, rotating their keys, and listing and repeating their deliveries.
 
 use chrono::TimeDelta;
 use permanence_service::pages::{one_more, whole_page};
@@ -26,11 +26,11 @@ pub struct NewWebhook {
     pub description: Option<String>,
     /// Types of records; all if empty.
     pub record_kinds: Vec<String>,
-    /// Position of the last change that it does not receive. Default: the latest change.
+    /// Position of the last change that the webhook does not receive. Default: the latest change.
     pub since: Option<i64>,
 }
 
-/// Changes to a webhook: `None` keeps a member.
+/// Changes to a webhook: `None` keeps a field.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct WebhookChanges {
     pub url: Option<String>,

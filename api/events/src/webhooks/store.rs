@@ -146,7 +146,7 @@ pub(super) struct Progress {
     pub council: String,
     pub id: WebhookId,
     pub position: i64,
-    /// The end of its council's audit trail.
+    /// The latest position in the council's audit log.
     pub head: i64,
     /// Whether a delivery is to be repeated now.
     pub repeats: bool,
@@ -193,7 +193,7 @@ pub async fn webhook_state_in_txn(
     Ok(row.map(WebhookState::from))
 }
 
-/// Claims a webhook for a server. Returns false if another one works for it.
+/// Claims a webhook for a server. Returns false if another server holds the claim.
 pub async fn webhook_claim_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

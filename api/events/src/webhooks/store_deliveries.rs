@@ -81,7 +81,7 @@ pub async fn delivery_list(
     )
 }
 
-/// The deliveries of mail that wait, and those of these messages. One can be among both.
+/// The mail deliveries that are waiting, and those of these messages. A delivery that is both appears twice.
 pub(crate) async fn delivery_list_of_mail(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -68,9 +68,9 @@ struct Worker {
     services: Services,
     sender: Sender,
     server: ServerId,
-    /// Webhooks for which a task of this server works.
+    /// The webhooks to which this server is delivering at the moment.
     busy: RefCell<HashSet<WebhookId>>,
-    /// Up to where the audit trail has nothing for a webhook.
+    /// For each webhook, the position up to which the audit log has no change for it, so that those events are not read again.
     examined: RefCell<HashMap<WebhookId, i64>>,
     /// Webhooks whose keys this server cannot decrypt, so that the log names each once.
     unreadable: RefCell<HashSet<WebhookId>>,
@@ -83,7 +83,7 @@ struct Next {
 }
 
 impl Worker {
-    /// Starts a task for each webhook that has something to do.
+    /// Spawns a delivery loop for each webhook that has something to send.
     async fn look(self: &Rc<Self>) -> Result<(), ServiceError> {
         for council in self.councils_with_work().await? {
             let now = Clock::System.now();
@@ -110,7 +110,7 @@ impl Worker {
         Ok(())
     }
 
-    /// The webhook with keys that can sign. Another server may have encrypted them with a key that this one lacks.
+    /// Decrypts a webhook's signing keys. That fails if another server has encrypted them with a key that this one lacks.
     fn opened(&self, council: &CouncilCode, stored: Webhook) -> Option<Webhook> {
         let id = stored.id;
         let opened = stored.opened(&self.services.secrets, council).ok();
@@ -132,7 +132,7 @@ impl Worker {
         Ok(with_work.filter_map(|it| Some(councils.get(&it.council)?.code().clone())).collect())
     }
 
-    /// Sends what there is for a webhook, until there is no more or an attempt fails.
+    /// Sends a webhook's pending changes, until there are no more or an attempt fails.
     async fn work(
         &self,
         council: &CouncilCode,
@@ -145,7 +145,7 @@ impl Worker {
                 match claim(&self.services, council, webhook.id, self.server, self.claim_lasts())
                     .await?
                 {
-                    // Another server may have gone on since.
+                    // If the position has moved, another server has sent this change in the meantime.
                     Some(current) if current.position == state.position => is_claimed = true,
                     _ => return Ok(()),
                 }
@@ -192,7 +192,7 @@ impl Worker {
             if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
                 return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
             }
-            // Its case has become hidden from the owner of the webhook.
+            // The event's case has become hidden from the webhook's owner, so the delivery is not repeated.
             let (council, ended) = (council.clone(), delivery.withheld());
             let end = async move |tx: &mut Tx| delivery_put_in_txn(tx, &council, &ended).await;
             self.services.store.write(end).await?;
@@ -202,7 +202,7 @@ impl Worker {
             let events = self.changes_after(council, after, STRIDE).await?;
             let is_last = i64::try_from(events.len()).is_ok_and(|count| count < STRIDE);
             let last = events.last().map(|event| event.seq);
-            // Read after the events, so that it includes a restriction among them.
+            // The hidden cases are read after the events, so that a restriction among those events already applies.
             let hidden =
                 hidden_cases(&self.services, council, &webhook.created_by, Ways::OF_SYSTEM).await?;
             let wanted = |event: &AuditEvent| {
@@ -305,5 +305,5 @@ impl Worker {
     }
 }
 
-/// The status by which a receiver says that it wants nothing any more.
+/// The HTTP status with which a receiver asks for the webhook to be disabled.
 const GONE: u16 = 410;

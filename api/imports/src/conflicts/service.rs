@@ -1,4 +1,5 @@
-//! Finds the conflicts from the records themselves, so that one ends with the edit or the import that resolves it.
+//! Lists conflicts: values in which a case differs from what a file or a sync last sent.
+//! Conflicts are not stored. They are computed from the records, so each disappears with the edit or import that resolves it.
 
 use std::collections::BTreeSet;
 
@@ -25,10 +26,10 @@ use crate::work::corrections::members;
 use crate::work::stored::stored_of;
 
 const CASES_AT_ONCE: i64 = 200;
-/// The name for the source of a member that files gave.
+/// The `source` of a conflict whose value came from imported files.
 const FILES: &str = "files";
 
-/// The case before that of a conflict, and its number within its own.
+/// A page cursor: the case that precedes the conflict's case, and the conflict's index within its own case.
 pub(super) type Position = (Option<CaseId>, usize);
 
 pub(super) struct Conflict {
@@ -42,7 +43,7 @@ pub(super) struct Difference {
     pub event: Option<CareEventId>,
     pub member: String,
     pub source: String,
-    /// The value here, and that of the source.
+    /// The stored value, and the value that the source sent.
     pub values: [Value; 2],
 }
 
@@ -105,7 +106,7 @@ async fn of_case(
     let mut given: Vec<(&str, &str, Value)> = Vec::new();
     let systems = imported.running_syncs().map(|(it, _)| (Sender::System(it), it.as_str()));
     for (sender, source) in systems.chain([(Sender::Files, FILES), (Sender::Table, FILES)]) {
-        // The files have the table's worker and team too, unless a later one has replaced them.
+        // The values from files include the worker and team of the allocations table, so these are not listed twice.
         let own = SYNCED.into_iter().filter(|_| sender != Sender::Table);
         for name in own.chain(COLUMNS.map(|(name, _)| name)) {
             let counts = |value: &Option<&String>| {

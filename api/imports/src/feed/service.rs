@@ -1,5 +1,7 @@
-//! The end is stored as an import without files. So it is part of the coverage that every list reads, for earlier days too, and
-//! it can be undone.
+//! Ends a council's data feed, that is, its regular SSD extracts and syncs.
+//!
+//! The end is stored as an import without files.
+//! It thereby becomes part of the coverage that every list reads, and can be undone like any import.
 
 use chrono::NaiveDate;
 use permanence_core::care::Teller;
@@ -16,7 +18,7 @@ use crate::record::{Import, ImportStatus};
 use crate::service::ImportResult;
 use crate::store::{import_coverage, import_last_progress, import_list};
 
-/// The kind of that import.
+/// The `kind` of the import that records the end of a feed.
 pub(crate) const FEED_END: &str = "feed_end";
 
 /// Ends the feed, and returns the last day of its data. Nothing is stored if the council has no feed, or has ended it already.
@@ -46,7 +48,7 @@ pub(super) async fn end(
             return Ok(last_day);
         }
         coverage.feed_ends_on = last_day;
-        // Each import of files passes these on.
+        // The next import reads these two values from the latest one, so they are carried over.
         let last = import_last_progress(unit.tx, unit.council).await?;
         let last = last.map(Progress::deserialize).transpose().map_err(StoreError::from)?;
         let Progress { last_extract, lists, .. } = last.unwrap_or_default();

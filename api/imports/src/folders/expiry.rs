@@ -21,10 +21,10 @@ use crate::store::import_get;
 
 const DEFAULT_DAYS: u16 = 30;
 
-/// An empty file in the folder of an import, which then expires by default.
+/// An empty marker file. An import's folder that has it expires after [`DEFAULT_DAYS`] if `keep_days` is not set.
 const EXPIRES: &str = ".expires";
 
-/// Call it for the folder of a new import.
+/// Marks the folder of a new import as one that expires by default.
 pub(super) fn mark(folder: &Path) -> io::Result<()> {
     fs::write(folder.join(EXPIRES), "")
 }
@@ -40,7 +40,7 @@ pub(super) async fn expire(
         Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(()),
         entries => entries?,
     };
-    // A file can have rows about any child.
+    // A file can have rows about any child, so a hold on any case keeps all files.
     if has_any_hold(services, council).await? {
         return Ok(());
     }
@@ -55,7 +55,7 @@ pub(super) async fn expire(
         let Some(import) = services.store.read(read).await? else { continue };
         let day = Clock::Fixed(import.created_at).today();
         if day.checked_add_days(Days::new(days.into())).is_some_and(|end| end <= services.today()) {
-            // A file that cannot be deleted does not keep the others.
+            // One folder that cannot be emptied must not stop the deletion of the others.
             outcome = outcome.and(remove(done, Path::new(&entry.file_name()), &import));
         }
     }

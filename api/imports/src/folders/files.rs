@@ -1,4 +1,4 @@
-//! Lists and removes the files of a watched folder, and knows the names that stand for the options of an import.
+//! Lists and removes the files of a watched folder, and recognises the marker files that set the options of an import.
 
 use std::io::ErrorKind;
 use std::path::{Component, Path, PathBuf};
@@ -19,7 +19,7 @@ pub(super) struct ScannedFile {
     changed: Option<SystemTime>,
 }
 
-/// A file that is not imported, but says how the others are.
+/// A file that is not imported itself, but sets an option for the import of the other files.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Marker {
     Confirm,

@@ -1,4 +1,5 @@
-//! The files that a hold keeps in `imported/`. A list beside them says which they are, so that no other file is deleted with them.
+//! Tracks the imported files that stay in `imported/` because a case is on hold, and deletes them when the last hold ends.
+//! Their names are stored in a list beside them, so that no other file is deleted.
 
 use std::path::Path;
 use std::{fs, io};
@@ -11,7 +12,7 @@ use permanence_store::StoreError;
 use super::files::{self, ScannedFile, remove_below};
 use super::report::REPORT;
 
-/// No sent file has this name, because a scan ignores hidden files.
+/// The name of that list. It cannot clash with an imported file, because a scan ignores hidden files.
 const LIST: &str = ".held.json";
 
 /// Notes that these files are in the folder of their import only because of a hold.
@@ -20,12 +21,12 @@ pub(super) fn note(folder: &Path, files: &[ScannedFile]) -> Result<(), StoreErro
     Ok(fs::write(folder.join(LIST), serde_json::to_vec(&names)?)?)
 }
 
-/// Whether the folder of an import has such files.
+/// Whether the folder of an import has files that a hold keeps.
 pub(super) fn has_files(folder: &Path) -> bool {
     folder.join(LIST).exists()
 }
 
-/// Deletes them all once the council has no hold.
+/// Deletes the files that were kept for a hold, if the council has no hold left.
 pub(super) async fn release(
     services: &Services,
     council: &CouncilCode,
@@ -39,7 +40,7 @@ pub(super) async fn release(
     }
     let mut outcome = Ok(());
     for folder in held {
-        // A file that cannot be deleted does not keep those of other imports.
+        // One folder that cannot be emptied must not stop the deletion of the others.
         outcome = outcome.and(remove(done, Path::new(&folder)));
     }
     Ok(outcome?)

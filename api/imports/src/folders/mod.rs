@@ -36,12 +36,12 @@ const LOG_TARGET: &str = "permanence_api::imports::folders";
 
 /// The caller recorded in the audit trail for these imports.
 pub const ACTOR: &str = "system:import_folder";
-/// `permanence-export` keeps this folder locked while it runs, and leaves it behind if it has imported nothing.
+/// The name of a subfolder that `permanence-export` locks while it runs, and leaves behind if it has imported nothing.
 pub const EXPORT_FAILED: &str = ".export-failed";
 const CHUNK: usize = 256 << 10;
 const MAX_MAPPING_BYTES: u64 = 1 << 20;
 
-/// The report of an import from this watched folder.
+/// The path of an import's report in a watched folder.
 #[must_use]
 pub fn report_file(folder: &Path, import: ImportId) -> PathBuf {
     folder.join(DONE).join(import.to_string()).join(REPORT)
@@ -79,13 +79,13 @@ impl Watcher {
     }
 }
 
-/// A folder and its content at the last scan.
+/// A watched folder, with the files that the last scan found in it.
 #[derive(Debug)]
 struct Folder {
     council: CouncilCode,
     path: PathBuf,
     declared: Declared,
-    /// Whether a hold keeps the files.
+    /// Whether imported files are kept while any case is on hold.
     follows_holds: bool,
     keep_days: Option<u16>,
     seen: Vec<ScannedFile>,
@@ -163,7 +163,7 @@ impl Folder {
         fs::create_dir_all(self.path.join(DONE)).map_err(StoreError::from)?;
         let mut arriving = Arriving::begin(services, caller)?;
         let new_id = arriving.id;
-        // The files of the earlier import are gone, so their sender cannot see that these are the same.
+        // Identical files are imported again: the earlier ones were deleted, so their sender cannot tell that these are a repeat.
         (arriving.declared, arriving.again) = (self.declared, true);
         let is_dry = self.seen.iter().any(|it| it.marker() == Some(Marker::DryRun));
         let sent = send(&self.path, &self.seen, &mut arriving).await;
@@ -188,10 +188,11 @@ impl Folder {
         Ok(())
     }
 
-    /// Deletes the files that were read, or moves them to the folder of their import. One that has changed since is a new file.
+    /// Deletes the imported files, or during a hold moves them to the folder of their import.
+    /// A file that has changed since it was read stays, and counts as new.
     async fn clear_away(&mut self, services: &Services) -> Result<(), StoreError> {
         let Some((taken, done)) = &self.taken else { return Ok(()) };
-        // A file can have rows about any child.
+        // A file can have rows about any child, so a hold on any case keeps all files.
         let is_held = self.follows_holds && has_any_hold(services, &self.council).await?;
         if is_held {
             fs::create_dir_all(done)?;

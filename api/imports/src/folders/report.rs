@@ -1,4 +1,5 @@
-//! Writes `report.txt` for an import from a watched folder. `permanence-import` takes its exit status from the first words of its lines.
+//! Writes `report.txt` for an import from a watched folder.
+//! The script `permanence-import` derives its exit status from the first words of the report's lines, so these must not change.
 
 use std::fs::{self, File};
 use std::io::{BufWriter, Write};
@@ -22,8 +23,9 @@ pub(super) const REPORT: &str = "report.txt";
 const PAGE: u16 = 200;
 const NOTHING: &str = "Nothing was imported";
 
-/// The report of an import that has ended. Without the files a row's number says little, so it then names the child of each row,
-/// and leaves out the notices about rows.
+/// The report of an import that has ended.
+/// If the files were deleted, a row number alone is of little use.
+/// The report then names the child of each row, and omits notices about rows.
 pub(super) struct Report<'a> {
     pub(super) services: &'a Services,
     pub(super) caller: &'a Caller,
@@ -39,7 +41,7 @@ impl Report<'_> {
         let grave = IssueFilter { severity: of(&["error", "warning"]), ..IssueFilter::default() };
         let printed = IssueFilter { rule: of(&PRINTED_NOTICES), ..IssueFilter::default() };
         let is_general = |it: &ImportIssue| it.line.is_none() && it.case_id.is_none();
-        // The issues about whole files explain many others.
+        // Issues about whole files come first, because they often explain the issues about rows.
         self.issues(&grave, is_general, &mut text).await?;
         self.issues(&printed, |_| true, &mut text).await?;
         self.issues(&grave, |it| !is_general(it), &mut text).await?;
@@ -58,7 +60,7 @@ impl Report<'_> {
         if *status == ImportStatus::Succeeded {
             let result: ImportResult =
                 serde_json::from_value(result.clone()).map_err(StoreError::from)?;
-            // A list of restricted records says something also without a row.
+            // A list of restricted records is meaningful even without rows: it says that no record is restricted.
             let tables = result.sections.iter().map(|it| it.table).dedup();
             let is_empty = result.rows_used == 0 && !tables.eq([Some(Table::RestrictedRecords)]);
             lines.push(Summary::from(result).to_string());
@@ -85,7 +87,7 @@ impl Report<'_> {
             let (mut issues, next) =
                 service::list_issues_for(services, caller, !has_files, id, filter, after, PAGE)
                     .await?;
-            // The problem of a held import begins with its own issue.
+            // The heading of a held-back import already has the message of the issue that held it back.
             let problem = self.import.problem.as_deref().unwrap_or_default();
             issues.retain(|it| is_wanted(it) && !problem.starts_with(&it.message));
             let ids: Vec<_> = issues.iter().filter_map(|issue| issue.case_id).collect();
@@ -103,7 +105,7 @@ impl Report<'_> {
         let place = place(issue.file.as_deref(), issue.line, issue.field.as_deref());
         let is_named = issue.file.is_none() || !self.has_files;
         let child = match cases.iter().find(|case| is_named && Some(case.id) == issue.case_id) {
-            // Readers of the folder have no access to a restricted case.
+            // People who can read the folder must not learn the reference of a restricted case.
             Some(case) if case.restricted => format!("case {}: ", case.id),
             Some(case) => format!("child {}: ", case.reference),
             None => issue.reference.as_ref().map(|it| format!("child {it}: ")).unwrap_or_default(),
@@ -113,7 +115,7 @@ impl Report<'_> {
     }
 }
 
-/// The report of files that did not become an import, because their mapping is wrong.
+/// Writes the report for files that were not imported because their `mapping.json` is invalid.
 pub(super) fn write_refusal(
     folder: &Path,
     id: ImportId,
@@ -129,7 +131,7 @@ pub(super) fn write_refusal(
     text.finish()
 }
 
-/// Writes under a temporary name first, so that `report.txt` is always complete.
+/// A report being written. It has a temporary name until `finish`, so that `report.txt` is always complete.
 struct Text<'a> {
     folder: &'a Path,
     file: BufWriter<File>,

@@ -1,4 +1,5 @@
-//! Reads the values of a sync with the code that reads the cells of a file, because both come from the same database.
+//! Normalises the values of a sync with the code that reads the cells of a file.
+//! Both come from the same case system, so both have its date formats and its placeholders for "no value".
 
 use chrono::NaiveDate;
 use permanence_core::identifier::{bare, owned_id};
@@ -8,7 +9,7 @@ use serde_json::Value;
 
 use super::record::DETAILS;
 
-/// Gives the fields of a child or an event the types of the schema, where a file could have their values.
+/// Normalises the JSON of a child or an event before validation: converts dates and numeric ids, and drops empty values.
 pub(super) fn read_fields(part: &mut Value) {
     let Value::Object(members) = part else { return };
     members.retain(|name, value| {
@@ -32,29 +33,29 @@ pub(super) fn read_fields(part: &mut Value) {
     });
 }
 
-/// `None` for a day that systems write when there is none.
+/// Returns the day, or `None` if it is a placeholder that case systems write for "no date".
 pub(super) fn day(day: NaiveDate) -> Option<NaiveDate> {
     Some(day).filter(|day| Dates::UNKNOWN_ORDER.day(&day.to_string()) != Err(NoDay::Placeholder))
 }
 
-/// A worker or a team; `None` for a placeholder.
+/// Cleans the id of a worker or a team. Returns `None` for a placeholder.
 pub(crate) fn id(text: &str) -> Option<String> {
     Some(cell(text).into_owned()).filter(|it| !it.is_empty())
 }
 
-/// A name; `None` for a placeholder. Nan and Na are names.
+/// Returns a person's name, or `None` for a placeholder. A capitalised word such as Nan or Na counts as a name.
 pub(super) fn name(text: &str) -> Option<String> {
     let mut letters = bare(text).chars();
     let is_name = letters.next().is_some_and(char::is_uppercase) && letters.all(char::is_lowercase);
     (is_name || !cell(text).is_empty()).then(|| text.to_owned())
 }
 
-/// The sex as files give it, or else in the council's own words.
+/// The standard value for a sex if the text is a known code or word, and otherwise the cleaned text.
 pub(crate) fn sex(text: &str) -> Option<String> {
     plain::sex(text).map(str::to_owned).or_else(|| id(text))
 }
 
-/// Lets a text pass the schema if a file could have it. Its meaning is read later, as for any care event.
+/// Converts one field of an event's details into a form that passes validation. Its meaning is read later, as for any care event.
 fn read_detail(name: &str, value: &mut Value) {
     let Some(text) = value.as_str() else { return };
     *value = match name {

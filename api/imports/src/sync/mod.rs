@@ -1,7 +1,10 @@
-//! The sync: another system says "this is all that I hold on these children", and the records follow it.
+//! The sync: a case system sends all that it holds on some children as JSON, and their records are updated to match.
 //!
-//! It is an import without a queue, so that the caller gets each result at once. Each case notes the last values sent, so a
-//! sync reads no audit log. The day is stored with the external id, so an unchanged child adds nothing to the feed.
+//! It follows the rules of an import, but has no queue, so the response has each child's result.
+//! `routes_reading` parses the request, `work::synced` compares each child with its case, and `service` stores the changes.
+//!
+//! Each case keeps the values that were last sent, to tell a user's edits from the system's changes.
+//! The day of the last sync is stored beside the external id, not in the case, so an unchanged child causes no event in the feed.
 
 pub(crate) mod cells;
 pub(crate) mod record;

@@ -1,4 +1,4 @@
-//! What a system sends about its children, and the result for each.
+//! The parsed request of a sync (a case system's full data on some children), and the result for each child.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,13 +24,14 @@ use crate::work::counts::Counts;
 /// The kind of the import that records a sync.
 pub(crate) const SYNC: &str = "sync";
 
-/// The member of an event with its last day, and the name for all events in place of a member.
+/// Field names in issues about an event: its last day, and a stand-in that means every event of the child.
 pub(super) const ENDED: &str = "endedOn";
 pub(super) const ALL: &str = "all";
-/// The member of an event with its further fields.
+/// The field of an event that holds the values specific to its kind.
 pub(crate) const DETAILS: &str = "details";
 
-/// What a child can lose in a sync.
+/// Something that a sync would take from a child: their being in care, events, or the value of a field.
+/// If too many children of one request have the same loss, it is held back until the sender confirms it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Loss {
     Care,
@@ -39,22 +40,23 @@ pub(crate) enum Loss {
     Member(&'static str),
 }
 
-/// One request of a system.
+/// One parsed request of a sync.
 #[derive(Debug, Clone)]
 pub(crate) struct Sent {
     pub(crate) system: String,
     /// The day of the extract, if the request names it.
     pub(crate) extracted_on: Option<NaiveDate>,
-    /// That day, or else today.
+    /// `extracted_on`, or today if the request names no day.
     pub(crate) day: NaiveDate,
     pub(crate) dry_run: bool,
     pub(crate) confirm: bool,
     pub(crate) complete_kinds: BTreeSet<String>,
-    /// Whether the system's other children are unchanged.
+    /// Whether the request has only the children who changed, which implies that all others are unchanged.
     pub(crate) changes_only: bool,
     /// Whether the database was restored since the system last sent a child, so that changes may be lost.
     pub(crate) follows_recovery: bool,
-    /// Whether many of the children whom a sync of changes leaves out are out of date, so that it cannot renew them.
+    /// Whether many children who are not in a `changes_only` request are already out of date.
+    /// Only a full sync brings them up to date.
     pub(crate) has_many_behind: bool,
     /// The council's code lists.
     pub(crate) vocabulary: Vocabulary,
@@ -63,7 +65,7 @@ pub(crate) struct Sent {
 }
 
 impl Sent {
-    /// What is wrong with the request as a whole.
+    /// The warnings about the request as a whole.
     pub(crate) fn warnings(&self) -> Vec<SyncIssue> {
         let plan = CareEventKind::PermanencePlan.as_str();
         let has_plan =
@@ -94,13 +96,13 @@ impl Sent {
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SentChild {
-    /// The id with its padding, by which the system knows the result.
+    /// The id exactly as sent, with any surrounding spaces, so that the system can match the result to its record.
     pub(crate) sent_id: String,
-    /// As they were sent.
+    /// The child's earlier ids in the system, exactly as sent.
     pub(crate) former_ids: Vec<String>,
     /// Empty if it could not be read.
     pub(crate) reference: String,
-    /// The reference of a child who could not be read. It only tells whose change is lost.
+    /// The reference of a child whose data is invalid. It is used only to mark their case as out of date.
     pub(crate) unusable_reference: Option<String>,
     pub(crate) given_name: Option<String>,
     pub(crate) family_name: Option<String>,
@@ -110,28 +112,28 @@ pub(crate) struct SentChild {
     pub(crate) team: Option<String>,
     pub(crate) service: Option<String>,
     pub(crate) restricted: Option<bool>,
-    /// The other people, by the members that name them.
+    /// The child's other people, such as their reviewing officer: the name of each field, and its text.
     pub(crate) people: Vec<(&'static str, String)>,
     /// The events with their ids in the system.
     pub(crate) events: Vec<(String, NewCareEvent)>,
-    /// The errors in values and events. What is stored for these stays.
+    /// The errors in single values and events. The stored values of these stay as they are.
     pub(crate) unread: Vec<SyncIssue>,
-    /// The values that no rule can use. Unlike an error, they leave nothing unknown that the weekly list needs from the sync.
+    /// Warnings about values that were read but have no effect. Unlike errors, they do not make the child's data incomplete.
     pub(crate) warnings: Vec<SyncIssue>,
-    /// The members that name a person who has no record.
+    /// The fields that name someone who has no person record.
     pub(crate) unknown_people: Vec<&'static str>,
     /// Whether the council has any staff on record.
     pub(crate) has_staff: bool,
-    /// Whether an episode without an end was left out.
+    /// Whether an episode without an end date was invalid and therefore left out.
     pub(crate) lacks_open_episode: bool,
-    /// The errors for which the child cannot be identified.
+    /// The errors that prevent identifying the child, so that none of their data is used.
     pub(crate) refusals: Vec<SyncIssue>,
     /// The losses that wait for a confirmation.
     pub(crate) held: Vec<Loss>,
 }
 
 impl SentChild {
-    /// Replaces any id of a member of staff with their user id, and that of a carer with their reference.
+    /// Replaces each id of a member of staff with their user id, and each id of a carer with their reference.
     pub(super) fn name_users(&mut self, staff: &Staff, system: &str) {
         self.has_staff = !staff.is_empty();
         let worker = self.social_worker.iter_mut().map(|it| ("socialWorker", it));
@@ -150,7 +152,7 @@ impl SentChild {
         }
     }
 
-    /// Does not use the members that would give the case to its sender.
+    /// Rejects each field that names the sender as one of the child's people, because that would give the sender access to the case.
     pub(super) fn leave_out(&mut self, sender: &str) {
         let worker = self.social_worker.iter().map(|it| ("socialWorker", it));
         for (member, text) in self.people.iter().map(|(name, it)| (*name, it)).chain(worker) {
@@ -162,7 +164,7 @@ impl SentChild {
         }
     }
 
-    /// The members with an error in the events that may have this kind and id.
+    /// The names of the fields that have an error in the event with this kind and id. Errors of an unknown kind or id count too.
     pub(crate) fn unread_in(&self, kind: &str, id: &str) -> impl Iterator<Item = &str> {
         let issues =
             self.unread.iter().filter(move |it| it.event.as_ref().is_none_or(|own| own == id));
@@ -170,7 +172,7 @@ impl SentChild {
         members.filter(move |(own, _)| [kind, "careEvents"].contains(own)).map(|(_, name)| name)
     }
 
-    /// Whether an error hides if the child is in care today.
+    /// Whether an error in the latest episode leaves it unknown if the child is in care today.
     pub(crate) fn is_in_doubt(&self) -> bool {
         let episodes = self.events.iter().filter(|(_, it)| it.kind.as_str() == EPISODE);
         let latest = episodes.max_by_key(|(_, it)| it.started_on);
@@ -189,7 +191,7 @@ impl SentChild {
         reviews.filter_map(|(_, it)| it.started_on).filter(|on| *on > today).min()
     }
 
-    /// Whether an event that may be of this kind was left out.
+    /// Whether an event of this kind was left out because it was invalid.
     pub(crate) fn lacks(&self, kind: &str) -> bool {
         let left_out = self.unread.iter().filter(|it| it.action == Action::RowNotUsed.as_str());
         let mut members = left_out.filter_map(|it| it.member.as_deref()?.split_once('.'));
@@ -234,7 +236,7 @@ pub(crate) struct SyncIssue {
 }
 
 impl ChildResult {
-    /// The result for a child of whom nothing is stored.
+    /// The result for a child whose records are not changed.
     pub(crate) fn without_change(status: SyncStatus, issues: Vec<SyncIssue>) -> Self {
         Self { status, case_id: None, counts: Counts::default(), issues }
     }

@@ -1,4 +1,5 @@
-//! Reads the children of a sync, and leaves out the smallest part that has an error: a value, or else its event.
+//! Parses the body of a sync leniently, so that one child's bad data does not fail the request.
+//! An invalid value is left out and reported. If an event or a child cannot do without that value, it is left out too.
 
 use chrono::Datelike as _;
 use permanence_cases::care_events::history::EPISODE;
@@ -29,7 +30,7 @@ const REQUIRED: &str = "This field is required.";
 /// A day before this year is a typing error.
 const FIRST_YEAR: i32 = 1950;
 
-/// The options of a request, and its children.
+/// Parses a request into its options and its children.
 pub(super) fn read(
     body: Partial<CasesSync>,
     vocabulary: &Vocabulary,
@@ -89,7 +90,8 @@ pub(super) fn read(
     Ok((options, children))
 }
 
-/// Lets a child pass without a list of events or a reference. Returns the issues, and whether the child has a reference.
+/// Fills in placeholders for a missing reference or list of events, so that the rest of the child passes validation.
+/// Returns the issues for these, and whether the child had a reference.
 fn stand_in(case: &mut Value) -> (Vec<SyncIssue>, bool) {
     let Value::Object(members) = case else { return (Vec::new(), false) };
     let has_reference = members.get("reference").is_some_and(|it| !it.is_null());
@@ -109,7 +111,7 @@ fn missing(member: &str, message: &str) -> SyncIssue {
     SyncIssue::refusal("missing_member", member, message).with(Action::ValueNotUsed)
 }
 
-/// Empties a list. One that is too long stays, and is an error of what holds it.
+/// Takes the entries out of the list `name`. A list with over `most` entries stays, so that validation reports it.
 fn take_list(holder: &mut Value, name: &str, most: usize) -> Vec<Value> {
     let list = holder.get_mut(name).and_then(Value::as_array_mut);
     list.filter(|it| it.len() <= most).map(std::mem::take).unwrap_or_default()
@@ -120,10 +122,11 @@ fn id_of(part: &Value) -> Option<String> {
     id.filter(|it| !it.contains('\0')).map(str::to_owned)
 }
 
-/// A part without its invalid members, if it does not need them, and their errors.
+/// Parses a child or an event, dropping invalid fields until it passes.
+/// Returns `None` if a required field is invalid, and the errors in either case.
 ///
 /// # Errors
-/// An unknown member is a fault of the program and not of the data: it would clear the member that was meant.
+/// An unknown field fails the whole request. It is probably misspelt, and ignoring it would clear the field that was meant.
 fn without_errors<T: DeserializeOwned + Validate + ToSchema>(
     reader: &PartReader,
     mut part: Value,
@@ -155,7 +158,7 @@ fn without_errors<T: DeserializeOwned + Validate + ToSchema>(
     }
 }
 
-/// The member of a case, of an event or of its details that has an error.
+/// The name of the field that an error is about, in a case, an event or its details.
 fn member(error: &FieldError) -> &str {
     let within = error.pointer.strip_prefix("/details/").or(error.pointer.strip_prefix('/'));
     within.and_then(|it| it.split('/').next()).unwrap_or("id")
@@ -210,7 +213,7 @@ fn child_of(
                 .find(|it| (&it.member, &it.event) == (&issue.member, &issue.event))
             {
                 Some(cause) => cause.action = issue.action,
-                // The cause is that the details as a whole cannot be read.
+                // The error about the details as a whole already explains this one.
                 None if has_no_details => {}
                 None => unread.push(issue),
             }

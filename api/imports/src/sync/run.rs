@@ -12,7 +12,7 @@ use crate::record::{Import, ImportIssue, ImportStatus};
 use crate::work::outcome::result_of;
 use crate::work::synced::Compared;
 
-/// The `row` of an issue is the position of its child in the request.
+/// Builds the import and its issues. The `row` of an issue is the position of its child in the request.
 pub(super) fn import_of(
     children: &[Option<Compared>],
     sent: &Sent,

@@ -1,4 +1,5 @@
-//! Compares the children of a request with their records, holds back what is unusual, and stores the rest in one transaction.
+//! The use case of a sync: compares the children of a request with their records, and stores the changes in one transaction.
+//! A loss that affects an unusual share of the children suggests a faulty query, and is held back until the sender confirms it.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
@@ -30,11 +31,11 @@ use crate::work::changes::Changes;
 use crate::work::restrictions::{Ruling, rule_in_txn};
 use crate::work::synced::{Compared, compare};
 
-/// How often the children are compared, because another request may change one of them at the same time.
+/// Number of attempts, because another request may change a child between the comparison and the write.
 const MAX_TRIES: usize = 4;
 const WORKER: &str = "socialWorker";
 
-/// Replaces any id of a member of staff with their user id. Returns the staff, if a child names any.
+/// Replaces each id of a member of staff with their user id. Returns the staff, which is empty if no child names anyone.
 pub(super) async fn name_users(
     services: &Services,
     caller: &Caller,
@@ -49,7 +50,7 @@ pub(super) async fn name_users(
     Ok(Arc::new(staff))
 }
 
-/// The complete kinds of a request that names none: reviews, once the system has sent a held one for any child.
+/// The default of `completeKinds`: reviews, once the system has sent a past review for any child, and otherwise nothing.
 pub(super) async fn default_kinds(
     services: &Services,
     caller: &Caller,
@@ -76,7 +77,7 @@ pub(super) async fn follows_recovery(
     Ok(read.await?)
 }
 
-/// Whether a sync of changes with these children leaves many of the system's others out of date.
+/// Whether many of the system's children are out of date and not among these `children`.
 pub(super) async fn has_many_behind(
     services: &Services,
     caller: &Caller,
@@ -108,7 +109,7 @@ pub(super) async fn sync(
     Ok(results.into_iter().flatten().collect())
 }
 
-/// Syncs the first child of each case. Merged cases have further ones, which have no result yet.
+/// Syncs each case once. If several children belong to one merged case, the result of all but the first is `None`.
 async fn once_for_each_case(
     services: &Services,
     caller: &Caller,
@@ -135,7 +136,7 @@ async fn once_for_each_case(
     Err(ServiceError::StillRunning)
 }
 
-/// The request without what an unusual share of its children would lose, as after a faulty query.
+/// Returns a copy of the request in which each loss that an unusual share of the children has is held back, or `None` if there is no such loss.
 fn hold_back(sent: &Sent, children: &[Compared]) -> Option<Sent> {
     let mut shares: BTreeMap<Loss, (usize, usize)> = BTreeMap::new();
     for (loss, is_lost) in children.iter().flat_map(|child| &child.losses) {
@@ -146,7 +147,8 @@ fn hold_back(sent: &Sent, children: &[Compared]) -> Option<Sent> {
     let unallocated =
         children.iter().filter(|it| it.losses.get(&Loss::Member(WORKER)) == Some(&true));
     let workers: HashSet<_> = unallocated.map(|it| &it.worker).collect();
-    // Siblings leave care together, and one worker's children lose that worker together. No group loses its records.
+    // The limit depends on the loss. Siblings can leave care together, and a worker's children lose that worker together,
+    // but there is no innocent reason for a group to lose its events.
     shares.retain(|loss, (lost, had)| match loss {
         Loss::Events(_) => is_many(*lost, *had) || is_majority(*lost, *had),
         Loss::Member(WORKER) if workers.len() == 1 && !is_majority(*lost, *had) => false,
@@ -212,7 +214,7 @@ async fn write(
             has_moved |= unchanged.renew_in_txn(tx, &caller, now).await?;
         }
         has_moved |= sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await?;
-        // Findings depend on the day, and their caches follow the audit log.
+        // Findings depend on the day of the last sync, and only an audit event invalidates their caches.
         if has_moved {
             let subject = Subject { kind: SYNC_DAY.name, ..import.subject() };
             caller.record_as(tx, now, subject, &json!({ "system": system, "on": day }), None)?;
@@ -225,7 +227,7 @@ async fn write(
     Ok(())
 }
 
-/// The result without anything about a case that the caller may not see.
+/// A child's result, without the details of a case that the caller may not see.
 fn shown(child: Compared, given: &SentChild) -> ChildResult {
     match child.result.status {
         _ if !child.is_hidden => child.result,

@@ -1,4 +1,4 @@
-//! Notes the day of a sync, and whether its system sends reviews.
+//! The queries of the sync: the day on which a system last sent each case, and whether that system sends reviews.
 
 use chrono::NaiveDate;
 use diesel::{
@@ -13,7 +13,7 @@ use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::schema::{audit_events, cases, external_refs, imports, review_senders};
 use permanence_store::{Conn, StoreError, Tx, on};
 
-/// Whether the audit log has a recovery after the last request of the system that moved a child's day.
+/// Whether the database was restored after the system's last request that updated the sync day of any case.
 pub(super) async fn has_recovery_since_sync(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -39,7 +39,7 @@ pub(super) async fn has_recovery_since_sync(
     Ok(synced.is_some_and(|synced| synced < recovered))
 }
 
-/// The open cases that a system has synced, each with an id in that system and its day.
+/// The open cases that a system has synced, each with its id in that system and the day of its last sync.
 pub(super) async fn open_days_by_id(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -59,7 +59,7 @@ pub(super) async fn open_days_by_id(
     Ok(on!(conn, load(synced))?)
 }
 
-/// Sets the day of these cases in a system. Returns whether any has moved.
+/// Sets the day on which a system last synced these cases. Returns whether that changed any.
 pub(super) async fn sync_day_set_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -79,7 +79,8 @@ pub(super) async fn sync_day_set_in_txn(
     Ok(on!(tx, execute(diesel::update(others).set(external_refs::synced_on.eq(day))))? > 0)
 }
 
-/// Marks an import as the sync of the cases with these ids. Returns whether the day of any has moved.
+/// Stores the system's name in the import, and sets the sync day of the cases with these external ids.
+/// Returns whether that changed any day.
 pub(super) async fn sync_note_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

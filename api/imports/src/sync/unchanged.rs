@@ -1,7 +1,7 @@
-//! What a sync of changes says about the children that it does not have.
+//! Updates the sync day of the children whom a `changesOnly` request leaves out.
 //!
-//! A child who has the system's latest day is up to date, and gets the day of this request. A child who has once fallen behind
-//! stays behind until they are sent, because the system will not repeat the change that is missing.
+//! The sync day says how current a case is. A child who was up to date after the system's last request gets the day of this one.
+//! A child who has missed a change keeps an older day until they are sent again, because the system will not repeat that change.
 
 use std::collections::HashSet;
 
@@ -23,10 +23,11 @@ use crate::work::synced::Compared;
 pub(super) struct Unchanged {
     system: String,
     day: NaiveDate,
-    /// A request without a usable child looks like a failed query, and renews no one.
+    /// Whether any child of the request was used.
+    /// A request without one suggests a failed query, so no other child counts as up to date.
     has_used_child: bool,
     follows_recovery: bool,
-    /// The cases whose change was not used, and the references of such children who were matched to no case.
+    /// The cases whose changes in this request were not used. Children who matched no case are in `lost_references`.
     lost: HashSet<CaseId>,
     lost_references: Vec<String>,
 }
@@ -52,7 +53,8 @@ impl Unchanged {
         }
     }
 
-    /// Call it before the children of the request get their day. Returns whether the day of any case has moved.
+    /// Updates the sync days of the children who were not sent, and returns whether any changed.
+    /// Call it before the sent children get their day.
     pub(super) async fn renew_in_txn(
         &self,
         tx: &mut Tx,
@@ -93,7 +95,8 @@ impl Unchanged {
         Ok(sync_day_set_in_txn(tx, council, system, &renewed, self.day).await? || has_lost)
     }
 
-    /// Takes a case back from the files that went on during some days without a change. Returns whether the case is up to date.
+    /// Returns whether a case that was not sent can count as up to date.
+    /// If files took the case over while the system sent no change for it, the sync becomes its source again.
     async fn resume_in_txn(
         &self,
         tx: &mut Tx,
@@ -119,8 +122,8 @@ impl Unchanged {
     }
 }
 
-/// Whether several of a system's cases, and over a quarter, are behind and not among these children. With that share the task
-/// `restore_sync` would follow after two weeks.
+/// Whether more than one of a system's cases, and over a quarter, are out of date and not among these children.
+/// At that share, the task `restore_sync` would be raised after two weeks.
 pub(super) fn has_many_behind(
     days: &[(CaseId, String, Option<NaiveDate>)],
     children: &[SentChild],

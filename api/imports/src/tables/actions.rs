@@ -1,5 +1,6 @@
-//! Imports the table of actions. A row is matched to a stored action by its id or its text. Each action keeps the values of
-//! its row, so that a later import applies only the changed cells and never overwrites a user's edit.
+//! Imports a council's own table of actions, each row of which becomes a task.
+//! A row is matched to a stored task by its id or its text.
+//! Each task keeps the values of its row, so that a later import applies only the changed cells and never overwrites a user's edit.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;
@@ -38,7 +39,7 @@ pub(super) const KIND: Kind = Kind {
     ignored: &[],
 };
 
-/// What a row says.
+/// The values of one row. They are also stored in the task, for comparison with the next import.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Content {
@@ -59,7 +60,7 @@ impl Content {
         }
     }
 
-    /// An empty cell changes nothing.
+    /// Takes the values of empty cells from the `last` import of the row, so that an empty cell changes nothing.
     fn fill_from(&mut self, last: &Self, row: &Row) {
         self.id = self.id.take().or_else(|| last.id.clone());
         self.assignee_id = self.assignee_id.or(last.assignee_id);
@@ -96,14 +97,14 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
             given.push((new, owner, row));
         }
     }
-    // Several actions have one id if it came round again. The latest counts.
+    // If a table has reused an id, several tasks have it, and the row belongs to the latest.
     let mut take = |new: &Content| {
         stored.iter().rposition(|(_, last)| last.is_same_row(new)).map(|at| stored.remove(at))
     };
     let same: Vec<_> = given.iter().map(|(new, ..)| take(new)).collect();
     stored.sort_by_key(|(action, _)| action.status != TaskState::Open);
     for ((mut new, owner, row), same) in given.into_iter().zip(same) {
-        // With another due date, the text of a finished action is a new action.
+        // A row with the text of a finished task and another due date is a new task.
         let is_moved = |(_, it): &(Task, Content)| {
             it.has_same_text(&new) && (it.status == TaskState::Open || new.due_on.is_none())
         };
@@ -136,7 +137,7 @@ fn is_ended_by_user(child: &Plan<'_>, action: &Task) -> bool {
     action.status != TaskState::Open && child.history.is_set_by_user(action.id.untyped(), "/status")
 }
 
-/// `None` if the row is refused.
+/// Reads a row. Returns `None` if it is refused.
 fn read(
     child: &Plan<'_>,
     row: &mut Row,
@@ -166,7 +167,7 @@ fn read(
     Ok((!row.is_refused()).then_some(content))
 }
 
-/// `None` if the row gives nothing to store.
+/// Builds the task for a new row. Returns `None` if the row cannot be stored.
 fn created(
     child: &Plan<'_>,
     new: &Content,
@@ -178,7 +179,7 @@ fn created(
             row.refuse(REFERENCE, "case_closed", "The case is closed, so it gets no new action.");
             return Ok(None);
         }
-        // Any day would be a guess, and would count in the reports.
+        // A guessed date of completion would distort the reports.
         (TaskState::Completed, None) => {
             let message = "The action was completed on an unknown day, so it is not stored.";
             row.warn(DONE, "action_finished", message);
@@ -198,7 +199,7 @@ fn created(
     Ok(Some(action))
 }
 
-/// The action with each member that has changed in the table, unless a user has ended the action.
+/// Applies the cells that differ between the `last` and the `new` row to a task, unless a user has completed or cancelled it.
 fn changed(
     child: &Plan<'_>,
     mut action: Task,
@@ -238,7 +239,7 @@ fn changed(
     action
 }
 
-/// The owner, unless they have left and the action is still to be done.
+/// The person to assign the task to: the row's owner, unless they have left and the task is still open.
 fn at_work<'p>(
     child: &Plan<'_>,
     new: &Content,
@@ -257,7 +258,7 @@ fn at_work<'p>(
     owner
 }
 
-/// An action that was open in the last table, and is completed without a date, counts as completed today.
+/// Sets the status of a task from its row. A task that becomes completed without a date counts as completed today.
 fn set_status(child: &Plan<'_>, action: &mut Task, new: &Content) {
     action.forget_completion();
     action.details.cancelled_because = None;

@@ -1,4 +1,4 @@
-//! The table of allocations: the team and the people of a case, and the child's names.
+//! Imports a council's own table of allocations, which sets a case's team, its social worker and other people, and the child's names.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Allocated, Imported, details_of};
@@ -53,12 +53,12 @@ pub(super) const KIND: Kind = Kind {
     ignored: &[],
 };
 
-/// What a row says. An inner `None` says that there is no worker or team.
+/// The values of one row. For the worker and the team, `None` is an empty cell and `Some(None)` means that the child has none.
 struct Given {
     worker: Option<Option<String>>,
     team: Option<Option<String>>,
     started_on: Option<NaiveDate>,
-    /// The last day, if it is over.
+    /// The last day of the allocation, if that is in the past.
     ended_on: Option<NaiveDate>,
     names: [Option<String>; 2],
 }
@@ -168,7 +168,7 @@ fn given(child: &Plan<'_>, row: &mut Row) -> Option<Given> {
     (!row.is_refused()).then_some(Given { worker, team, started_on, ended_on, names })
 }
 
-/// The worker's user id, and their team.
+/// Reads the worker's cell, and returns that person's user id and team.
 fn worker(run: &Run, row: &mut Row, has_ended: bool) -> Option<(Option<String>, Option<String>)> {
     let text = row.id(WORKER, 200)?;
     let is_id = !text.contains([' ', '@']);
@@ -196,7 +196,8 @@ fn worker(run: &Run, row: &mut Row, has_ended: bool) -> Option<(Option<String>, 
     None
 }
 
-/// Gives a member of the case the value of the current row. If the member differs from what imports last gave it, a user set it.
+/// Sets the worker or the team of a case, as `column` says, from the latest row.
+/// A stored value that differs from the last imported one is a user's edit, and may override the row.
 fn follow(
     run: &Run,
     column: &str,

@@ -1,4 +1,4 @@
-//! Compares a mapping with the files of its request, so that a mistake is an error of the request.
+//! Checks a column mapping against the uploaded files before the import is queued, so that a wrong heading is a 422 and not a failed import.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -18,7 +18,7 @@ use super::translation;
 use crate::content::{Folder, unpack, unpacked};
 use crate::record::Import;
 
-/// Maximum number of rows that are kept as possible headings, and of cells and characters in each.
+/// Limits on the rows that are kept to suggest headings in an error: rows, cells in a row, and characters in a cell.
 const MOST: (usize, usize, usize) = (2_000, 200, 200);
 
 pub(crate) async fn check(
@@ -90,7 +90,7 @@ fn compare(
     Ok(faults)
 }
 
-/// The error for a file in which no heading could be looked for.
+/// The error for a file that could not be read at all, and so not be searched for headings.
 fn unreadable(issue: &Issue, files: &[SourceFile<'_>]) -> Option<Fault> {
     let is_whole = issue.action == Action::FileNotUsed && issue.table.is_none();
     if !is_whole || issue.severity != Severity::Error || issue.column.is_some() {
@@ -101,7 +101,7 @@ fn unreadable(issue: &Issue, files: &[SourceFile<'_>]) -> Option<Fault> {
     Some(Fault::new(format!("/files/{place}"), issue.rule.id(), row + issue.rule.text()))
 }
 
-/// Why no sheet fits an entry. `rows` are the first rows of all sheets.
+/// Explains why no sheet matches an entry of the mapping. `rows` are the first rows of all sheets.
 fn why_not(at: &str, entry: &Entry, rows: &[Sheet]) -> Vec<Fault> {
     let fault =
         |member: &str, message: String| Fault::new(format!("{at}/{member}"), "not_found", message);
@@ -129,7 +129,7 @@ fn why_not(at: &str, entry: &Entry, rows: &[Sheet]) -> Vec<Fault> {
     };
     let headings: Vec<&str> =
         best.headings.iter().map(String::as_str).filter(|it| !it.is_empty()).collect();
-    // Without any known heading the row may be about a child, so it is not repeated.
+    // A row without any expected heading may be data about a child, so the message does not quote it.
     let is_heading = score(&best).0 > 0;
     let faults = entry.columns.iter().filter_map(|(name, heading)| {
         let message = match places_of(heading, &best.headings).len() {

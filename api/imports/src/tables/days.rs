@@ -12,7 +12,8 @@ use super::Plan;
 use super::row::Row;
 
 impl Plan<'_> {
-    /// A council may plan for an unborn child, so nine months are allowed.
+    /// Whether a day is over nine months before the child's birth.
+    /// Later days are allowed, because a council may plan for an unborn child.
     pub(super) fn is_before_pregnancy(&self, on: NaiveDate) -> bool {
         Some(on) < self.case.date_of_birth.and_then(|born| born.checked_sub_months(Months::new(9)))
     }

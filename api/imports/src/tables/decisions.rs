@@ -1,5 +1,5 @@
-//! The table of past decisions. They are stored as history, and a row is recognised again by its id, or by its day and type of
-//! request.
+//! Imports a council's own table of past decisions, which are stored without a booking.
+//! A row is matched to a stored decision by its id, or by its day and type of request.
 
 use itertools::Itertools as _;
 use permanence_cases::imported::IMPORT_UNDONE;
@@ -29,7 +29,7 @@ const OPTION: &str = "option";
 const DECIDER: &str = "decidedBy";
 const REVIEW: &str = "reviewOn";
 
-/// The member of a decision's details with the id of its row.
+/// The field of a decision's details that holds the id of its row.
 pub(super) const ROW_ID: &str = "rowId";
 
 const NO_REASONS: &str = "The council's tracker gives no reasons.";
@@ -63,7 +63,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
     };
     let same: Vec<_> = given.iter().map(|(new, _)| take(&|it| is_same_row(it, new))).collect();
     for ((new, row), same) in given.into_iter().zip(same) {
-        // One of the two tables may lack the type of request.
+        // The earlier table or this one may lack the type of request, and then the day alone identifies the decision.
         let of_that_day = |it: &Decision| {
             it.decided_on == new.decided_on
                 && (it.details.request_type.is_none() || !row.has(TYPE))
@@ -131,7 +131,7 @@ fn is_same_row(one: &Decision, other: &Decision) -> bool {
     }
 }
 
-/// All that a row says.
+/// The values of a decision that a row can set.
 fn content(it: &Decision) -> impl PartialEq {
     (it.decided_on, &it.outcome, &it.rationale, &it.decided_by, &it.details)
 }

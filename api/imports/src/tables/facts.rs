@@ -1,4 +1,5 @@
-//! The table of facts: one row for each child and fact, as in the list of missing facts.
+//! Imports a council's own table of facts.
+//! It has one row for each child and fact, like the list of missing facts that staff can fill in.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +39,7 @@ pub(super) const KIND: Kind = Kind {
     ignored: &["givenName", "familyName", "team", "socialWorker", "label", "expectedForm"],
 };
 
-/// The fact with this name, if a table may give it.
+/// Looks up a fact by name. Fails with a message for the report if it is unknown or cannot be imported.
 pub(super) fn named<'d>(
     name: &str,
     dictionary: &'d Dictionary,
@@ -75,7 +76,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
             continue;
         }
         seen.insert(name.clone(), value.clone());
-        // Lists, ages and the matching of children read it from the case.
+        // The date of birth is stored in the case, because lists, ages and the matching of children read it there.
         if name.as_str() == DATE_OF_BIRTH {
             let case = &mut child.case;
             match (value.as_str().and_then(|day| day.parse().ok()), case.date_of_birth) {
@@ -98,7 +99,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
         let stored = run.context.services.store.read(read).await?;
         if let Some(stored) = &stored {
             let id = stored.subject().id;
-            // A merge gives a fact a new id, so that only its source shows who set it.
+            // A merge gives a fact a new id without a history, and then only its `source` shows whether a user set it.
             let is_users = history.overrides(id, VALUE, &value)
                 || (stored.source != FROM_TABLE
                     && (stored.value == value || !history.was_imported(id)));
@@ -138,7 +139,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
     Ok(())
 }
 
-/// Keeps the value of the table for the list of conflicts, while a user overrides it.
+/// Stores the table's value of a fact that a user has overridden, for the list of conflicts. `None` removes it.
 fn note_overridden(
     child: &mut Plan<'_>,
     name: &FactName,
@@ -236,7 +237,7 @@ impl Cell<'_> {
         };
         let choices: Vec<_> =
             list.codes.iter().map(|(code, it)| (code.as_str(), it.label.as_str())).collect();
-        // An open list would accept a mistyped code, which meets no rule.
+        // Unknown codes are refused even if the list is open, because a mistyped code would meet no rule.
         code(text, &choices).ok().map(Value::String)
     }
 }

@@ -16,7 +16,7 @@ use crate::edits::overrides;
 
 pub(crate) const UNDONE: &str = "undoImport";
 
-/// The changes of some records, each oldest first.
+/// The audit events of some records, oldest first for each record.
 #[derive(Debug, Default)]
 pub(crate) struct History {
     order: Vec<AnyId>,
@@ -48,7 +48,8 @@ impl History {
         latest.filter(|event| event.subject_kind == kind).map(document).collect()
     }
 
-    /// Whether an edit of a member overrides the value of a table. The first value of a table is no news.
+    /// Whether a user's edit of a field overrides the `new` value of a table.
+    /// If no import has set the field before, the edit always does.
     pub(crate) fn overrides(&self, id: AnyId, member: &str, new: &Value) -> bool {
         let pointer = format!("/{}", member.trim_start_matches('/'));
         let (mut imported, mut last, mut earlier) = (Value::Null, Value::Null, Vec::new());
@@ -68,7 +69,7 @@ impl History {
         overrides(&last, &imported, if imported.is_null() { &imported } else { new })
     }
 
-    /// Whether a user made the last change to the member with this pointer. The server's own work is not a user's.
+    /// Whether a user made the last change to the field with this JSON pointer. The server's background jobs do not count as users.
     pub(crate) fn is_set_by_user(&self, id: AnyId, pointer: &str) -> bool {
         let (mut last, mut by_user) = (None, false);
         for event in self.changes(id) {

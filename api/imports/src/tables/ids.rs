@@ -1,4 +1,5 @@
-//! Notices a row whose `id` was imported for another child. Storing it would give both children the decision or action.
+//! Detects a row of decisions or actions whose `id` was imported for another child before.
+//! Storing it would give the record to both children.
 
 use std::collections::HashMap;
 
@@ -14,7 +15,7 @@ use super::decisions::ROW_ID;
 use super::row::Row;
 use super::store::unbooked_details;
 
-/// The records with each id of a table, and their cases. Withdrawn and cancelled ones are left out.
+/// The stored decisions and tasks, with their cases, by table and row id. Withdrawn and cancelled records are left out.
 #[derive(Debug, Default)]
 pub(crate) struct RowIds(HashMap<(Table, String), Vec<(CaseId, AnyId)>>);
 
@@ -37,7 +38,8 @@ impl RowIds {
         Ok(ids)
     }
 
-    /// Refuses each row whose id has left another child. Children who all have a row with one id, such as siblings, share it.
+    /// Refuses each row whose id is stored for another child who has no row with that id in this import.
+    /// Children who all have a row with one id, such as siblings, may share it.
     pub(crate) fn refuse_moved(&self, rows: Vec<(CaseId, &mut Row)>) {
         let with_id = rows.into_iter().filter_map(|(case, row)| {
             Some(((row.part.kind.table, row.id("id", 200)?), (case, row)))

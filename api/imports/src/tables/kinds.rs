@@ -1,4 +1,4 @@
-//! The kinds of table, and their columns.
+//! The kinds of table that a council can import from its own spreadsheets, and the columns of each.
 
 use permanence_returns::format::Table;
 use permanence_service::ServiceError;
@@ -6,12 +6,12 @@ use permanence_service::ServiceError;
 use super::row::Row;
 use super::{Plan, actions, allocations, decisions, facts, staff};
 
-/// The child's reference.
+/// The column with the child's reference.
 pub(crate) const REFERENCE: &str = "reference";
 /// A column that every table about children may have, to notice a mistyped reference.
 pub(crate) const BORN: &str = "dateOfBirth";
 
-/// In the order in which they are imported.
+/// Every kind of table, in the order in which they are imported.
 pub(crate) const KINDS: &[&Kind] =
     &[&staff::KIND, &allocations::KIND, &facts::KIND, &decisions::KIND, &actions::KIND];
 
@@ -22,7 +22,7 @@ pub(crate) struct Kind {
     pub(crate) optional: &'static [&'static str],
     /// A row whose cells in these columns are all empty has nothing for this table.
     pub(crate) content: &'static [&'static str],
-    /// Standard headings that are only for the reader.
+    /// Standard headings that are there for people to read. They are neither imported nor reported as unknown.
     pub(crate) ignored: &'static [&'static str],
 }
 
@@ -36,13 +36,13 @@ impl Kind {
         self.required.iter().chain(self.optional).copied().chain(born).collect()
     }
 
-    /// Whether the word `none` says that there is none. In other tables it is an empty cell.
+    /// Whether the word `none` in a cell clears the stored value. In other tables it counts as an empty cell.
     pub(crate) fn knows_none(&self) -> bool {
         matches!(self.table, Table::Allocations | Table::Facts)
     }
 }
 
-/// Compares all rows of one kind about a child with the records.
+/// Compares a child's rows in one kind of table with the stored records, and adds the changes to `child`.
 pub(crate) async fn plan(
     table: Table,
     child: &mut Plan<'_>,

@@ -1,4 +1,5 @@
-//! Reads the mapping of a request, and names each mistake that can be seen without the files.
+//! Parses the `mapping` of an import, which says which headings of a council's spreadsheet hold which columns.
+//! It reports every mistake that can be seen without the files; `check` finds the others.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +32,7 @@ pub(crate) struct Entry {
     /// The heading of each column.
     pub(crate) columns: BTreeMap<String, String>,
     pub(crate) fixed: BTreeMap<String, String>,
-    /// The translations of each column, by the [`folded`] text of a cell.
+    /// For each column, the value that replaces a cell, by the [`folded`] text of that cell.
     pub(crate) values: BTreeMap<String, BTreeMap<String, String>>,
 }
 
@@ -58,7 +59,7 @@ impl Entry {
     }
 }
 
-/// Reads the member `mapping`.
+/// Parses the field `mapping` of a request.
 pub(crate) fn read(mapping: &Value) -> Result<Mapping, Vec<Fault>> {
     let mut reader = Reader(Vec::new());
     if !mapping.is_null() && !mapping.is_array() {
@@ -136,7 +137,7 @@ impl Reader {
         let kind = Kind::named(&entry.table);
         let (required, content) = kind.map(|it| (it.required, it.content)).unwrap_or_default();
         for (name, place) in required.iter().zip(0..) {
-            // The first column says whom a row is about, so it cannot be fixed.
+            // The first required column identifies the child or person of a row, so it cannot have a fixed value.
             if !has(name) || (place == 0 && !entry.columns.contains_key(*name)) {
                 fault("columns", name, "missing_member", "The table needs this column.");
             }
@@ -184,7 +185,7 @@ impl Reader {
         found
     }
 
-    /// The words of a sheet can be names, so no error repeats them.
+    /// Parses the replacements for one column. Its keys can be people's names, so no error quotes them.
     fn words(&mut self, at: &str, words: &Value) -> Option<BTreeMap<String, String>> {
         let words = self.object(at, words)?.iter();
         words.map(|(word, meaning)| Some((folded(word), self.text(at, meaning)?))).collect()

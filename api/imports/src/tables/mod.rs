@@ -1,12 +1,10 @@
-//! Plain tables of a council's own spreadsheets: staff, allocations, facts and the other [kinds](kinds::KINDS).
+//! Imports a council's own spreadsheets, also called plain tables: staff, allocations, facts and the other [kinds](kinds::KINDS).
 //!
-//! A mapping, or the standard headings, divide each sheet into parts of one kind. The rows about a child are then compared with
-//! the records. What a user entered stays.
+//! A mapping, or the standard headings, say which tables a sheet contains (`sheet_tables`).
+//! The rows about each child are then compared with the stored records, by one module for each kind. Users' edits are kept.
+//! `work::plain` runs this comparison and writes the changes.
 //!
-//! An action that a later table completes without a date is completed on that day. If a user has ended an action, an
-//! open row with a new due date is a new action.
-//!
-//! The request checks the mapping, so a wrong heading is a 422. An import never widens the importer's own access.
+//! An import never widens the importer's own access.
 
 mod actions;
 mod allocations;
@@ -45,43 +43,43 @@ use self::numbers::Numbers;
 use self::records::Record;
 use crate::staff::Staff;
 
-/// What the tables of an import need from its request. It is stored with the progress until the import ends.
+/// The options of an import that its plain tables need. They are stored with the progress until the import ends.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Request {
     pub(crate) mapping: Mapping,
-    /// `None` if the server reads the files itself, as from a watched folder.
+    /// The rights of the caller who sent the files. `None` if the server reads them itself, as from a watched folder.
     pub(crate) sender: Option<Sender>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Sender {
-    /// Whether they may change every case anyway, so that an allocation gives them nothing.
+    /// Whether the sender may change every case anyway, so that an allocation cannot widen their access.
     pub(crate) changes_cases: bool,
     pub(crate) manages_people: bool,
     pub(crate) teams: Vec<String>,
 }
 
-/// What all rows of one import share.
+/// The state that all rows of plain tables share during one import.
 pub(crate) struct Run {
     pub(crate) context: CouncilContext,
     pub(crate) import: ImportId,
     pub(crate) now: DateTime<Utc>,
     pub(crate) today: NaiveDate,
     pub(crate) sender: Option<Sender>,
-    /// The council's people, with those of this import.
+    /// The council's people, including those whom this import has created.
     pub(crate) staff: Staff,
     pub(crate) numbers: Numbers,
-    /// The outcomes that the council's policy allows, once a row has needed them.
+    /// The outcomes that the council's policy allows, computed when a row first needs them.
     pub(crate) outcomes: OnceLock<Vec<Code>>,
 }
 
-/// The changes to one child's records.
+/// One child's case and records, while the rows about that child are applied to them.
 pub(crate) struct Plan<'a> {
     pub(crate) run: &'a Run,
     pub(crate) case: Case,
     pub(crate) history: &'a History,
-    /// The other new and changed records, each with its next version.
+    /// The new and changed records other than the case, each with its next version.
     pub(crate) records: Vec<Record>,
 }

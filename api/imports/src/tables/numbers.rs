@@ -1,6 +1,8 @@
-//! Decides who has each registration number after the whole table of staff, so that numbers can be swapped or passed on.
+//! Decides who gets each social worker's registration number.
+//! It looks at the whole table of staff, so that numbers can be swapped or passed on.
 //!
-//! A number decides whose children a worker gets. So it leaves a person only if they have left, or their own row no longer has it.
+//! Returns name workers by these numbers, so a number decides whose children a worker sees.
+//! A person therefore loses a number only if they have left, or if their own row lacks it.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -13,31 +15,32 @@ use super::row::Row;
 use super::staff::{LEFT, REGISTER, REGISTRATION};
 use crate::staff::name_key;
 
-/// What the first row of a person says.
+/// What a person's first row in the table says about their registration numbers.
 struct Claim {
-    /// The keys of the numbers.
+    /// The `name_key` of each number.
     numbers: BTreeSet<String>,
     has_column: bool,
     has_left: Option<bool>,
 }
 
-/// What becomes of a number in a person's row.
+/// Whether a person gets a registration number that their row has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Grant {
     Given,
-    /// Another current person has it.
+    /// Another current member of staff has the number.
     Refused,
-    /// The person has left, and another has it now.
+    /// The person has left, and someone else has the number.
     PassedOn,
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct Numbers {
-    /// By user id and the key of the number.
+    /// The numbers that are refused or passed on, by user id and the `name_key` of the number.
     not_given: HashMap<(String, String), Grant>,
-    /// The people who lose numbers to others, with their keys.
+    /// The people who lose numbers to others, each with the `name_key` of those numbers.
     taken: BTreeMap<PersonId, BTreeSet<String>>,
-    /// Their user ids. They are written first and together, because two people never have one number.
+    /// The user ids of the people in `taken`.
+    /// They are written first, in one transaction, so that two people never have the same number.
     pub(crate) giving_up: HashSet<String>,
 }
 

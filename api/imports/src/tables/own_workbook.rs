@@ -1,4 +1,5 @@
-//! Recognises the sheets of the workbook that `permanence report` writes, so that an import of its answers passes over the others.
+//! Recognises the sheets of the workbook that `permanence report` writes.
+//! Staff can fill in missing facts there and import the workbook; its other sheets are then skipped without an error.
 
 use permanence_returns::format::Table;
 use permanence_returns::plain::Sheet;
@@ -36,7 +37,7 @@ pub(super) fn has_sheet(name: Option<&str>, headings: &[String]) -> bool {
     })
 }
 
-/// The warning for a sheet that no table reads, if people have typed into it.
+/// The warning for a skipped sheet into which people have typed something.
 pub(super) fn left_behind(sheet: &Sheet) -> Option<Line> {
     let advice = match sheet.name.as_deref().filter(|_| !sheet.rows.is_empty())? {
         "Accepted" => {

@@ -1,4 +1,5 @@
-//! Divides a sheet into parts, each with the rows for one kind of table.
+//! Finds the plain tables in the sheets of an import, and splits each sheet into their rows.
+//! One sheet can hold several kinds of table, such as allocations and decisions, in different columns.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,10 +19,10 @@ use crate::work::restrictions::list;
 /// Maximum number of unused columns that are named for one sheet.
 const MAX_NAMED: usize = 100;
 
-/// What the rows of one part share.
+/// One kind of table within one sheet. All its rows share this description.
 #[derive(Debug)]
 pub(crate) struct Part {
-    /// Its position among the parts of the import.
+    /// The index of the table's totals in [`SheetTables::sections`].
     pub(crate) place: usize,
     pub(crate) title: String,
     pub(crate) kind: &'static Kind,
@@ -37,7 +38,7 @@ pub(super) struct Layout<'m> {
     places: BTreeMap<&'static str, usize>,
 }
 
-/// The positions of the columns with a heading of a mapping.
+/// The positions of the columns that a heading in a mapping names. `Name#2` names the second column with the heading `Name`.
 pub(super) fn places_of(heading: &str, headings: &[String]) -> Vec<usize> {
     let all = |heading: &str| -> Vec<usize> {
         let wanted = key(heading);
@@ -49,7 +50,7 @@ pub(super) fn places_of(heading: &str, headings: &[String]) -> Vec<usize> {
     nth.map_or_else(|| all(heading), |place| vec![place])
 }
 
-/// The tables that begin with this row: those of the mapping, or else those whose standard headings it has.
+/// The tables whose headings are this row: those that the mapping describes, or else those with standard headings.
 pub(super) fn layouts<'m>(
     mapping: &'m [Entry],
     file: &str,
@@ -85,7 +86,7 @@ fn standard(headings: &[String]) -> Vec<Layout<'static>> {
         fits.then_some(Layout { kind, entry: None, places })
     };
     let mut found: Vec<Layout<'_>> = KINDS.iter().filter_map(layout).collect();
-    // Many lists show a child's worker, among them those of this service. Only one with no other column allocates.
+    // Many lists show a child's worker only for information, so a sheet counts as allocations only if it has no unknown column and no facts.
     if !unused(&found, headings).is_empty() || found.iter().any(|it| it.kind.table == Table::Facts)
     {
         found.retain(|layout| layout.kind.table != Table::Allocations);
@@ -112,7 +113,7 @@ fn shown(heading: &str) -> String {
     words.filter(|it| !it.is_empty()).join(" ").chars().take(100).collect()
 }
 
-/// Whether a row is the heading of a table.
+/// Tells the reader of files whether a row is the heading of a plain table, or of a return that the mapping translates.
 pub(crate) fn claims(
     mapping: &[Entry],
     file: &str,
@@ -127,11 +128,11 @@ pub(crate) fn claims(
     }
 }
 
-/// The rows of all sheets.
+/// The plain tables of all sheets, with their rows.
 #[derive(Default)]
 pub(crate) struct Parts {
     pub(crate) rows: Vec<Row>,
-    /// The totals of each part; every row counts as used until it is refused.
+    /// The totals of each table. Every row counts as used until it is refused.
     pub(crate) sections: Vec<Section>,
     /// Issues about whole sheets and columns.
     pub(crate) lines: Vec<Line>,
@@ -189,7 +190,7 @@ impl Parts {
                 skipped += 1;
                 continue;
             }
-            // In a text file this is a comma without quotation marks, which has moved the cells after it.
+            // In a text file, cells beyond the last heading come from a comma without quotation marks, which has shifted the row.
             let mut beyond = cells.iter().skip(sheet.headings.len());
             if sheet.name.is_none() && beyond.any(|cell| !cell.is_empty()) {
                 row.refuse("", Rule::CellsTooMany.id(), Rule::CellsTooMany.text());
@@ -240,7 +241,7 @@ impl Layout<'_> {
         self.kind.columns().into_iter().filter_map(value).collect()
     }
 
-    /// If all content is fixed, a row needs only to name someone.
+    /// Whether a row has a value for this table. If the mapping fixes all such values, the row only needs to name a child or person.
     fn has_content(&self, row: &Row) -> bool {
         let content = self.kind.content.iter();
         let mut content = content.filter(|name| self.places.contains_key(*name)).peekable();

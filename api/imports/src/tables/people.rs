@@ -1,5 +1,5 @@
-//! Reads the columns of the allocations table that name a child's other people. An invalid cell is skipped, and the rest of
-//! its row is used.
+//! Reads the columns of the allocations table that name a child's other people, such as the reviewing officer and the carers.
+//! An invalid cell is skipped, and the rest of its row is used.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::Imported;
@@ -13,7 +13,7 @@ use super::row::Row;
 use crate::carers::CARERS;
 use crate::edits::is_kept;
 
-/// Follows the rows of the current allocation, each with its first day, the latest first.
+/// Sets the other people of a case from the rows of its current allocations. Each row comes with its first day, the latest first.
 pub(super) fn follow(
     run: &Run,
     rows: &mut [(Option<NaiveDate>, &mut Row)],
@@ -38,7 +38,7 @@ pub(super) fn follow(
         if is_edited {
             row.keep_correction(column);
         } else if stored != new {
-            // A worker's allocation can be older than the placement, so its day says nothing about the carers.
+            // A worker's allocation can be older than the placement, so its first day is not used for the carers.
             let from = from.filter(|_| column != CARERS);
             set_text(case, role, new.as_deref(), from.unwrap_or(run.today), was_sent);
         }
@@ -48,7 +48,8 @@ pub(super) fn follow(
     }
 }
 
-/// The people in a cell, staff by their user ids and carers by their references; `None` if it cannot be used.
+/// Reads the people in a cell: staff as user ids, and carers as references.
+/// Returns `None` if the cell cannot be used, and `Some(None)` if it says `none`.
 fn named(run: &Run, row: &mut Row, column: &str) -> Option<Option<String>> {
     if row.says_none(column) {
         return Some(None);

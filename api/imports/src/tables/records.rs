@@ -1,4 +1,4 @@
-//! The records of a case that tables write: how each is stored, logged and undone.
+//! The records that plain tables create and change (facts, decisions and tasks), and how each is stored, logged and undone.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::disposed::redacted::Redacted;
@@ -26,7 +26,7 @@ use serde_json::json;
 use super::history::document;
 use crate::work::changes::for_history_as;
 
-/// A record with its next version; 1 creates it.
+/// A record to store, with its next version. Version 1 means that it is new.
 #[derive(Debug, Clone)]
 #[allow(clippy::large_enum_variant, reason = "only those of one transaction are in memory")]
 pub(crate) enum Record {
@@ -36,7 +36,7 @@ pub(crate) enum Record {
 }
 
 impl Record {
-    /// The record for the history of its case.
+    /// The record in the form that the audit log stores.
     pub(crate) fn audited(&self) -> Result<ChangedRecord, StoreError> {
         match self {
             Self::Fact(fact) => audited(fact),
@@ -53,7 +53,7 @@ impl Record {
         }
     }
 
-    /// Whether it is new, and a redaction has removed it from the case before.
+    /// Whether the record is new, and would bring back something that a redaction has removed from the case.
     pub(crate) fn is_redacted(&self, redacted: &Redacted, case: &Case) -> bool {
         let record = match self {
             _ if !redacted.has_any(case) => return false,
@@ -61,7 +61,7 @@ impl Record {
             Self::Decision(it) => json!(it),
             Self::Action(it) => json!(it),
         };
-        // The removed text has been taken out of its cell, and was all of it.
+        // A cell that consisted only of redacted text has been replaced by the placeholder.
         let is_empty = ["/details/description", "/value"]
             .iter()
             .any(|it| record.pointer(it).is_some_and(|it| it == REMOVED));
@@ -98,8 +98,8 @@ impl Record {
         is_stored.then_some(()).ok_or(ServiceError::Stale)
     }
 
-    /// The record after its import is undone: as it was `before`, or withdrawn if the import created it. `None` for the kinds
-    /// that returns write too.
+    /// The record after its import is undone: as it was `before`, or withdrawn if the import created it.
+    /// Returns `None` for cases, care events and listed facts, which the caller restores.
     pub(crate) fn undone(
         before: Option<&AuditEvent>,
         now: &AuditEvent,
@@ -148,7 +148,8 @@ fn audited(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
     for_history_as(record, &document)
 }
 
-/// The reason in the log of a person. People belong to no case, so an undo finds their changes by it.
+/// The reason that the audit log gives for an import's change to a person.
+/// People belong to no case, so an undo finds these changes by this text.
 pub(crate) fn reason(import: ImportId) -> String {
     format!("Import {import}")
 }
@@ -157,7 +158,7 @@ pub(crate) fn reason(import: ImportId) -> String {
 #[derive(Debug, Default)]
 pub(crate) struct Writes {
     pub(crate) records: Vec<Record>,
-    /// People with their next versions, who changes them and why.
+    /// The people to store with their next versions, the caller who changes them, and the reason.
     pub(crate) people: Option<(Vec<Person>, Caller, String)>,
 }
 

@@ -1,4 +1,5 @@
-//! One row of a table: reads its cells, and collects its issues. No issue repeats a value.
+//! One row of a plain table: reads its cells as texts, dates, codes or people, and collects its issues.
+//! No issue quotes the value of a cell, which may be personal data.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -98,7 +99,7 @@ impl Row {
         self.says_none(column) || self.cells.get(column).is_some_and(is_filled)
     }
 
-    /// Whether the cell says that there is none.
+    /// Whether the cell says `none` in a kind of table where that clears the stored value.
     pub(crate) fn says_none(&self, column: &str) -> bool {
         self.part.kind.knows_none() && self.is_none(column)
     }
@@ -156,7 +157,7 @@ impl Row {
         found.map_err(|message| self.refuse(column, "person_unknown", message)).ok()
     }
 
-    /// Takes the texts that a redaction has removed from the case out of the cells with free text.
+    /// Removes texts that were redacted from this case from the row's free-text cells, with a warning.
     pub(crate) fn leave_out_redacted(&mut self, redacted: &Redacted, case: &Case) {
         for column in ["description", "rationale", "note", "value", "carers"] {
             if self
@@ -169,9 +170,9 @@ impl Row {
         }
     }
 
-    /// Nothing of the row is used for its table.
+    /// Reports an error in a cell, so that the row is not used for its table.
     pub(crate) fn refuse(&mut self, column: &str, rule: &str, message: &str) {
-        // As for returns, one issue counts each unused row.
+        // Only the first error has the action `row_not_used`, so that counting these issues counts the unused rows.
         let mut action = Action::ValueNotUsed;
         if !std::mem::replace(&mut self.is_refused, true) {
             self.lines.clear();
@@ -180,7 +181,7 @@ impl Row {
         self.note(column, (rule, message), Severity::Error, action);
     }
 
-    /// The row is used without this cell.
+    /// Reports that a cell is ignored. The rest of the row is used.
     pub(crate) fn warn(&mut self, column: &str, rule: &str, message: &str) {
         self.note(column, (rule, message), Severity::Warning, Action::ValueNotUsed);
     }

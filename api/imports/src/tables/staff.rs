@@ -1,7 +1,7 @@
-//! The table of staff.
+//! Imports a council's own table of staff, which creates and updates person records.
 //!
-//! Posts, and so rights, follow from a person's user id, roles and team. So a table never changes a user id, and
-//! does not change the roles or the team of its own sender.
+//! Posts, and so rights, follow from a person's user id, roles and team.
+//! So a table never changes a user id, and changes its sender's own roles or team only if the sender may manage people.
 
 use permanence_core::{Code, CouncilCode};
 use permanence_panel::people::record::{Person, PersonKind};
@@ -28,7 +28,7 @@ pub(crate) const USER: &str = "userId";
 pub(super) const LEFT: &str = "leftOn";
 const ROLES: &str = "roles";
 pub(super) const REGISTRATION: &str = "registrationNumber";
-/// The system under which a person's `externalRefs` have that number.
+/// The `system` under which a person's `externalRefs` hold their registration number.
 pub(crate) const REGISTER: &str = "social_work_england";
 
 pub(super) const KIND: Kind = Kind {
@@ -53,7 +53,7 @@ pub(super) async fn changes_of(
     services.store.list(read).await
 }
 
-/// Compares the rows with one user id with the person, who is returned if new or changed.
+/// Compares the rows of one user id with the stored person. Returns the person if they are new or changed.
 pub(crate) async fn plan(
     run: &Run,
     user: &str,
@@ -154,7 +154,7 @@ pub(crate) async fn plan(
     Ok((person != stored).then_some(next))
 }
 
-/// The roles in a row, as codes or labels between semicolons or commas. With an unknown one the cell is not used.
+/// Reads the roles in a row, as codes or labels between semicolons or commas. If any role is unknown, the whole cell is ignored.
 fn roles(run: &Run, row: &mut Row) -> Option<Vec<Code>> {
     let text = row.optional_text(ROLES)?;
     let vocabulary = run.context.policy(run.today).ok()?.dictionary().vocabulary();

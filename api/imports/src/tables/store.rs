@@ -1,4 +1,4 @@
-//! Reads the decisions and actions that tables may have written.
+//! Loads the decisions and tasks that plain tables may have created, for the check of row ids in `ids`.
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
@@ -11,7 +11,7 @@ use permanence_store::{Conn, Document, StoreError, load};
 /// The case, the id and the details of some records.
 type Details<C> = Vec<(C, AnyId, Document)>;
 
-/// The decisions without a booking that are not withdrawn, and the free-text actions that are not cancelled.
+/// The decisions without a booking that are not withdrawn, and the free-text tasks that are not cancelled.
 pub(super) async fn unbooked_details(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,5 @@
-//! Applies the entries of a mapping that name a table of a return or list. Their rows are translated, and then read as usual.
+//! Applies a mapping to a return or list that has non-standard headings or values.
+//! Each row is rewritten into the standard form, and `permanence-returns` then reads it as usual.
 
 use permanence_core::care::Teller;
 use permanence_returns::format::{Format, Table};
@@ -19,7 +20,7 @@ pub(super) fn column(heading: &str) -> String {
     Format::get().meant_by(&name).map(str::to_owned).unwrap_or(name)
 }
 
-/// The translation of a sheet whose headings are those of the entry.
+/// Builds the function that rewrites the rows of a sheet. Returns `None` if the entry does not describe this sheet.
 pub(super) fn of(
     entry: &Entry,
     file: &str,

@@ -13,7 +13,9 @@ use super::records::{Writes, reason};
 use super::staff::changes_of;
 use crate::staff::everyone;
 
-/// Returns the number of new people who now count as having left, and of those who were restored.
+/// Undoes the changes.
+/// People whom the import created are marked as having left.
+/// Returns their number, and the number of people restored.
 pub(crate) async fn people(
     services: &Services,
     caller: &Caller,
@@ -53,7 +55,7 @@ pub(crate) async fn people(
     Ok(counts)
 }
 
-/// The person with the earlier value of each member that still is as the import left it.
+/// Restores a person's fields to their values `before` the import, except those that have changed since the import `left` them.
 fn reverted(now: &Person, before: &AuditEvent, left: &AuditEvent) -> Result<Person, StoreError> {
     let (before, left): (Value, Value) = (document(before)?, document(left)?);
     let mut person = serde_json::to_value(now)?;

@@ -1,4 +1,4 @@
-//! Undoing an import.
+//! Undoing an import: `service` checks and queues the request, and `work` restores the records in the background.
 
 pub mod record;
 pub mod routes;

@@ -1,4 +1,4 @@
-//! A request to undo an import.
+//! A request to undo an import, with its progress and result.
 
 use chrono::{DateTime, Utc};
 use permanence_store::ids::ImportId;

@@ -1,12 +1,10 @@
-//! Undoing an import: the request, and the check that nothing depends on the import.
-//!
-//! Interpretation:
+//! Accepts a request to undo an import, after checking that nothing depends on the import. `work` then restores the records.
 //!
 //! - Imports are undone in reverse order, latest first, because each was compared with the records left by the ones before it.
 //! - A record that has changed since blocks the undo, unless its content is the same as the import left it.
-//! - A case created by the import cannot be undone while other records need it, such as bookings, decisions and forms. Withdrawn
-//!   records and facts do not block.
-//! - A restriction is no part of the import, and stays. Only the seal that the import set on an existing case is lifted.
+//! - A case created by the import cannot be undone while other records need it, such as bookings, decisions and forms.
+//!   Withdrawn records and facts do not block.
+//! - Restrictions stay. Only an adoption seal that the import set on an existing case is lifted.
 
 use std::collections::BTreeMap;
 
@@ -66,7 +64,7 @@ pub struct UndoResult {
     pub events_withdrawn: u32,
     /// Care events that the import changed or withdrew, now restored to their earlier state.
     pub events_restored: u32,
-    /// Records that plain tables created: now withdrawn, or people who have left.
+    /// Records that plain tables created and the undo has withdrawn. People count here when they are marked as having left.
     pub records_withdrawn: u32,
     /// Records that plain tables changed, now restored to their earlier state.
     pub records_restored: u32,
@@ -132,7 +130,7 @@ pub async fn undo(
     });
     let undo = match stored.await {
         Ok(undo) => undo,
-        // A concurrent request asked for the same.
+        // A concurrent request has already asked for this undo.
         Err(ServiceError::AlreadyExists(_) | ServiceError::Stale) => services
             .store
             .read(async |conn: &mut Conn| import_undo_get(conn, &caller.council, id).await)
@@ -202,7 +200,8 @@ async fn may_be_undone(
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::BuiltOn(faults)) }
 }
 
-/// Whether an import changed a case that is hidden from the caller, other than by the server's own doing.
+/// Whether an import changed a case that is hidden from the caller.
+/// Cases that only the server's automatic restrictions hide do not count.
 async fn changed_hidden_case(
     conn: &mut Conn,
     caller: &Caller,
@@ -265,8 +264,7 @@ pub(crate) struct Touched<'a> {
 }
 
 impl Touched<'_> {
-    /// Whether a user has withdrawn a decision or cancelled an action that the import created. Neither can be restored, and
-    /// nothing is left to undo.
+    /// Whether a user has withdrawn a decision or cancelled a task that the import created, so that nothing is left to undo.
     fn is_gone(&self) -> bool {
         self.before.is_none()
             && ["decision", "action"].contains(&self.now.subject_kind.as_str())
@@ -305,9 +303,7 @@ impl<'a> Undoing<'a> {
         Self { is_done, touched, others }
     }
 
-    /// Errors for the changes in this case that depend on the import.
-    ///
-    /// Without `case_id` the faults say nothing about the case.
+    /// Returns an error for each later change in this case that blocks the undo. The errors name the case only if `case_id` is given.
     pub(crate) fn in_the_way(&self, case_id: Option<CaseId>) -> Vec<Fault> {
         if self.is_done {
             return Vec::new();
@@ -353,7 +349,7 @@ fn content(event: &AuditEvent) -> Option<Value> {
     Some(record)
 }
 
-/// Whether a record depends on its case: it is still active and not a fact.
+/// Whether a record needs its case to stay open. Facts, ended records and records that the server created by itself do not.
 fn is_in_use(event: &AuditEvent) -> bool {
     let record = content(event).unwrap_or_default();
     let ended = ["withdrawnOn", "leftOn", "releasedAt"]
@@ -362,7 +358,7 @@ fn is_in_use(event: &AuditEvent) -> bool {
     let status = record.get("status").and_then(Value::as_str);
     let is_over = matches!(status, Some("withdrawn" | "removed_from_list" | "cancelled"));
     let is_fact = ["case_fact", SOURCE_FACTS].contains(&event.subject_kind.as_str());
-    // The server adds these to a case that is or should be sealed.
+    // The server creates tasks and access grants for a case that is or should be sealed.
     let text = |name: &str| record.get(name).and_then(Value::as_str);
     let is_of_seal = text("code").is_some_and(|it| it == SEAL_CASE || ABOUT_ACCESS.contains(&it))
         || text("grantedBy").is_some_and(|it| Grant::from(it.to_owned()).by == JOBS_ACTOR);

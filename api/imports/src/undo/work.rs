@@ -149,7 +149,7 @@ impl Work<'_> {
             if undoing.is_done {
                 continue;
             }
-            // All who may read imports see the problem. A repeated request names the case.
+            // Everyone who may read imports sees this error, so it does not name the case. Repeating the request does.
             let faults = undoing.in_the_way(None);
             if !faults.is_empty() {
                 return Err(ServiceError::BuiltOn(faults));

@@ -1,4 +1,5 @@
-//! Children in care whom the files lack or contradict. The case records since when, and the import whether its files are reliable.
+//! Detects children in care who are missing from an import's files, and tables that contradict a child's open episode.
+//! Each case records since when its child is missing. If too many are missing, the files are treated as a filtered export.
 
 use std::collections::HashMap;
 
@@ -15,22 +16,23 @@ use super::changes::Update;
 use super::standing::{is_in_care, known_to};
 use crate::report::Line;
 
-/// For about this many days, list 8 still has a child who has left.
+/// For about this many days, Annex A list 8 still includes a child who has left care.
 const LEAVERS_LISTED: i64 = 180;
 
-/// What an import shows of an open case whose child the files have in care.
+/// Whether the files of an import have lost a child who is in care according to earlier files.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Presence {
     /// The files have the child, or an earlier import has already shown that they do not.
     NoNews,
-    /// Files of this kind, or recent ones, had the child.
+    /// The child is missing, but was in earlier files of this kind or in recent files of any kind.
     Dropped,
-    /// Only old files of another kind had the child, who may have left long ago.
+    /// The child is missing, but was only in old files of another kind, and may have left care long ago.
     Gone,
 }
 
 impl Update<'_> {
-    /// Notes since when the complete files lack the child. Call it once the case has its status.
+    /// Records in the case since when its child is missing from files that should have every child in care.
+    /// Call it once the case has its status.
     pub(super) fn note_absence(
         &mut self,
         imported: &mut Imported,
@@ -76,8 +78,8 @@ pub(super) fn note_contradictions(merging: &Merging<'_>, imported: &mut Imported
     }
 }
 
-/// Accepts that the files have every child in care, unless they lack too many, as a filtered export does. Returns the line
-/// for the report in that case.
+/// Decides whether the files count as having every child in care.
+/// If too many children are missing, they do not, and the issue for the report is returned.
 pub(super) fn judge(children: &HashMap<CaseId, Presence>, refresh: &mut Refresh) -> Option<Line> {
     let count = |presence| children.values().filter(|it| **it == presence).count();
     let (dropped, all) = (count(Presence::Dropped), children.len());

@@ -1,7 +1,7 @@
-//! Determines what the children of a return change: new cases, changed cases, care events and their history.
+//! Compares each child in an import with its stored case, and collects the changes: new and changed cases, care events and audit events.
 //!
-//! Comparing writes nothing. Comparing the same children with the same records gives the same changes, and none if the records
-//! are up to date.
+//! The steps of the comparison are methods of `CaseUpdate`, spread over the sibling modules.
+//! Comparing writes nothing, and finds no changes if the records are up to date.
 //! An interrupted import can therefore safely be restarted.
 
 use std::collections::HashMap;
@@ -53,7 +53,7 @@ use crate::staff::Staff;
 #[derive(Debug, Clone)]
 pub(crate) struct Context {
     pub(crate) caller: Caller,
-    /// `None` for a sync.
+    /// The import that is running; `None` for a sync.
     pub(crate) import: Option<ImportId>,
     pub(crate) now: DateTime<Utc>,
     pub(crate) today: NaiveDate,
@@ -62,7 +62,7 @@ pub(crate) struct Context {
     pub(crate) redacted: Redacted,
     pub(crate) disposed: Disposed,
     pub(crate) staff: Arc<Staff>,
-    /// `None` unless the council sends lists of restricted records.
+    /// The import's list of restricted records; `None` unless the council sends such lists.
     pub(crate) restricted: Option<Arc<Judged>>,
 }
 
@@ -73,18 +73,18 @@ pub(crate) struct Changes {
     pub(crate) new_events: Vec<CareEvent>,
     pub(crate) changed_events: Vec<CareEvent>,
     pub(crate) listed: Vec<ListedFacts>,
-    /// The records of plain tables.
+    /// The records from the council's own tables.
     pub(crate) plain: crate::tables::records::Writes,
     pub(crate) history: Vec<CaseChanges>,
     pub(crate) counts: Counts,
     pub(crate) lines: Vec<Line>,
     /// The case of each child by reference. A dry run leaves out new cases, because they are not created.
     pub(crate) case_of: HashMap<String, CaseId>,
-    /// The open cases whose child the files have in care.
+    /// For each open case of a child in care, whether the files have lost that child.
     pub(crate) presence: Vec<(CaseId, Presence)>,
     /// The ids in `ssd_involvements` that no current member of staff has, for open cases.
     pub(crate) unmatched: Vec<Unmatched>,
-    /// The restrictions to change once the other changes are stored.
+    /// The restrictions to set or lift after the other changes are stored.
     pub(crate) rulings: HashMap<CaseId, Ruling>,
 }
 
@@ -107,7 +107,7 @@ impl Changes {
         self.history.is_empty() && self.lines.is_empty() && self.rulings.is_empty()
     }
 
-    /// Whether files add to the care history of a child. A table of staff, facts or decisions does not.
+    /// Whether these changes include care history from a return or list, as opposed to only staff, facts or decisions.
     pub(super) fn has_care_records(&self) -> bool {
         let mut events = self.new_events.iter().chain(&self.changed_events);
         !self.listed.is_empty() || events.any(|it| Teller::of(&it.source).is_import())
@@ -138,7 +138,7 @@ impl Changes {
         })
     }
 
-    /// Adds what `compare` changes in the child's case, with its history.
+    /// Runs `compare` on the child's case, or on a new one, and adds the resulting changes and their audit events.
     pub(super) fn of_case(
         &mut self,
         context: &Context,
@@ -183,7 +183,7 @@ impl Changes {
             },
             false => before,
         };
-        // The form in which an earlier version wrote the details is no change.
+        // Details that differ only in how an earlier version serialised them do not count as changed.
         if case.details != before.details && details_of(&case)? == details_of(&before)? {
             case.details.clone_from(&before.details);
         }
@@ -236,7 +236,7 @@ impl Changes {
             protect_in_txn(tx, council, &cases.collect::<Vec<_>>(), now).await?;
         }
         let Some((now, import)) = first else { return Ok(false) };
-        // An undo leaves a case that the import created, so that one stays sealed.
+        // The seals of new cases do not name the import, so an undo, which keeps these cases, does not lift them.
         let has_new = seal_in_txn(tx, Caller::of_jobs(council), now, &new, None).await?;
         Ok(seal_in_txn(tx, Caller::of_jobs(council), now, &known, import).await? || has_new)
     }
@@ -293,7 +293,7 @@ impl Update<'_> {
             episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
         let (imported, known_to) = (&mut details.imported, known_to(&standings));
         let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
-        // Files take over from a sync only for a child whom they have.
+        // A sync counts as stopped for a child only if the files have that child and are clearly newer.
         for (system, sent) in imported.synced.iter_mut().filter(|_| is_named) {
             let days = known_to.zip(self.stored.sync_days.get(system));
             sent.has_stopped |=
@@ -310,7 +310,7 @@ impl Update<'_> {
         let refused_before = imported.refused_to();
         self.note_refused_rows(&episodes, &standings, imported);
         let mut evidence = self.evidence(standings.clone(), self.imported_events(), &lists);
-        // The rows of a merged duplicate are not used either, and may have the child in care.
+        // Rows under the reference of a merged duplicate are not used, but may show that the child is still in care.
         let has_unused_rows =
             !self.stored.of_duplicates.is_empty() && self.case.status == CaseStatus::Open;
         evidence.refused_to = imported.refused_to().max(has_unused_rows.then_some(NaiveDate::MAX));
@@ -319,7 +319,7 @@ impl Update<'_> {
         {
             let closed_on = self.case.closed_on;
             self.settle(&evidence, &mut details);
-            // The sync has not heard of this time in care, and must not close the case again for the earlier one.
+            // The syncing system does not know this new time in care, and must not close the case again because of the earlier one.
             if details.imported.has_synced_episodes() && closed_on > self.case.closed_on {
                 details.reopened = Some(Reopening { on: self.context.today, closed_on });
             }
@@ -336,7 +336,7 @@ impl Update<'_> {
         if settles && standings.is_empty() {
             self.settle_care_leaver();
         }
-        // A child who has left drops out of lists, and a user who closed a case knows why it is missing.
+        // A missing child is usually not reported if the case is closed: lists drop children who have left, and a user who closed a case knows why.
         let (is_open, by_user) = (self.case.status == CaseStatus::Open, self.is_closed_by_user());
         issues.retain(|issue| {
             let is_of_return = issue.table.is_some_and(|table| table.source() == Teller::Ssda903);
@@ -347,13 +347,13 @@ impl Update<'_> {
         Ok(())
     }
 
-    /// Adds an issue about the case, or about one member of it or of its records.
+    /// Adds an issue about the case, or about one field of the case or of its records.
     pub(super) fn line(&mut self, rule: Rule, action: Action, member: Option<&str>) {
         self.changes.lines.push(of_rule(&self.child.reference, rule, action, member));
     }
 }
 
-/// The note on a change in a merged case that files make under this reference.
+/// The reason for the audit log if the files name a merged case by the reference of its duplicate.
 pub(super) fn sent_under(case: &Case, reference: &str) -> Option<String> {
     let is_it = |other: &String| reference_key(other) == reference_key(reference);
     sent_for(case, |it| reference != case.reference && it.references.iter().any(is_it))
@@ -369,7 +369,7 @@ fn is_updated(old: &Case, new: &Case) -> bool {
 }
 
 impl Context {
-    /// The changes of the import in one case, for the history.
+    /// Wraps the changed records of one case as an entry for the audit log.
     pub(super) fn changes(
         &self,
         case_id: CaseId,
@@ -415,12 +415,12 @@ pub(super) fn new_case(context: &Context, child: &Child) -> Case {
     }
 }
 
-/// A record as the history of its case stores it.
+/// A record in the form that the audit log stores.
 pub(crate) fn for_history(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
     for_history_as(record, record)
 }
 
-/// The same with a document that is not the record itself.
+/// Like [`for_history`], but the audit log stores `document` in place of the record's own JSON.
 pub(crate) fn for_history_as(
     record: &impl Audited,
     document: &impl Serialize,

@@ -25,15 +25,15 @@ use crate::report::Line;
 const MAX_LINES: usize = 2_000;
 
 pub(crate) enum Step {
-    /// Issues that are not about a child.
+    /// Issues that are not about a child, and the position after them.
     Lines(Vec<Line>, Place),
     /// The changes for some children.
     Children(Box<Compared>),
-    /// Nothing: an earlier worker has already written it.
+    /// Nothing to write: an earlier worker has already stored this part of the import.
     Passed,
 }
 
-/// Children with their changes.
+/// A batch of children, with the changes that their comparison found.
 pub(crate) struct Compared {
     children: Vec<Child>,
     about: Vec<Line>,
@@ -43,7 +43,7 @@ pub(crate) struct Compared {
     pub(crate) place: Place,
 }
 
-/// The children of one import.
+/// Iterates over the children of one import in batches, and skips those that an earlier worker has stored.
 pub(crate) struct Children<'a> {
     matcher: Matcher<'a>,
     context: Arc<Context>,
@@ -55,7 +55,7 @@ pub(crate) struct Children<'a> {
     place: Place,
     /// The progress of an earlier worker.
     done: Checkpoint,
-    /// The open cases whose child the files have in care.
+    /// For each open case of a child in care, whether the files have lost that child.
     pub(super) presence: HashMap<CaseId, Presence>,
     pub(super) unmatched: HashSet<Unmatched>,
 }
@@ -81,7 +81,7 @@ impl<'a> Children<'a> {
         }
     }
 
-    /// The reader of the files; complete after the last child.
+    /// The reader of the files. Its totals are complete only after the last child.
     pub(crate) fn reader(&self) -> Result<&ImportReader, Ended> {
         Ok(self.reader.as_ref().ok_or(READING)?)
     }
@@ -91,7 +91,7 @@ impl<'a> Children<'a> {
         self.matcher.seen.contains(&case.id)
     }
 
-    /// The next step, with about `size` children; `None` after the last one.
+    /// The next batch to write, with about `size` children; `None` after the last one.
     pub(crate) async fn next(&mut self, size: usize) -> Result<Option<Step>, Ended> {
         loop {
             if !self.loose.is_empty() {
@@ -113,7 +113,7 @@ impl<'a> Children<'a> {
             // Children are taken from the end.
             self.waiting = batch.children;
             self.waiting.reverse();
-            // The settings of a watched folder are for its extracts, and it also gets other files.
+            // A watched folder applies its options for SSD extracts to all files, so notices that an option had no effect are left out.
             let is_needless = |issue: &Issue| {
                 self.context.caller.actor.id == folders::ACTOR
                     && (issue.rule == Rule::CompleteNotUsed
@@ -198,7 +198,7 @@ impl<'a> Children<'a> {
     }
 }
 
-/// The thread that reads or compares has panicked.
+/// The error for a panic in the thread that reads or compares.
 pub(super) const READING: StoreError =
     StoreError::Corrupt("reading the files of an import stopped unexpectedly");
 

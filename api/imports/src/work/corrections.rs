@@ -1,5 +1,5 @@
-//! Finds what users corrected in imported records. It is read from the audit log, which also has the corrections that were
-//! made under earlier versions.
+//! Finds the fields that users have corrected in imported cases and care events, so that a later import does not overwrite them.
+//! The corrections are derived from the audit log, so no endpoint has to mark them.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -16,7 +16,7 @@ use crate::tables::history::UNDONE;
 
 use crate::edits::overrides;
 
-/// The members of cases and care events that both imports and users write, besides the details of an event.
+/// The fields of cases and care events that both imports and users write, besides the details of an event.
 const MEMBERS: [&str; 8] = [
     "givenName",
     "familyName",
@@ -28,7 +28,7 @@ const MEMBERS: [&str; 8] = [
     "withdrawnOn",
 ];
 
-/// The corrected members of one record, each with the value that it had before.
+/// The corrected fields of one record, each with the value that it had before the correction.
 pub(crate) type Corrected = BTreeMap<String, Value>;
 
 /// The corrections in one case, by record.
@@ -40,7 +40,8 @@ impl Corrections {
     pub(super) fn of(changes: &[CaseEvent]) -> Result<Self, StoreError> {
         let mut corrections = Self::default();
         let mut states: HashMap<AnyId, Corrected> = HashMap::new();
-        // For each import of a field, the correction that it replaced, with the value before that. An undo brings it back.
+        // For each field, a stack of the corrections that imports have overwritten, as (user's value, source's value).
+        // An undo restores the top one.
         let mut replaced: HashMap<_, Vec<Option<(Value, Value)>>> = HashMap::new();
         for CaseEvent { import_id, event } in changes {
             let (Some(id), Some(document)) = (event.subject_id, &event.document) else { continue };
@@ -72,12 +73,12 @@ impl Corrections {
         Ok(corrections)
     }
 
-    /// Counts a member as corrected; `before` is the value that its source gave.
+    /// Marks a field as corrected. `before` is the value that its source sent.
     pub(super) fn add(&mut self, id: AnyId, name: &str, before: Value) {
         self.0.entry(id).or_default().insert(name.to_owned(), before);
     }
 
-    /// Counts the members in which an event differs from what its source gave.
+    /// Marks as corrected each field in which an event differs from the version that its source sent.
     pub(super) fn add_differences(&mut self, event: &CareEvent, given: &CareEvent) {
         if event == given {
             return;
@@ -97,7 +98,7 @@ impl Corrections {
         self.0.get(&id).filter(|corrected| !corrected.is_empty())
     }
 
-    /// The value of a member before it was corrected.
+    /// The value of a field before it was corrected.
     pub(crate) fn before(&self, id: AnyId, name: &str) -> Option<&Value> {
         self.0.get(&id)?.get(name)
     }
@@ -107,13 +108,14 @@ impl Corrections {
         let corrected = self.of_record(event.id.untyped())?;
         let mut imported = event.clone();
         corrected.iter().for_each(|(name, value)| set(&mut imported, name, value));
-        // The key has the first day that the source gave last.
+        // The event's source key ends with the start date that the source sent last.
         let day = event.source_key.as_deref().and_then(|key| key.rsplit(':').next()?.parse().ok());
         imported.started_on = day.or(imported.started_on);
         Some(imported)
     }
 
-    /// Carries the corrections that still apply over to the new version of an event. Returns the members that differed.
+    /// Copies the corrections that still apply to the new version of an event.
+    /// Returns the names of the fields in which they override the source.
     pub(super) fn carry(&self, stored: &CareEvent, new: &mut CareEvent) -> Vec<&str> {
         let Some(corrected) = self.of_record(stored.id.untyped()) else { return Vec::new() };
         let (kept, given) = (members(&json!(stored)), members(&json!(new)));
@@ -124,7 +126,7 @@ impl Corrections {
                 [&kept, corrected, &given].map(|it| it.get(*name).unwrap_or(&Value::Null));
             match *name {
                 NOTE => true,
-                // A withdrawal is about the event of that day.
+                // A user's withdrawal applies only while the source keeps the event on the same day.
                 "withdrawnOn" if last_day != given.get("startedOn") => false,
                 _ => overrides(stored, last, new),
             }

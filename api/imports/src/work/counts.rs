@@ -36,7 +36,7 @@ impl Counts {
         self.records_changed += other.records_changed;
     }
 
-    /// Counts a record of a plain table by its next version.
+    /// Counts a record from a plain table as created if its next version is 1, and otherwise as changed.
     pub(crate) const fn record(&mut self, version: i64) {
         *(if version == 1 { &mut self.records_created } else { &mut self.records_changed }) += 1;
     }

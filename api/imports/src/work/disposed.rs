@@ -1,4 +1,4 @@
-//! Keeps a source from bringing a disposed child back unnoticed.
+//! Handles a child whose case was disposed of (deleted at the end of its retention period), and whom a source sends again.
 
 use permanence_cases::disposed::Likeness;
 use permanence_cases::record::{Case, CaseStatus};

@@ -9,7 +9,7 @@ pub(crate) enum Ended {
     Lost,
     /// The order of the children differs from the one seen by the previous worker: the import must be restarted.
     Reordered,
-    /// The process ended during each attempt, so there is no other one.
+    /// The process stopped during every allowed attempt, so the import is given up.
     Repeatedly,
     Failed(ServiceError),
 }

@@ -1,4 +1,4 @@
-//! Judges an SSD extract as a whole.
+//! Builds the report's issues about an SSD extract as a whole, such as missing tables, unknown staff, or data that has stopped changing.
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -18,10 +18,10 @@ use crate::progress::Progress;
 use crate::report::{Line, plan_doubt, unlinked};
 use crate::store::import_last_progress;
 
-/// The most numbers of staff that a warning names.
+/// Maximum number of staff ids that one warning lists.
 const MAX_NUMBERS: usize = 10;
 
-/// An id in `ssd_involvements` that gives a case's post to no one.
+/// A worker's or officer's id in `ssd_involvements` that matches no current member of staff.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) struct Unmatched {
     pub(super) case: CaseId,
@@ -37,7 +37,7 @@ pub(super) async fn last(writer: &Writer<'_>) -> Result<Option<LastExtract>, Sto
     Ok(progress.and_then(|it| Progress::deserialize(it).ok()?.last_extract))
 }
 
-/// Call it after the last child.
+/// The issues about the whole extract. Call it after the last child has been read.
 pub(super) fn lines(reader: &ImportReader, unmatched: &HashSet<Unmatched>) -> Vec<Line> {
     let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
     lines.extend(reader.extract().filter(|(_, is_stale)| *is_stale).map(|(it, _)| unchanged(it)));
@@ -87,7 +87,7 @@ fn orders_without_row(children: u32) -> Line {
 fn unknown_staff(post: &str, unmatched: &HashSet<Unmatched>) -> Option<Line> {
     let ids = unmatched.iter().filter(|it| it.post == post).map(|it| it.id.as_str()).counts();
     let children: usize = ids.values().sum();
-    // Any other text may be a name.
+    // Only ids that look like numbers are listed, because any other text may be a person's name.
     let is_number = |id: &str| {
         id.len() <= 20 && !id.contains([' ', '@']) && id.contains(|it: char| it.is_ascii_digit())
     };

@@ -1,4 +1,4 @@
-//! A source that has a child under the reference of a carer's case makes it the child's, so that the child is listed.
+//! Turns a carer's case into a child's case if a source sends a child under its reference, so that the child appears on the lists.
 
 use permanence_cases::facts::kind::{began_as_minor, is_of_care};
 use permanence_cases::record::CaseKind;

@@ -28,12 +28,12 @@ use crate::report::{Line, padded_twin, several_cases};
 pub(super) struct Matcher<'a> {
     services: &'a Services,
     council: CouncilCode,
-    /// The current references, by the keys of those that users replaced.
+    /// The current reference of each renamed case, by the `reference_key` of its former references.
     renamed: HashMap<String, String>,
     pub(super) other_ids: OtherIds,
-    /// The references that an earlier release stored with padding, by their keys.
+    /// The references that an earlier release stored with surrounding spaces, by their `reference_key`.
     padded: HashMap<String, Vec<String>>,
-    /// The references that several cases have, apart from padding.
+    /// The references that several cases share when surrounding spaces are ignored.
     shared: HashSet<String>,
     /// The reference and date of birth of each case before the import.
     pub(super) known: Arc<[(String, Option<NaiveDate>)]>,
@@ -47,13 +47,13 @@ pub(super) struct Matched {
     pub(super) child: Child,
     pub(super) case: Option<Case>,
     pub(super) stored: Stored,
-    /// Whether the case was found by the child's other id, and no case has the reference of the files.
+    /// Whether the case was found by the child's second SSD id, and no case has the reference in the files.
     pub(super) may_rename: bool,
 }
 
 type Candidates = (Vec<[Found; 2]>, Vec<CaseId>);
 
-/// The cases with a reference.
+/// The result of looking for the case with a reference.
 pub(super) enum Found {
     Case(Box<Case>),
     None,
@@ -86,7 +86,7 @@ impl<'a> Matcher<'a> {
         Ok(Self { services, council, renamed, other_ids, padded, shared, known, seen })
     }
 
-    /// Matches children. Those who are refused get issues in `lines`.
+    /// Matches children to their cases. A child who is refused is left out of the result, and gets an issue in `lines`.
     pub(super) async fn matches(
         &mut self,
         children: Vec<Child>,
@@ -135,7 +135,8 @@ impl<'a> Matcher<'a> {
                     matched.push(Matched { child, case: Some(*case), stored, may_rename });
                     continue;
                 };
-                // A header can have another child whose reference is spelled differently.
+                // A return's header can have a different child whose reference is only similar, such as `0732` beside `732`.
+                // That child gets a new case.
                 let is_apart = !identifier::is_same_reference(&case.reference, &child.reference)
                     && child.history.date_of_birth.is_some()
                     && (is_other || !is_former);
@@ -168,7 +169,7 @@ impl<'a> Matcher<'a> {
         Ok(found.into_iter().map(case).collect())
     }
 
-    /// The case of each child by its reference, and the case that an id in an SSD extract leads to.
+    /// Finds two candidates for each child, the case with its reference and the case with its second SSD id, and loads their records.
     pub(super) async fn load(
         &self,
         children: &[Child],
@@ -225,7 +226,8 @@ pub(super) fn child_with(reference: &str) -> Child {
     child
 }
 
-/// The case with the child's reference, unless only the one with that other id is this child. Also returns whether it is the latter.
+/// Chooses between the two candidates: the case with the reference, unless only the records of the other case agree with the child.
+/// Also returns whether the other case was chosen.
 pub(super) fn preferred(
     child: &Child,
     [by_reference, by_other_id]: [Found; 2],
@@ -236,7 +238,7 @@ pub(super) fn preferred(
     (if has_other_id { by_other_id } else { by_reference }, has_other_id)
 }
 
-/// Whether the records show that it is the child's case.
+/// Whether the stored records of a candidate confirm that it is this child's case.
 fn agrees(child: &Child, found: &Found, records: &mut HashMap<CaseId, Stored>) -> bool {
     let Found::Case(case) = found else { return false };
     records.entry(case.id).or_default().identity(case).agrees_with(&child.identity)

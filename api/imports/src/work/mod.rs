@@ -1,11 +1,9 @@
-//! Processes one import, from its files to its report.
+//! Processes one import, from its files to its report. `queue` calls [`work_on`], and `run` has the steps in order.
 //!
-//! Children are compared with the records outside any transaction.
-//! Their changes are written in short transactions, together with their issues and the progress of the import, so that another
-//! worker can resume from there.
+//! Children are compared with the records outside any transaction (`children`, `changes`).
+//! Their changes are written in short transactions together with the progress (`writer`), so that another worker can resume from there.
 //!
-//! Files are read twice, because only a whole table shows that it is older or incomplete. Users' corrections are read from the
-//! audit log, so no endpoint has to mark them.
+//! Files are read twice (first by `trial`), because only a whole table shows that it is older than the stored data or incomplete.
 
 mod absence;
 pub mod changes;
@@ -75,7 +73,7 @@ const TRIES: u32 = 8;
 pub(super) const FAILED: &str =
     "The import failed. Everything imported so far is kept; send the same files again to continue.";
 
-/// Number of attempts during which the process may end.
+/// Number of times that an import is started before repeated crashes make it fail.
 const ATTEMPTS: u32 = 2;
 
 /// Message for the caller if the process ended during each attempt.
@@ -89,8 +87,8 @@ pub async fn work_on(services: &Services, council: CouncilCode, import: Import) 
     work(&mut Writer::new(services, council, import)).await;
 }
 
-/// The same for a report, and returns the texts of the plans in the files, which are not stored. `references` are those of an
-/// earlier report, and decide like those of cases which id of an SSD extract is used.
+/// Like [`work_on`], for the command `permanence report`. Returns the texts of the plans in the files, which are not stored.
+/// `references` are the children in an earlier report. They help to choose which id of an SSD extract is the reference.
 pub async fn work_and_list_plans(
     services: &Services,
     council: CouncilCode,
@@ -99,7 +97,7 @@ pub async fn work_and_list_plans(
 ) -> Vec<PlanText> {
     let mut writer = Writer::new(services, council, import);
     writer.references = references;
-    // A report has no staff who would record their steps from today.
+    // The first day marks when staff began to record their work here, and no staff use a report's database.
     writer.gives_first_day = false;
     work(&mut writer).await;
     writer.plan_texts
@@ -212,9 +210,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let list_sections = restricted.as_ref().map(|it| it.sections.clone()).unwrap_or_default();
     let restricted =
         of_list.map(|verdict| Arc::new(Judged { list: restricted.unwrap_or_default(), verdict }));
-    // It is the report's first issue, so a report with any issue has it.
+    // This is always the first issue, so a resumed import that has any issue has already reported it.
     if let Some(message) = held_because.filter(|_| writer.progress.checkpoint.lines == 0) {
-        // It goes on without storing anything, so that its report has all that a confirmation would accept.
+        // The import continues without storing anything, so that its report shows all that a confirmation would accept.
         writer.hold(review::restricts_many(&message)).await?;
     }
     writer.progress.stage = Stage::Writing;
@@ -304,7 +302,8 @@ async fn close_held(writer: &Writer<'_>) -> Result<(), Ended> {
     writer.close(Import { status: ImportStatus::Failed, problem, ..writer.import.clone() }).await
 }
 
-/// Reads the files on a separate thread, and updates the import in the meantime to keep it.
+/// Opens and reads the files on a separate thread.
+/// Meanwhile it stores the progress regularly, so that no other worker takes the import over.
 async fn open(
     writer: &mut Writer<'_>,
     folder: &Folder,

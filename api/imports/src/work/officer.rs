@@ -13,25 +13,25 @@ use super::particulars::is_edited;
 use crate::report::open_rows;
 use crate::staff::is_user_id;
 
-/// The name of the post in the API.
+/// The name of the reviewing officer's field in the API.
 pub(super) const OFFICER: &str = "reviewingOfficer";
 const ROLE: &str = "independent_reviewing_officer";
 
-/// Who has the post from a day on.
+/// A case's new reviewing officer, or none, and the day from which that applies.
 pub(super) struct Holder {
     user_id: Option<String>,
     from: NaiveDate,
 }
 
 impl Holder {
-    /// Call it after the details of the case are written, because they contain its people.
+    /// Sets the officer in the case. Call it after the case's details are written, which would otherwise overwrite its people.
     pub(super) fn store(self, case: &mut Case) {
         set_text(case, ROLE, self.user_id.as_deref(), self.from, true);
     }
 }
 
 impl Update<'_> {
-    /// Notes what the extract says, and returns the new holder if the case must change.
+    /// Records the officer whom the extract names, and returns the change to make in the case, if any.
     pub(super) fn officer(
         &mut self,
         latest: Allocation,
@@ -53,7 +53,7 @@ impl Update<'_> {
         if value.is_none() && !has_ended {
             self.changes.unmatched.push(Unmatched { case: self.case.id, post: OFFICER, id: text });
             imported.set_allocated(OFFICER, None);
-            // The earlier officer of the extract has handed over, but a user may have named the new one.
+            // The new officer is unknown. The former one is removed, unless a user has already named someone else.
             let has_handed_over = stored.is_some() && last.is_some_and(|it| it.value == stored);
             return has_handed_over.then_some(Holder { user_id: None, from: on });
         }
@@ -67,7 +67,8 @@ impl Update<'_> {
         (!is_edited && stored != value).then_some(Holder { user_id: value, from: on })
     }
 
-    /// A case that names an officer takes its tasks and mail from all others, so a number or name that the staff lack is not used.
+    /// The user id for an officer in the extract.
+    /// An unknown name or number gives `None`, because it would divert the case's tasks and mail to no one.
     fn user_id(&self, text: String) -> Option<String> {
         let staff = &self.context.staff;
         let may_sign_in = is_user_id(&text) && !text.bytes().all(|it| it.is_ascii_digit());

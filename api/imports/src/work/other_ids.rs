@@ -1,4 +1,5 @@
-//! Finds a case by the id of an SSD extract that is not its reference, and notes that id in the case.
+//! An SSD extract has two ids for a child, a person id and a legacy id, and only one of them is the case's reference.
+//! This module stores the other id in the case, and finds the case by it when a later file uses that id.
 
 use std::collections::HashMap;
 
@@ -11,7 +12,7 @@ use permanence_store::StoreError;
 
 use super::changes::Update;
 
-/// The references of cases, by the keys of their other ids.
+/// The reference of each case, by the `reference_key` of its other ids.
 #[derive(Clone, Default)]
 pub(super) struct OtherIds {
     by_reference: HashMap<String, String>,
@@ -45,7 +46,8 @@ impl OtherIds {
         let by_person_id =
             self.by_person_id.get(&reference_key(person.as_ref().unwrap_or(&child.reference)));
         let by_reference = self.of_reference(&child.reference);
-        // Twins have one date of birth, and often adjacent ids.
+        // An id that another child in the files has is not used.
+        // The records could not tell twins apart, who share a date of birth and often have adjacent ids.
         let is_free = |it: &&String| !is_in_files(it);
         match person {
             Some(_) => {
@@ -78,7 +80,7 @@ impl Update<'_> {
             self.line(Rule::ReferenceChanged, Action::KeptAsItStands, Some("reference"));
         } else if legacy.is_some() {
             let is_reference = key(legacy) == Some(reference_key(&self.case.reference));
-            // A former reference stays, and so does the number of a case whose duplicate the files have.
+            // The stored other reference is kept if it is the case's former reference, or if the case has merged duplicates.
             let stays = imported.other_reference.is_some()
                 && (key(&imported.other_reference) == key(person)
                     || !duplicates(&self.case).is_empty());

@@ -1,4 +1,4 @@
-//! The totals of an import.
+//! Builds the result of a finished import from its counts and the totals of its tables.
 
 use permanence_core::care::Coverage;
 use permanence_returns::report::Section;

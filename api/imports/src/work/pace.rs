@@ -22,7 +22,7 @@ impl Pace {
         Self { size: most.min(MIN_SIZE), least: most.min(MIN_SIZE), most }
     }
 
-    /// For a database without other writers.
+    /// A size that never changes, for a database without other writers.
     pub(crate) fn fixed(size: usize) -> Self {
         Self { size, least: size, most: size }
     }

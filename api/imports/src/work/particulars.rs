@@ -35,7 +35,7 @@ impl Update<'_> {
         [self.case.given_name, self.case.family_name] = names;
     }
 
-    /// Whether the files have another value that no edit overrides.
+    /// Whether the files have a new value for a field, and no user's edit overrides it. An overriding edit is reported.
     fn is_news(
         &mut self,
         member: &str,
@@ -47,7 +47,7 @@ impl Update<'_> {
             return false;
         }
         let last = self.stored.corrections.before(self.case.id.untyped(), member);
-        // What a user entered where the files had nothing stays.
+        // If a user filled in a field that the files had left empty, the edit overrides any value.
         let stays = |last: &Value| overrides(stored, last, if last.is_null() { last } else { new });
         if is_imported(&self.case) && stored != new && last.is_some_and(stays) {
             self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member));
@@ -58,8 +58,9 @@ impl Update<'_> {
         stored != new
     }
 
-    /// Updates the date of birth and the sex. `latest` is the latest year whose return has the child, and `is_complete` says
-    /// that a complete extract has the date.
+    /// Updates the date of birth and the sex.
+    /// `latest` is the latest year whose return has the child.
+    /// `is_complete` says that the date comes from an extract that is declared complete.
     pub fn person(
         &mut self,
         latest: Option<CollectionYear>,
@@ -72,14 +73,14 @@ impl Update<'_> {
             self.is_news("dateOfBirth", &json!(self.case.date_of_birth), &json!(born), imported);
         let is_new_sex = self.is_news("sex", &json!(self.case.sex), &json!(child.sex), imported);
         let is_latest = child.header_year().is_none_or(|year| Some(year) >= latest);
-        // An incomplete source changes the date only in its own cases, and only while no return has the child.
+        // Other sources change the date of birth only in cases that they created, and only while no return has the child.
         let is_own = child.history.date_of_birth.is_some()
             || is_complete
             || (latest.is_none() && child.source() == Teller::of(&self.case.source))
             || self.case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
         let may_change = is_imported(&self.case) && is_latest;
         let follows = |member| may_change && !imported.is_synced(member);
-        // Files that arrive together are compared with each other as with a stored case.
+        // A new case has no stored date, so the dates in the import's other files take its place.
         let earlier = match self.is_new {
             true => child.identity.births.iter().copied().rfind(|it| self.is_credible(*it)),
             false => self.case.date_of_birth.filter(|it| self.is_credible(*it)),

@@ -1,4 +1,5 @@
-//! Imports the plain tables of a council's own spreadsheets, after the returns: first the staff, then child by child.
+//! Imports a council's own spreadsheets (plain tables), after the returns: first the staff, then child by child.
+//! This file groups the rows and writes the changes; `crate::tables` has the rules of each kind of table.
 //!
 //! These tables are small, so an interrupted import starts them again.
 
@@ -44,17 +45,17 @@ use crate::undo::service::by_case;
 /// Maximum number of people or children in one transaction.
 const AT_ONCE: usize = 100;
 
-/// The same for a child without a case and for a restricted one, so that a table cannot reveal a case.
+/// The message for an unknown reference and for a restricted case alike, so that an import cannot reveal that a case exists.
 const NO_CASE: &str = "There is no single case with this reference that you may change. Check the reference, and import the returns first.";
 
-/// Whom some rows are about.
+/// The person or child whom a group of rows is about.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Subject {
     Person(String),
     Case(CaseId),
     /// A child whose case a dry run has not created.
     New(String),
-    /// The rows are refused. The number divides them into transactions.
+    /// Rows that are already refused. The number splits them into small groups, to limit the size of transactions.
     Refused(usize),
 }
 
@@ -65,7 +66,7 @@ struct Work<'w, 's> {
     sections: Vec<Section>,
 }
 
-/// Returns the totals of each table.
+/// Imports the plain tables in these sheets, and returns the totals of each table.
 pub(super) async fn import(
     writer: &mut Writer<'_>,
     context: &Context,
@@ -190,7 +191,8 @@ impl Work<'_, '_> {
         Ok(Limits::of(services, council, &sender, Right::ImportsWrite, None, None).await?.hidden)
     }
 
-    /// Compares and writes until there is no conflict with another writer. `losers` give their registration numbers to others.
+    /// Compares and writes these groups of rows, and retries after a conflict with another writer.
+    /// `losers` are the people who lose a registration number.
     async fn write(
         &mut self,
         groups: &[(Subject, Vec<Row>)],
@@ -221,7 +223,7 @@ impl Work<'_, '_> {
         }
     }
 
-    /// Returns the changes, and the part of each refused row.
+    /// Returns the changes, and for each refused row the index of its table in `sections`.
     async fn compare(
         &self,
         groups: Vec<(Subject, Vec<Row>)>,
@@ -230,7 +232,7 @@ impl Work<'_, '_> {
         let id = |subject: &Subject| if let Subject::Case(id) = subject { Some(*id) } else { None };
         let ids: Vec<CaseId> = groups.iter().filter_map(|(subject, _)| id(subject)).collect();
         let council = self.writer.council.clone();
-        // The log is read last: a correction that it lacks has changed a version, and so the write is repeated.
+        // The audit log is read last. An edit made after that has changed a version, so the write fails and is retried.
         let read = async move |conn: &mut Conn| {
             let cases = case_list_by_ids(conn, &council, &ids).await?;
             let mut events = by_case(audit_changes_of_cases(conn, &council, &ids).await?);
@@ -273,7 +275,8 @@ impl Work<'_, '_> {
         Ok((changes, refused))
     }
 
-    /// Takes their numbers from these people, also if they have no usable row. `changed` has those whom a row changes.
+    /// Removes reassigned registration numbers from the `losers`, even if they have no usable row.
+    /// `changed` has the people whom rows have changed.
     async fn take_numbers(
         &self,
         losers: &[PersonId],
@@ -331,7 +334,7 @@ impl Work<'_, '_> {
             logged.insert(0, for_history(&after)?);
             changes.changed_cases.push(after);
         }
-        // Rows under several references of a merged case are compared together, so their changes name none.
+        // The audit log names the reference of a merged duplicate only if all rows use that reference.
         let named: BTreeSet<_> =
             rows.iter().map(|row| sent_under(case, &row.clone().id(REFERENCE, 200)?)).collect();
         let why = named.first().filter(|_| named.len() == 1).cloned().flatten();

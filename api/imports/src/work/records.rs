@@ -1,6 +1,6 @@
-//! Stores the history from one source as care events with the name of that source.
+//! Turns a child's care history from one source into stored care events: creates new ones, updates changed ones and withdraws missing ones.
 //!
-//! Only content counts as a change, and what a user corrected stays until the source changes it.
+//! Only content counts as a change, and a user's correction stays until the source sends another value.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,8 @@ use super::changes::{Update, for_history};
 use crate::report::redacted;
 
 impl Update<'_> {
-    /// Creates, changes and withdraws events so that they show this history. Returns its episodes, with the corrections.
+    /// Creates, changes and withdraws the source's events so that they match the history `after`.
+    /// Returns its episodes, with users' corrections applied.
     pub fn events(
         &mut self,
         source: Teller,
@@ -60,7 +61,7 @@ impl Update<'_> {
         Ok(history(None, episodes, Coverage::default()).0.episodes)
     }
 
-    /// Reports that the child has other carers than in the last stored episode.
+    /// Reports a move if an episode after the last stored one began with a change of carers.
     pub(super) fn report_move(&mut self, before: &Episode, after: &CareHistory) {
         let later = after.episodes.iter().skip_while(|it| it.started_on != before.started_on);
         let mut starts = later.skip(1).filter_map(|episode| episode.start);
@@ -132,7 +133,7 @@ impl Update<'_> {
             && [event, &new].map(is_long_term) == [Some(false), Some(true)];
         let is_changed = content(event) != content(&new);
         self.changes.counts.events_changed += u32::from(is_changed);
-        // The years of a record show whether the latest return still has it, so they are stored without being counted.
+        // A change only in the years of the returns that have the record is stored too, but is not counted as a change.
         if is_changed || new.has_moved_from(event) || !event.has_same_uncorrected(&new) {
             self.write(new.clone())?;
             (new.version, new.updated_at) = (new.version + 1, self.context.now);
@@ -140,7 +141,8 @@ impl Update<'_> {
         Ok(new)
     }
 
-    /// An episode with an overwritten code looks as if it had always been long-term, so the day of the change is stored.
+    /// Stores the day on which the source changed the open episode's placement code to long-term fostering.
+    /// The episode itself does not show when that happened.
     pub(super) fn note_recoding(&mut self) -> Result<(), ServiceError> {
         if self.is_recoded_long_term {
             let mut details = details_of(&self.case)?;
@@ -160,7 +162,7 @@ impl Update<'_> {
         }
     }
 
-    /// Withdraws an event that the source no longer has, unless a user has vouched for it.
+    /// Withdraws an event that the source has stopped sending, unless a user has corrected it.
     pub(super) fn withdraw(
         &mut self,
         source: Teller,
@@ -178,7 +180,7 @@ impl Update<'_> {
             standing.push(event.clone());
             return self.note_deleted(event);
         }
-        // Its row is under the duplicate's reference, and was refused.
+        // The event came from a merged duplicate. The files still have it, under a reference whose rows are not used.
         if self.stored.of_duplicates.contains(&event.id.untyped()) {
             standing.push(event.clone());
             return Ok(());
@@ -215,13 +217,13 @@ impl Update<'_> {
     }
 }
 
-/// `None` unless the episode is one of foster care.
+/// Whether a foster placement is long-term. Returns `None` for any other placement.
 fn is_long_term(episode: &CareEvent) -> Option<bool> {
     let code = episode.details.get("placement")?.as_str()?;
     Placement::parse(code).ok()?.is_long_term_fostering()
 }
 
-/// Gives records with a new key their stored event: by the id of their row, or else by their day, if only the id is new.
+/// Pairs each record whose source key has changed with its stored event: by the id of its row, or else by its day.
 fn pair_moved<'a>(
     wanted: &mut [(Option<&'a CareEvent>, EventDraft)],
     gone: &mut Vec<&'a CareEvent>,
@@ -247,7 +249,7 @@ pub(super) fn row_id(details: &Value) -> Option<&str> {
     details.get(SOURCE)?.get("id")?.as_str()
 }
 
-/// Whether a new record is a stored one with another key.
+/// Whether a new record is a stored event whose source key has changed, judged by their kind and dates.
 fn is_twin(event: &CareEvent, draft: &EventDraft) -> bool {
     let overlaps = event.ended_on.is_none_or(|end| draft.started_on < Some(end))
         && draft.ended_on.is_none_or(|end| event.started_on < Some(end));
@@ -259,7 +261,7 @@ fn is_twin(event: &CareEvent, draft: &EventDraft) -> bool {
         && (event.started_on == draft.started_on || (is_close && event.withdrawn_on.is_none()))
 }
 
-/// An event without the place from which it was read.
+/// The dates and details of an event, without the note of where it was read.
 fn content(event: &CareEvent) -> ([Option<chrono::NaiveDate>; 3], BTreeMap<&String, &Value>) {
     let details = event.details.as_object().into_iter().flatten();
     let details = details.filter(|(name, _)| *name != SOURCE).collect();

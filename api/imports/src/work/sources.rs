@@ -1,5 +1,5 @@
-//! Stores the facts that lists of other sources contain about a child. They are kept beside the records of the return and never
-//! replace them.
+//! Stores the facts that a list, such as Annex A list 8, or an SSD table gives about a child.
+//! They are kept apart from the care events, by list, and never replace them.
 
 use std::collections::BTreeSet;
 
@@ -70,7 +70,7 @@ impl Update<'_> {
     }
 }
 
-/// The facts of a list on a case, for the history.
+/// A list's facts about a case, in the form that the audit log stores.
 pub(crate) fn list_for_history(list: &ListedFacts) -> Result<ChangedRecord, StoreError> {
     /// The audit trail reads the id of a changed record from its content.
     #[derive(Serialize)]

@@ -1,7 +1,7 @@
-//! Closes and reopens cases that were imported or are synced. Any other case is closed only by a user, and an import
-//! reopens it only for a new time in care.
+//! Closes a case when its child has left care according to the imported or synced data, and reopens it when they are back.
+//! A case that a user created is closed only by a user, and an import reopens it only for a new time in care.
 //!
-//! Whether the child has left care is the answer of [`Evidence::recorded`], as for the weekly list.
+//! Whether the child has left care is decided by [`Evidence::recorded`], as for the weekly list.
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::EPISODE;
@@ -25,7 +25,7 @@ use crate::report::of_doubt;
 /// The reason for closing the case of an adult who is only in the header of the return.
 const CARE_LEAVER: &str = "care_leaver";
 
-/// A time in care that goes on, and of which nothing else could be read.
+/// The state of a child who has an open episode that was invalid: in care, since an unknown day.
 pub(super) const fn unread(known_on: NaiveDate) -> SourceState {
     let mut source = SourceState::new(CareState::InCare, known_on);
     source.since = Some(NaiveDate::MAX);
@@ -33,7 +33,8 @@ pub(super) const fn unread(known_on: NaiveDate) -> SourceState {
 }
 
 impl Update<'_> {
-    /// What the episodes of a source say, if it has any. An episode that begins later counts as begun.
+    /// Whether a source's episodes have the child in care; `None` if it has none.
+    /// An episode that starts in the future counts as started.
     pub(super) fn by_episodes(
         &self,
         source: Teller,
@@ -56,14 +57,14 @@ impl Update<'_> {
             }
         };
         let mut source = SourceState::of_history(&history, as_of, data_to);
-        // Episodes that break off show nothing after their end.
+        // If the last episode ends without the child leaving care, nothing is known after its end.
         let breaks_off = source.state != CareState::InCare && source.state.left_on().is_none();
         let ended_on = last.ended_on.filter(|_| breaks_off).and_then(|day| day.pred_opt());
         source.known_on = ended_on.unwrap_or(data_to).max(last.started_on);
         Some(source)
     }
 
-    /// What a list says.
+    /// Whether a list has the child in care; `None` if it does not say.
     pub(super) fn by_list(&self, list: &ListedFacts, behind: &Behind) -> Option<SourceState> {
         let mut source = list.care(NaiveDate::MAX)?;
         if source.state.doubt().is_none() {
@@ -75,7 +76,7 @@ impl Update<'_> {
         Some(source)
     }
 
-    /// The sources, in their order of precedence, with the other records that bear on an end of care.
+    /// Gathers the evidence on whether the child has left care: the sources in their order of precedence, and other records that bear on it.
     pub(super) fn evidence<'e>(
         &self,
         sources: Vec<SourceState>,
@@ -105,7 +106,8 @@ impl Update<'_> {
         unchanged.chain(changed).chain(new).filter(|it| Teller::of(&it.source).is_import())
     }
 
-    /// Notes the sources with a refused row that may be a later episode. The note lasts until that source is imported again.
+    /// Records which sources had a refused row that may be a later episode, so that the case is not closed too early.
+    /// The mark lasts until that source is imported again.
     pub(super) fn note_refused_rows(
         &self,
         episodes: &[(Teller, Vec<Episode>)],
@@ -154,8 +156,8 @@ impl Update<'_> {
         }
     }
 
-    /// Whether the sources have news of a child in care whose case is closed: a time in care that began after the closure or was
-    /// not known, a new episode since the closure, or that they take back an end.
+    /// Whether the case is closed, but the sources have new evidence that the child is in care:
+    /// a new or previously unknown time in care, an episode since the closure, or the removal of an end date.
     pub(super) fn is_back(&self, sources: &[SourceState], imported: &Imported) -> bool {
         let episodes = self.stored.events.iter().filter(|it| it.kind == EPISODE);
         let episodes =
@@ -176,7 +178,7 @@ impl Update<'_> {
             && (sources.iter().any(is_news) || self.takes_back_end(sources))
     }
 
-    /// Whether the sources have the child in care, and no longer the end that was confirmed, or that the last episode had.
+    /// Whether the sources have the child in care again because they have removed the last episode's end, or contradict a confirmed end.
     fn takes_back_end(&self, sources: &[SourceState]) -> bool {
         let episodes =
             self.stored.events.iter().filter(|it| it.kind == EPISODE && it.withdrawn_on.is_none());
@@ -189,7 +191,7 @@ impl Update<'_> {
             && by_sources(sources) == CareState::InCare
     }
 
-    /// Gives the case the status that the records ask for, unless a user has chosen the other.
+    /// Closes or reopens the case as the evidence requires, unless a user has chosen the opposite status.
     pub fn settle(&mut self, evidence: &Evidence, details: &mut CaseDetails) {
         let (today, imported) = (self.context.today, &mut details.imported);
         let left_on = evidence.recorded(today).0.left_on().filter(|day| *day <= today);
@@ -198,7 +200,7 @@ impl Update<'_> {
         let is_back = self.is_back(&evidence.sources, imported);
         let was_in_care = imported.open_in_source.take() == Some(true);
         let is_users_choice = match left_on {
-            // If the source agreed with the user, its next value applies.
+            // Once the source has agreed with the user's choice, its next change applies again.
             Some(day) if is_open => !was_in_care && is_reopened(&self.case, day),
             None if is_open => was_in_care,
             Some(_) => self.is_closed_by_user(),
@@ -230,7 +232,7 @@ impl Update<'_> {
         })
     }
 
-    /// Closes the case that a header alone opened for an adult, when the episodes turn out to have none of theirs.
+    /// Closes the case of an adult who is only in a return's header, once the return's episodes show that they have none.
     pub(super) fn settle_care_leaver(&mut self) {
         if self.case.status == CaseStatus::Open
             && Teller::of(&self.case.source) == Teller::Ssda903
@@ -283,7 +285,7 @@ pub(super) fn is_in_care(sources: &[SourceState]) -> bool {
     !sources.is_empty() && left_on(sources).is_none()
 }
 
-/// The day of the newest source.
+/// The latest day up to which any source has data.
 pub(super) fn known_to(sources: &[SourceState]) -> Option<NaiveDate> {
     sources.iter().map(|it| it.known_on).max()
 }

@@ -35,7 +35,7 @@ pub(super) const SOURCES: [Teller; 3] = [Teller::Ssda903, Teller::Ssd, Teller::C
 /// Number of cases read at a time.
 const CASES_AT_ONCE: i64 = 500;
 
-/// The imported records of one case.
+/// The stored records of one case that an import compares its files with.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Stored {
     /// Care events, also withdrawn ones.
@@ -43,7 +43,7 @@ pub(crate) struct Stored {
     pub(super) lists: Vec<ListedFacts>,
     pub(crate) corrections: Corrections,
     pub(super) sync_days: SyncDays,
-    /// The records that a merge has moved, while the files still have the duplicate as a child of its own.
+    /// The records that came from a merged duplicate, if the files still send that duplicate as a separate child.
     pub(super) of_duplicates: HashSet<AnyId>,
 }
 
@@ -66,7 +66,7 @@ impl Stored {
         known
     }
 
-    /// What identifies the child of the case. An import that was undone leaves nothing that does.
+    /// The dates and ids by which the case's child can be recognised. They are empty if the import that created the case was undone.
     pub(super) fn identity(&self, case: &Case) -> Identity {
         let mut identity = Identity::default();
         if case.closed_reason.as_deref() == Some(IMPORT_UNDONE) {
@@ -115,7 +115,7 @@ pub(crate) async fn stored_of(
     for (case_id, days) in sync_days(conn, council, cases).await? {
         stored.entry(case_id).or_default().sync_days = days;
     }
-    // The log is read last: a correction that it lacks has changed a version, and so the write is repeated.
+    // The audit log is read last. An edit made after that has changed a version, so the write fails and is retried.
     for some in audit_cases_corrected(conn, council, cases).await?.chunks(50) {
         for (case_id, changes) in by_case(audit_changes_of_cases(conn, council, some).await?) {
             let changes = changes_of_own_records(conn, council, changes).await?;

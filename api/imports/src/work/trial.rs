@@ -17,7 +17,8 @@ use super::writer::Writer;
 /// Number of children compared at a time.
 const CHILDREN_AT_ONCE: usize = 500;
 
-/// Compares the files with the stored records, and adds their children to the review of the restricted records.
+/// Compares the files with the stored records, and returns the tables to hold back.
+/// It also adds each child to the `review` of restricted records.
 pub(super) async fn holds(
     writer: &mut Writer<'_>,
     mut matcher: Matcher<'_>,

@@ -29,7 +29,7 @@ const FIRST_STATISTICS: u32 = 100;
 /// Number of issues removed in one transaction.
 const REMOVED_AT_ONCE: i64 = 2_000;
 
-/// Writes one import, and holds it by its version.
+/// Writes one import. Each write checks the import's version, and so notices if another worker has taken it over.
 pub(crate) struct Writer<'a> {
     pub(crate) services: &'a Services,
     pub(crate) council: CouncilCode,
@@ -37,13 +37,13 @@ pub(crate) struct Writer<'a> {
     pub(crate) progress: Progress,
     pub(crate) pace: Pace,
     pub(crate) plan_texts: Vec<PlanText>,
-    /// The references of children who are known without a case.
+    /// The references of the children in an earlier report; see `work_and_list_plans`.
     pub(crate) references: Vec<String>,
-    /// The keys of the references of restricted records. The report names no such child, also if they have no case.
+    /// The `reference_key` of each restricted child. The report never names them, even if they have no case.
     pub(crate) unnamed: HashSet<String>,
     /// Why the whole import is held back.
     pub(crate) held_because: Option<String>,
-    /// Whether the first children that it stores give the council a first day, if it has none.
+    /// Whether storing children sets the council's first day of use, if it has none yet.
     pub(crate) gives_first_day: bool,
     places: Places,
     statistics_at: u32,
@@ -75,7 +75,7 @@ impl<'a> Writer<'a> {
         Caller::of_background(&self.council, &self.import.created_by, "finishImport")
     }
 
-    /// Writes a step. If records were changed in the meantime, the step keeps the children, so that they can be compared again.
+    /// Writes one batch. After a conflict with another writer the batch keeps its children, so that they can be compared again.
     pub(crate) async fn step(&mut self, step: &mut Option<Step>) -> Result<(), Ended> {
         match step {
             Some(Step::Lines(lines, place)) => {

@@ -1,4 +1,5 @@
-//! What a council's panels did in a period. This report exists for every council.
+//! The built-in report on what a council's panels did in a period: sittings, agendas, decisions, tasks and children.
+//! Every council has it.
 
 use itertools::Itertools as _;
 use permanence_core::calendar::Period;

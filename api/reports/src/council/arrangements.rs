@@ -1,4 +1,5 @@
-//! What a child's timeline says about permanence: whether the care is long-term, and whether what a panel agreed has held.
+//! Derives the facts that a policy's reports need about permanence from a child's timeline:
+//! whether the child is in long-term care, and whether the home that a panel agreed (the arrangement) has lasted.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::sheet::Sheet;
@@ -26,8 +27,9 @@ pub(super) fn is_long_term(
     current.is_long_term || long_from.is_some_and(|day| day <= on)
 }
 
-/// The day of the last favourable decision whose arrangement goes on. Without one: whether adoption is decided, which is
-/// not the work of these panels, or the home was agreed before their decisions were recorded. `facts` has the council's settings.
+/// The fact `permanence_decision`: the day of the last favourable decision whose arrangement continues.
+/// Without one it is a boolean: whether adoption is decided, which these panels do not do, or the home was long-term before their decisions were recorded.
+/// `facts` has the council's settings.
 pub(super) fn permanence_decision(
     policy: &Policy,
     sheet: &Sheet<'_>,
@@ -46,7 +48,7 @@ pub(super) fn permanence_decision(
     last.map_or(Value::Bool(for_adoption || was_long_term(sheet, facts, current)), |on| json!(on))
 }
 
-/// Whether the placement was long-term before the council's own steps were tracked, and no panel has refused it since.
+/// Whether the placement was already long-term when the council began to record its panels here, and no panel has refused it since.
 fn was_long_term(sheet: &Sheet<'_>, facts: &Facts, current: &Home) -> bool {
     let first_day =
         facts.date(ProcessStep::TRACKED_FROM).or_else(|| facts.date(fact::STEPS_UNKNOWN_UNTIL));
@@ -56,8 +58,8 @@ fn was_long_term(sheet: &Sheet<'_>, facts: &Facts, current: &Home) -> bool {
         && facts.date(fact::MATCH_REFUSED_ON).is_none()
 }
 
-/// The day on which a source overwrote the code of this placement, which then looks as if it had always been long-term. That
-/// can be after the day of the sheet.
+/// The day on which a source changed this placement's code to long-term, which the episode itself does not show.
+/// It can be after the day of the sheet.
 fn recoded_on(sheet: &Sheet<'_>, current: &Home) -> Option<NaiveDate> {
     let on = details_of(&sheet.child.case).ok()?.imported.recoded_long_term_on?;
     let then = sheet.child.timeline(&Dictionary::default(), on).ok()?;

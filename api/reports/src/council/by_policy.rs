@@ -1,7 +1,7 @@
-//! The figures that the rules of a council's policy calculate.
+//! Calculates the figures of a report that a council's policy defines, by running the policy's rules on the children's facts.
 //!
-//! The rules run once on all children together, and once on each child alone. The single runs show which children a figure
-//! includes, and give the counts within one child's history, such as moves.
+//! The rules run once on all children together, and once on each child alone.
+//! The single runs show which children a figure includes, and give the counts within one child's history, such as moves.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -84,7 +84,7 @@ pub async fn groups(
     }
     let mut groups: Vec<Group> = Vec::new();
     for clause in clauses {
-        // What a rule always states, such as the recipients, counts nothing.
+        // A rule's fixed results, such as the recipients, are not figures.
         let stated: Vec<String> = policy
             .rules_of(clause)
             .flat_map(|rule| rule.states.keys())
@@ -99,7 +99,7 @@ pub async fn groups(
         let of_children: Vec<(CaseId, BTreeMap<String, Leaf>)> =
             alone.iter().filter_map(|(case, answer)| Some((*case, results(answer)?))).collect();
         for figure in figures(policy, report, whole, &of_children) {
-            // The members of one result are a group of their own.
+            // A result with several fields becomes a group of its own.
             let title = match (figure.code.rsplit_once('.'), report) {
                 (Some((result, _)), _) => titled(policy, report, result),
                 (None, Some(report)) => report.title.clone(),
@@ -131,7 +131,7 @@ fn period_facts(period: Period, rows: Vec<Value>, admissions: Vec<Value>) -> Map
     ])
 }
 
-/// What a report says about one child.
+/// The facts about one child that the rules of a report read.
 struct ChildFacts {
     row: Option<Value>,
     admission: Option<Value>,
@@ -189,7 +189,7 @@ impl ChildFacts {
     }
 }
 
-/// The numbers and lists among the results of a clause, by their place.
+/// Flattens the numbers and lists in a clause's results, keyed by their dotted path.
 fn leaves(
     prefix: &str,
     results: &Map<String, Value>,
@@ -237,7 +237,7 @@ fn figures(
         };
         alone.iter().filter(|(_, leaves)| counts(leaves)).map(|(case, _)| *case).collect::<Vec<_>>()
     };
-    // Figures that only a question about one child has.
+    // Figures that appear only in the answers about single children are added up here.
     let mut within: BTreeMap<&String, Vec<u64>> = BTreeMap::new();
     for (place, leaf) in alone.iter().flat_map(|(_, leaves)| leaves) {
         if let (Leaf::Number(count), false) = (leaf, whole.contains_key(place)) {
@@ -259,7 +259,7 @@ fn figures(
             Leaf::Number(count) => {
                 Figure { count, ..Figure::of_children(&place, label, behind(&place)) }
             }
-            // Facts that only the question about one child has can take that child off a list.
+            // The list comes from the answers about single children, which had more facts and can exclude a child.
             Leaf::Children(_) => {
                 Figure { is_list: true, ..Figure::of_children(&place, label, behind(&place)) }
             }
@@ -285,7 +285,7 @@ fn figures(
     figures
 }
 
-/// The meaning of the last name in a place: the report's label or indicator, or the name as words.
+/// The label for the last name in a dotted path: the report's own label or indicator, or else the name in words.
 fn titled(policy: &Policy, report: Option<&Report>, place: &str) -> String {
     let code = snake(place.rsplit('.').next().unwrap_or(place));
     let mut named = report.iter().flat_map(|report| report.labels.iter().chain(&report.indicators));

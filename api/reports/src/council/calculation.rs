@@ -1,4 +1,5 @@
-//! Calculating a report for a past period.
+//! Calculates a council's report for a past period: a built-in one, or one that its policy defines.
+//! The result has exact numbers; `views` hides what a caller may not see.
 
 use std::collections::{HashMap, HashSet};
 
@@ -40,10 +41,10 @@ pub async fn calculate(
         None if code == MEASURES => (measures::TITLE.to_owned(), Vec::new(), None),
         None => return Err(ServiceError::NotFound),
     };
-    // A report that people write on a form counts no children itself, so it has the figures of the panels.
+    // A report that people write on a form has no figures of its own, so it gets those of the panels' activity.
     let with_activity = code == ACTIVITY || report.is_some_and(|it| written::has_form(policy, it));
     if with_activity || report.is_some_and(|it| written::has_feedback(policy, it)) {
-        // Records complete actions, and put children on trackers, in the due work.
+        // Pending due work is done first, because it completes tasks and puts children on trackers.
         catch_up(context, About::Council, Extent::All).await?;
     }
     let records = load(context, audience, period).await?;
@@ -109,14 +110,15 @@ pub async fn calculate(
     })
 }
 
-/// The first day of the report that ends on a day, if the policy says how often it is due.
+/// The default first day of a report that ends on `last`, if the policy says how often the report is due.
 pub(super) fn usual_start(policy: &Policy, code: &str, last: NaiveDate) -> Option<NaiveDate> {
     let mut every = policy.rulebook.reports.iter().find(|report| report.code == *code)?.every?;
     every.amount = -every.amount;
     every.from(last.succ_opt()?).filter(|first| *first <= last)
 }
 
-/// The end of the last whole month, if the report has a month's figures. One that people write is wanted up to today.
+/// The default last day of a monthly report of figures: the end of the last whole month.
+/// Other reports get `None`, and run up to today.
 pub(super) fn usual_end(policy: &Policy, report: &Report, today: NaiveDate) -> Option<NaiveDate> {
     let last = today.succ_opt()?.with_day(1)?.pred_opt()?;
     let is_monthly = usual_start(policy, report.code.as_str(), last) == last.with_day(1);
@@ -124,7 +126,7 @@ pub(super) fn usual_end(policy: &Policy, report: &Report, today: NaiveDate) -> O
     (is_monthly && !is_written).then_some(last)
 }
 
-/// A list can have the day for a child who was in care before the first episode on record.
+/// When the child's latest time in care began. An imported list can give an earlier day than the first episode on record.
 fn start_of_care(sheet: &Sheet<'_>) -> Option<StartOfCare> {
     let time = sheet.timeline.times_in_care().last()?;
     let given = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);

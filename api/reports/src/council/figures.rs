@@ -1,4 +1,4 @@
-//! The figures of a report, and hiding small ones.
+//! The types of a calculated report and its figures, and the rule that hides small numbers which could identify a child.
 
 use std::collections::HashMap;
 
@@ -9,7 +9,8 @@ use permanence_core::{ClauseId, Finding};
 use permanence_service::small_numbers::SMALLEST;
 use permanence_store::ids::CaseId;
 
-/// The ends of the codes of means and percentages. The codes of a policy's figures are in camel case.
+/// The suffixes of the codes of means and percentages.
+/// They cannot clash with the codes of a policy's figures, which are in camel case.
 pub(super) const MEAN: &str = "_mean_days";
 pub(super) const PERCENT: &str = "_percent";
 
@@ -21,7 +22,7 @@ pub struct Calculated {
     pub period: Period,
     /// `None` for the whole council.
     pub team: Option<String>,
-    /// What a reader must know about how it counts.
+    /// Remarks on how the report counts, such as which children it omits.
     pub remarks: Vec<String>,
     pub edition: String,
     /// Clauses that require the report.
@@ -29,9 +30,9 @@ pub struct Calculated {
     pub groups: Vec<Group>,
     /// Findings of the policy on the report.
     pub findings: Vec<Finding>,
-    /// Who receives it, in words.
+    /// The roles that receive the report, in words.
     pub recipients: Vec<String>,
-    /// Whether its page names children unless the caller declines.
+    /// Whether the report's page names children by default.
     pub names_children: bool,
     pub notes: Vec<Note>,
     /// The first day of each child's latest period of care.
@@ -44,7 +45,7 @@ pub struct Calculated {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct StartOfCare {
     pub on: NaiveDate,
-    /// Whether it is only the first day on record.
+    /// Whether care may have begun before this day, which is only the first on record.
     pub may_be_earlier: bool,
 }
 
@@ -73,13 +74,13 @@ pub struct Figure {
     pub code: String,
     pub label: String,
     pub count: u64,
-    /// If not, the report omits the cases that it is about, and its count means nothing.
+    /// False if the report omits the cases that the figure is about. `count` then means nothing.
     pub is_known: bool,
-    /// What was counted, if it has names of its own, such as the months without a report.
+    /// The names of what was counted, if that is not children; for example, the months without a report.
     pub entries: Vec<String>,
-    /// Whether it is the length of a list, which cannot be compared with the other figures of its group.
+    /// Whether the figure is the length of a list, which cannot be compared with the other figures of its group.
     pub is_list: bool,
-    /// The children behind it; `None` if it does not count children or their records.
+    /// The children whom the figure counts; `None` if it does not count children or their records.
     pub children: Option<Vec<CaseId>>,
 }
 
@@ -104,7 +105,7 @@ impl Figure {
         Self { count, children: Some(children), ..Self::of_others(code, label, 0) }
     }
 
-    /// Whether it is a mean or a percentage of the children in its group.
+    /// Whether the figure is a mean or a percentage of the children in its group.
     pub(super) fn is_ratio(&self) -> bool {
         self.children.is_none() && [MEAN, PERCENT].iter().any(|end| self.code.ends_with(end))
     }
@@ -120,7 +121,8 @@ impl Figure {
         Self { is_known: false, ..Self::of_others(code, label, 0) }
     }
 
-    /// Whether it could identify a child. A median is one child's value, so the number of children decides.
+    /// Whether the figure is small enough to identify a child.
+    /// A median is one child's value, so for it the number of children decides.
     fn is_small(&self) -> bool {
         let children = self.children.as_ref().filter(|_| is_median(&self.code));
         (1..SMALLEST).contains(&children.map_or(self.count, |it| it.len() as u64))

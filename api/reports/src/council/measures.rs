@@ -19,7 +19,7 @@ pub const MEASURES: &str = "national_measures";
 
 pub const TITLE: &str = "National measures of adoption and stability";
 
-/// Its measures, each with its code.
+/// The measures in this report, each with its code.
 pub const INDICATORS: [(&str, &str); 6] = [
     ("a1", "Days from entering care to the placement for adoption"),
     ("a2", "Days from the placement order to the match"),
@@ -100,7 +100,8 @@ pub(super) fn groups(
     Ok(groups)
 }
 
-/// The fact `matched_on` of a child who was adopted in the period. An extract can show it only after the order, which ends it.
+/// The days of the match with adopters, for a child who was adopted in the period.
+/// The fact is read both just before the order and at the end of the period, because sources record it at different times.
 fn matches(
     policy: &Policy,
     child: &Child,
@@ -116,7 +117,7 @@ fn matches(
     Ok(days)
 }
 
-/// Without values, the measure is not known.
+/// The figures of a measure that is a mean number of days. Without `values`, the measure is shown as not known.
 fn mean(code: &str, span: &str, values: Option<&Values<u64>>) -> Group {
     const LABEL: &str = "Mean days of the children counted";
     let title = format!("{}: {span}, for children adopted in the period", code.to_uppercase());
@@ -132,7 +133,8 @@ fn mean(code: &str, span: &str, values: Option<&Values<u64>>) -> Group {
     Group::new(&title, figures)
 }
 
-/// If some children cannot be counted, the share is a range: those with complete records are not a fair sample.
+/// The figures of a measure that is a percentage.
+/// If some children cannot be counted it is a range, because those with complete records are not a fair sample.
 fn share(code: &str, title: String, [yes, no]: [&str; 2], values: &Values<bool>) -> Group {
     let with = |answer: bool| values.iter().filter(move |it| it.1 == Ok(answer)).map(|it| it.0);
     let yes = Figure::of_children(format!("{code}_yes"), yes, with(true));
@@ -184,7 +186,7 @@ fn gaps<T>(code: &str, values: &Values<T>) -> Vec<Figure> {
     by_reason.into_iter().map(figure).collect()
 }
 
-/// Adoptions on days that no return covers are missing altogether.
+/// A figure for the days of the period that no imported return covers, since adoptions on those days are missing altogether.
 fn not_covered(newest: &CareHistory, period: Period) -> Option<Group> {
     let (coverage, years) = (&newest.coverage, &newest.coverage.episodes);
     let is_missing = |day: &NaiveDate| coverage.run_with(years, *day).is_none();

@@ -17,7 +17,7 @@ pub(super) const HIDDEN: &str = "fewer than 5, or hidden to protect such a numbe
 
 pub(super) const NOT_KNOWN: &str = "not known";
 
-/// Number of days or months that a sentence lists; of more it gives the latest.
+/// Maximum number of days or months that a sentence lists. If there are more, it lists the latest.
 const MAX_LISTED: usize = 12;
 
 fn period_text(period: Period) -> String {
@@ -54,7 +54,7 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
     }
     let notes: Vec<&Note> = reader.notes(report).collect();
     written(&mut document, &notes, reader);
-    // Where people wrote about the children, their texts name them.
+    // A report with written notes needs no list of children, because the notes name them.
     if reader.listed && report.notes.is_empty() {
         for figure in report.groups.iter().flat_map(|group| &group.figures) {
             children(&mut document, report, figure, reader);
@@ -75,7 +75,7 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
     document
 }
 
-/// Figures that can be compared are a chart; a single one, and those beside a median, a ratio or a list, are sentences.
+/// Writes a group of figures: as a chart if they are comparable counts, and otherwise as sentences.
 fn figures(document: &mut Document, report: &Calculated, group: &Group, counts: Vec<Option<u64>>) {
     let all = group.figures.iter().zip(counts);
     let (mut bars, mut others): (Vec<_>, Vec<_>) = all
@@ -122,7 +122,7 @@ fn entries_text(entries: &[String]) -> String {
     }
 }
 
-/// The texts under their subjects, which keep the order in which they first occur.
+/// Writes the notes, grouped under their subjects in order of first occurrence.
 fn written(document: &mut Document, notes: &[&Note], reader: &Reader) {
     for subject in notes.iter().map(|note| note.subject.as_str()).unique() {
         document.heading(2, subject);

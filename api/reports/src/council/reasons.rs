@@ -1,4 +1,4 @@
-//! Why a child has no permanence decision.
+//! Finds the reason why a child has no permanence decision, for reports that list such children.
 
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::contract::fact;
@@ -8,7 +8,7 @@ use permanence_core::{ClauseId, FactName};
 
 use super::records::Records;
 
-/// How a report on permanence decisions counts.
+/// The remark that explains how a report on permanence decisions counts.
 pub(super) const DEFINITION: &str = "A permanence decision is a favourable decision of the panel whose arrangement continues, a placement order, or a placement for adoption. A foster placement that was already long-term when the council began to record its panels here counts as decided too. Every other child counts as undecided, even one who is settled with a parent or in a children's home.";
 
 /// Whether these clauses list children with their reasons.
@@ -16,7 +16,7 @@ pub(super) fn are_asked_for(policy: &Policy, clauses: &[ClauseId]) -> bool {
     clauses.iter().flat_map(|clause| policy.returns_of(clause)).any(|name| name == fact::CHILDREN)
 }
 
-/// The fact in which staff give the reason, if these clauses ask for one and the rulebook has that fact.
+/// The name of the fact in which staff give the reason, if these clauses ask for one and the rulebook has that fact.
 pub(super) fn fact_of(policy: &Policy, clauses: &[ClauseId]) -> Option<String> {
     let mut names = policy.dictionary().iter().map(|(name, _)| name);
     let found = names.find(|name| name.as_str() == fact::UNDECIDED_REASON);

@@ -98,7 +98,7 @@ async fn read(
     let counts =
         |id: Option<CaseId>| audience.team.is_none() || id.is_some_and(|id| counted.contains(&id));
     decisions.retain(|decision| counts(Some(decision.case_id)));
-    // What a merged duplicate has kept repeats a record of the remaining case.
+    // The records that stayed with a merged duplicate repeat those of the remaining case, and are not counted.
     let merged = children.iter().flat_map(|child| duplicates(&child.case));
     let merged: Vec<_> = merged.map(|duplicate| duplicate.id).collect();
     children.retain(|it| !it.is_stated_carer());

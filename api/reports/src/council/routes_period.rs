@@ -1,4 +1,4 @@
-//! The period of a request for a report, as far as its reader may choose it.
+//! Chooses and validates the period of a report. Some callers may ask only for whole months or quarters; see [`Precision`].
 
 use chrono::{Datelike as _, Months, NaiveDate};
 use permanence_core::calendar::Period;
@@ -15,8 +15,9 @@ pub(super) struct AskedPeriod {
 }
 
 impl AskedPeriod {
-    /// `usual_start` gives the first day of the report that ends on a day. A reader of whole months or quarters cannot single
-    /// out a day with two periods, and by default gets the last whole one.
+    /// Fills in the defaults, and checks that the caller may ask for this period.
+    /// `usual_start` gives the default first day for a last day.
+    /// The limit to whole months or quarters keeps a caller from isolating one day by comparing two periods.
     pub(super) fn allowed(
         self,
         precision: Precision,

@@ -1,4 +1,4 @@
-//! The reports of a rulebook: its definitions, and clauses on reports without a definition.
+//! Lists the reports that a rulebook asks for: those that it defines, and each clause about reporting that no definition covers.
 
 use permanence_core::Capability;
 use permanence_core::rulebook::{Clause, Report, Rulebook};

@@ -1,4 +1,4 @@
-//! Reads the bookings and actions of a period, for reports.
+//! Reads the bookings and tasks of a period, for reports.
 
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
@@ -20,11 +20,11 @@ pub struct BookedCase {
     pub status: BookingStatus,
 }
 
-/// An action that was due in the period.
+/// A task that was due in the period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DueAction {
     pub case_id: Option<CaseId>,
-    /// Whether it was done by the end of the period; `None` if not, otherwise whether it was late.
+    /// Whether the task was completed late; `None` if it was not completed by the end of the period.
     pub late: Option<bool>,
 }
 
@@ -55,7 +55,7 @@ pub async fn report_booking_list(
     rows.into_iter().map(read).collect()
 }
 
-/// Lists the actions due in a period that were not cancelled.
+/// Lists the tasks of the kind `action` that were due in a period, except cancelled ones, reminders and administrative tasks.
 pub async fn report_action_list(
     conn: &mut Conn,
     council: &CouncilCode,

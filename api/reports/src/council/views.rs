@@ -161,14 +161,15 @@ pub struct CountedChild {
 pub(crate) struct Reader {
     /// Cases that the caller may see, among those behind the figures.
     pub(crate) cases: HashMap<CaseId, Case>,
-    /// Cases that only the server's seal hides, if the caller's roles cover all cases. They are counted exactly, and not named.
+    /// Cases that are hidden only by the seal after an adoption, if the caller's roles cover all cases.
+    /// They are counted exactly, and not named.
     pub(crate) sealed: HashSet<CaseId>,
     /// Whether the caller may see all cases that are counted, apart from sealed ones that the report does not count.
     pub(crate) all: bool,
     /// Whether to list the children.
     pub(crate) listed: bool,
     pub(crate) rounded: bool,
-    /// Those of the cases whose tracker entries and exception reports the caller may read.
+    /// The subset of `cases` whose tracker entries and exception reports the caller may read.
     pub(crate) texts: HashSet<CaseId>,
     /// Whether the caller may read every form about the council.
     pub(crate) forms: bool,

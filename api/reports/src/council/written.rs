@@ -1,4 +1,4 @@
-//! What people wrote for a report: its forms, and the feedback on the sections of a tracker that its clauses name.
+//! Collects the texts that people wrote for a report: its submitted forms, and the feedback on those sections of a tracker that share a clause with it.
 
 use std::collections::HashSet;
 
@@ -59,7 +59,7 @@ pub(super) async fn forms(
     let found = work
         .list(async move |conn, caller| council_forms(conn, &caller.council, forms).await)
         .await?;
-    // A form has the day of the report as its first date; otherwise the day of its submission counts.
+    // The earliest date in a form's answers is the day of the report. Without one, the day of its submission is used.
     let dated = found.into_iter().map(|form| {
         let first = form.content.values().filter_map(day).min();
         (first.unwrap_or_else(|| local_day(form.created_at)), form)
@@ -147,7 +147,7 @@ pub(super) async fn feedback(
     Ok((groups, notes))
 }
 
-/// The feedback on an entry, and those of its fields that are indicators of the report.
+/// The notes from a tracker entry: its feedback, and those of its fields that are indicators of the report.
 fn of_entry(policy: &Policy, report: &Report, entry: &TrackerEntry, section: &str) -> Vec<Note> {
     let note = |written_on: NaiveDate, by: Option<&Code>, text: String| Note {
         subject: section.to_owned(),
@@ -176,7 +176,7 @@ fn is_listed(entry: &TrackerEntry, on: NaiveDate) -> bool {
     moves.fold(entry.joined_on, NaiveDate::min) <= on && entry.left_on.is_none_or(|left| left > on)
 }
 
-/// The texts of a content that are indicators of a report, each with its label or meaning.
+/// The answers in a form or tracker entry that are indicators of a report, each with its label.
 fn indicated<'a>(
     report: &'a Report,
     content: &'a Map<String, Value>,

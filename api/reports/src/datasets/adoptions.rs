@@ -1,7 +1,7 @@
-//! The child objects of the department's API for children's social care.
+//! Builds the adoption data for the Department for Education's children's social care API, as one JSON object for each child.
 //!
-//! Limits: DFE-Digital/children-in-social-care-schemas, openapi.json 1.0.1. No id is invented or shortened, because the
-//! department would store the steps under another child or referral.
+//! The limits are those of DFE-Digital/children-in-social-care-schemas, openapi.json 1.0.1.
+//! No id is invented or shortened, because the department would store the data under another child or referral.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,7 +29,7 @@ pub(super) fn children(steps: &[Steps]) -> Vec<(&Steps, Result<Value, Vec<Unsent
         let known = latest.referrals.iter().map(String::as_str).collect();
         let object = match (child, episode_id(stated(latest, EPISODE_ID).unwrap_or(known))) {
             (Ok(child), Ok(episode)) => Ok(object(child, episode, latest, earlier)),
-            // Without ids nothing was sent, so there is nothing to remove.
+            // A withdrawn record without valid ids was never sent, so there is nothing to remove.
             (Err(UnsentCause::ChildIdInvalid), _) | (_, Err(UnsentCause::EpisodeIdMissing))
                 if latest.is_withdrawn =>
             {
@@ -68,7 +68,9 @@ fn episode_id(mut ids: BTreeSet<&str>) -> Result<&str, UnsentCause> {
     is_valid.then_some(id).ok_or(UnsentCause::EpisodeIdInvalid)
 }
 
-/// A referral has one adoption object, that of its latest decision. Earlier referrals are sent if their id is known.
+/// Builds a child's object.
+/// Each referral has one adoption, that of its latest decision.
+/// Earlier referrals are included if their id is known.
 fn object(child: &str, episode: &str, latest: &Steps, earlier: &[&Steps]) -> Value {
     let mut by_episode = BTreeMap::new();
     for steps in earlier {
@@ -82,7 +84,7 @@ fn object(child: &str, episode: &str, latest: &Steps, earlier: &[&Steps]) -> Val
     json!({ CHILD_ID: child, "social_care_episodes": episodes.collect::<Vec<_>>() })
 }
 
-/// A reversed or withdrawn decision removes what was sent before.
+/// Builds the adoption object. For a reversed or withdrawn decision it sets `purge`, which removes what was sent before.
 fn adoption(steps: &Steps) -> Value {
     let mut adoption = Map::new();
     let is_gone = steps.reversed.is_some() || steps.is_withdrawn;

@@ -37,7 +37,7 @@ pub(super) const COLUMNS: [&str; 23] = [
     "perm_adoption_worker_id",
 ];
 
-/// Whether the table can have the child's reference unchanged.
+/// Whether the child's reference fits the table unchanged. Other children are left out.
 pub(super) fn accepts(steps: &Steps) -> bool {
     fits(&steps.reference) && !is_formula(&steps.reference)
 }

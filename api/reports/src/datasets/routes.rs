@@ -114,7 +114,7 @@ impl Responder for Rows {
             None => ("ssd_permanence", "true"),
             Some(_) => ("ssd_permanence_incomplete", "false"),
         };
-        // A heading shows also in a table without rows, and adds no row that could be loaded as a child.
+        // The warning is an extra heading, so that it shows even without rows and cannot be loaded as a child.
         let warning = self.warning.filter(|_| !wants_fixed_columns(request));
         let headings: Vec<&str> = Self::COLUMNS.iter().copied().chain(warning).collect();
         let rows = self.rows.into_iter().map(|mut row| {

@@ -1,4 +1,5 @@
-//! The steps of a child to adoption or another order.
+//! Collects the dates of each child's steps to adoption or another permanent order: decision, placement order, match, placement and final order.
+//! Both national data sets are written from them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,17 +26,17 @@ use permanence_store::ids::CaseId;
 /// Number of cases read at a time.
 const BATCH_SIZE: i64 = 500;
 
-/// Orders that end the way to permanence, with their names in the Standard Safeguarding Dataset.
+/// The orders that give a child a permanent home, with their names in the Standard Safeguarding Dataset.
 const ORDERS: [(PermanenceOption<'static>, &str); 3] = [
     (PermanenceOption::ADOPTION, "Adoption"),
     (PermanenceOption::SPECIAL_GUARDIANSHIP, "Special Guardianship"),
     (PermanenceOption::CHILD_ARRANGEMENTS, "Child Arrangements Order/ Residence Order"),
 ];
 
-/// The facts with the steps that the department receives.
+/// The facts with the dates that the Department for Education receives.
 const SENT: [&str; 3] = [fact::SHOBPA_DECISION_ON, fact::MATCHED_ON, fact::PLACED_FOR_ADOPTION_ON];
 
-/// The steps that follow from one decision that a child should be placed for adoption, or without one.
+/// The dates that follow from one decision that a child should be placed for adoption. For other orders there is no such decision.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Steps {
     pub case_id: Option<CaseId>,
@@ -45,13 +46,13 @@ pub struct Steps {
     pub placement_order_on: Option<NaiveDate>,
     /// Date of the match with adopters.
     pub matched_on: Option<NaiveDate>,
-    /// Date of the placement with them.
+    /// Date of the placement with the adopters.
     pub placed_on: Option<NaiveDate>,
     /// Date on which the decision was reversed, and the code of the reason.
     pub reversed: Option<(NaiveDate, Option<String>)>,
     /// Whether the record of the step was withdrawn, as a mistake or because its source deleted it.
     pub is_withdrawn: bool,
-    /// The order that ended it: its date and its name.
+    /// The final order: its date and its name.
     pub order: Option<(NaiveDate, &'static str)>,
     /// The ids that the care events have for the referral of these steps; more than one if the sources differ.
     pub referrals: BTreeSet<String>,
@@ -74,7 +75,7 @@ impl Steps {
         }
     }
 
-    /// An adoption order ends the steps that led to it, so they are read as on the last day in care.
+    /// Fills in the dates from the last day of a time in care that ended in adoption, because the order ends the facts that led to it.
     fn with_those_of(
         self,
         time: &TimeInCare,
@@ -139,7 +140,7 @@ pub async fn list(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> 
     Ok(with_withdrawn(context).await?.into_iter().filter(|one| !one.is_withdrawn).collect())
 }
 
-/// The same, and first for each child the withdrawn steps of referrals that have no other.
+/// Like [`list`], but each child's entries begin with their withdrawn steps, for referrals that have no current ones.
 pub(super) async fn with_withdrawn(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> {
     let today = context.services.today();
     let dictionary = context.policy(today)?.dictionary();
@@ -249,7 +250,7 @@ fn withdrawn(child: &Child, events: &[CareEvent], facts: &[CaseFact]) -> Vec<Ste
     days.map(entry).collect()
 }
 
-/// The referral of the decision itself, or else that of the episode of care at the first step that has one.
+/// The ids of the referral that these steps belong to: from the decision itself, or else from the episode of care during the first step that has one.
 fn referrals(events: &[CareEvent], steps: &Steps) -> BTreeSet<String> {
     let of = |kind: &str, is_wanted: &dyn Fn(&CareEvent) -> bool| -> BTreeSet<String> {
         let wanted = events.iter().filter(|event| event.kind == kind && is_wanted(event));

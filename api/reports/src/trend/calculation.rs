@@ -1,4 +1,5 @@
-//! Reads the children once, in batches, and keeps only their sums.
+//! Calculates the exact numbers of the trend.
+//! It reads the children once, in batches, and keeps only the sums for each measure and month.
 
 use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::merged::merged_into;

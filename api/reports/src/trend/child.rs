@@ -1,4 +1,4 @@
-//! What one child's history says about each measure in each month.
+//! Derives from one child's history what they contribute to each measure of the trend in each month.
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
@@ -13,10 +13,10 @@ use super::months::{Calendar, YEAR};
 use super::tally::{Observation, Waited};
 
 const DAYS_OF_YEAR: i64 = 365;
-/// The number of the first review that is due six months after the one before it.
+/// From this review on, each is due six months after the one before it.
 const LATER_REVIEW: usize = 3;
 
-/// A day on which the wait is read.
+/// A day for which the child's wait for a permanent home is calculated.
 #[derive(Debug, Clone, Copy)]
 struct Sample {
     day: NaiveDate,
@@ -26,7 +26,7 @@ struct Sample {
     leaves_for: Option<Route>,
 }
 
-/// Reads one child.
+/// Collects the observations from one child's history.
 pub struct Observer<'a> {
     child: &'a Child,
     past: &'a Past,
@@ -80,7 +80,7 @@ impl<'a> Observer<'a> {
     }
 
     fn add_waits(&mut self, waits: &[(Sample, Option<PastWait>)]) {
-        // Nothing shows when a child came to a home that the first sample has.
+        // If the child already has a home at the first sample, the day on which they reached it is unknown and is not counted.
         let mut may_have_home = true;
         for (sample, wait) in waits {
             let Some(wait) = wait else {
@@ -149,7 +149,8 @@ impl<'a> Observer<'a> {
         Ok(())
     }
 
-    /// Each review counts on the day on which it was held, or on its due date if that is earlier. So a missed one counts too.
+    /// Adds whether each review was in time.
+    /// A review counts on the day on which it was held, or on its due date if it was late or missed.
     fn add_reviews(&mut self, time: &TimeInCare) {
         let first_number = if self.has_first_reviews(time) { 1 } else { LATER_REVIEW };
         let before = std::iter::once(time.started_on).chain(time.reviews.iter().copied());
@@ -166,7 +167,7 @@ impl<'a> Observer<'a> {
         }
     }
 
-    /// As in the law, the last day for the second review counts if that review was not held.
+    /// Adds whether the child had a plan by their second review. As in the law, its due date applies if that review was not held.
     fn add_plan(&mut self, time: &TimeInCare) {
         let first = time.reviews.first().copied().or_else(|| review_due_on(1, time.started_on));
         let limit = first.and_then(|on| review_due_on(2, on));

@@ -1,4 +1,4 @@
-//! The days for which the records have all children who were in care.
+//! Works out for which days the records have every child who was in care. The trend shows "not known" for other months.
 //!
 //! A source without the children who have left would show too few children in earlier months, and no one who reached a home.
 
@@ -18,7 +18,7 @@ const BETWEEN_LEAVERS: Months = Months::new(6);
 pub struct Sources {
     /// The years of the imported returns.
     returns: BTreeSet<CollectionYear>,
-    /// The day on which the server got its first child, or from which an extract says that it has all.
+    /// The earliest day from which all children are on record: when the first child was stored, or as an extract declares.
     complete_from: Option<NaiveDate>,
     /// The days on which children left care for the last time.
     left_on: BTreeSet<NaiveDate>,
@@ -48,7 +48,8 @@ impl Sources {
         }
     }
 
-    /// A source that does not say how far back it goes is trusted as far as children keep leaving care in it.
+    /// Works out the covered days.
+    /// Before `complete_from`, the data is trusted as far back as it shows children leaving care at regular intervals.
     pub fn covered(mut self, today: NaiveDate) -> Covered {
         // The median, because a few children are always behind, or typed in by hand.
         self.known_to.sort_unstable();

@@ -1,4 +1,4 @@
-//! What the trend measures.
+//! The measures of the monthly trend, such as children in care and the median wait for a permanent home, with their codes, labels and units.
 
 use permanence_api_macros::dto;
 use permanence_core::care::{EndReason, PlacementGroup};
@@ -13,7 +13,7 @@ pub enum Route {
     Adoption,
 }
 
-/// One line of the trend. Without a route, a measure is about all of them.
+/// One line of the trend. A route of `None` means all routes together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Measure {
     InCare,
@@ -82,7 +82,7 @@ impl Route {
 }
 
 impl Measure {
-    /// In the order of the report.
+    /// Every measure, in the order of the report.
     pub fn all() -> Vec<Self> {
         let in_care = [
             Self::InCare,
@@ -139,7 +139,7 @@ impl Measure {
         .to_owned()
     }
 
-    /// The heading under which it stands.
+    /// The heading under which the measure is shown.
     pub const fn group(self) -> &'static str {
         match self {
             Self::InCare
@@ -164,7 +164,7 @@ impl Measure {
         }
     }
 
-    /// Whether it adds up the events of twelve months, and does not count children on one day.
+    /// Whether the measure adds up the events of twelve months, as opposed to counting children on one day.
     pub const fn is_of_year(self) -> bool {
         matches!(
             self,

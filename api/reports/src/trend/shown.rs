@@ -1,6 +1,6 @@
-//! Turns the exact sums into the values that a reader may see.
+//! Turns the trend's exact sums into the values that a reader may see, by rounding them or hiding small ones.
 //!
-//! Two sums of twelve months differ by two single months. So a reader who may not choose any period gets them rounded.
+//! Subtracting two sums of twelve months reveals single months. So a reader who may not choose any period gets these sums rounded.
 
 use chrono::{Datelike as _, NaiveDate};
 use permanence_service::small_numbers::{SMALLEST, coarse};
@@ -19,7 +19,8 @@ const ROUNDED_DAYS: u32 = 30;
 pub struct Shown<'a> {
     counted: &'a Counted,
     pub audience: &'a Audience,
-    /// Whether the council's exact numbers, less those of its teams, would be those of a few restricted children.
+    /// Whether 1 to 4 counted children are hidden from the reader.
+    /// Subtracting the teams' numbers from the council's would reveal them, so all are rounded.
     pub hides_few: bool,
 }
 
@@ -99,7 +100,8 @@ impl<'a> Shown<'a> {
         }
     }
 
-    /// `None` if the records cannot tell. A share is of the covered months of its year, but a number needs them all.
+    /// The sums for a measure in a month, or `None` if the records do not cover it.
+    /// A percentage over a year uses the covered months, but a count or a median needs all twelve.
     fn tally(&self, measure: Measure, month: usize) -> Option<Tally> {
         let Counted { calendar, tallies, covered } = self.counted;
         let last_day = |month: usize| calendar.last_days().get(month).copied();
@@ -120,7 +122,7 @@ impl<'a> Shown<'a> {
         let is_known = match route {
             None | Some(Route::Adoption) => self.audience.knows_adoptions(),
             Some(Route::LongTermFostering) => true,
-            // A case system may take the team off a case that it closes.
+            // A team without any leavers may have lost them, because a case system can clear the team when it closes a case.
             Some(_) => self.audience.team.is_none() || covered.has_leavers,
         };
         let sum = tallies.sum(Measure::ReachedHome(route), year.clone());

@@ -5,7 +5,7 @@ use permanence_pages::Cell;
 use super::measures::TrendUnit;
 use super::views::{Trend, TrendState, TrendValue};
 
-/// The measures are in the order of the trend. A share has three columns.
+/// The headings, with the measures in the order of the trend. A percentage has three columns.
 pub const COLUMNS: [&str; 30] = [
     "Month ending",
     "Children counted",

@@ -27,7 +27,7 @@ pub struct Waited {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Count {
     pub number: u32,
-    /// The part of it that is about children whom a small number must not single out.
+    /// How many of `number` are children whom the reader may not see, and whom a small number must not reveal.
     pub hidden: u32,
 }
 

@@ -156,7 +156,8 @@ impl TrendValue {
         Self { month_ends_on, state, value: None, highest: None, count: None, out_of: None }
     }
 
-    /// The range in which a share of rounded numbers lies. Any other value keeps its order when it is rounded up.
+    /// The range in which the exact percentage lies, given that both of its counts were rounded up.
+    /// Other values are returned unchanged.
     fn before_rounding(self) -> Self {
         let (Some(count), Some(out_of)) = (self.count, self.out_of) else { return self };
         let spread = self.highest.zip(self.value).map_or(0, |(high, low)| high - low);
@@ -165,7 +166,7 @@ impl TrendValue {
         Self { value: Some(least), highest: Some(most), ..self }
     }
 
-    /// `None` unless one range lies wholly above the other.
+    /// Whether the value has risen or fallen since `earlier`. Returns `None` if their ranges overlap.
     fn change_since(self, earlier: Self) -> Option<Ordering> {
         let (now, then) = (self.value?, earlier.value?);
         if now > earlier.highest.unwrap_or(then) {

@@ -1,4 +1,5 @@
-//! Gives a case the team and the worker that the files name.
+//! Sets the team and the social worker of a case from the allocations in returns and extracts.
+//! If several tables name them, the latest allocation wins. A sync or a user's edit can override it.
 
 use permanence_cases::imported::{Allocated, Imported, UnusedWorker};
 use permanence_cases::last_sent::Sender;
@@ -56,7 +57,7 @@ impl Update<'_> {
         }
     }
 
-    /// Takes one row of each table.
+    /// Applies the allocations, of which `rows` has one for each table.
     fn follow_rows(
         &mut self,
         rows: &[&Allocation],
@@ -72,11 +73,12 @@ impl Update<'_> {
             let offer = |known: &mut Option<Allocated>, value| {
                 self.offer(known, Allocated { value, table, on }, is_current, &imported.known_to);
             };
-            // List 8 is new each week, and names teams in its own words.
+            // Annex A list 8 would win every week by its date, and has its own names for teams.
+            // So it never replaces a team from the allocations table.
             let is_of_table = team
                 .as_ref()
                 .is_some_and(|it| it.table == Table::Allocations && it.value.is_some());
-            // A file can be behind a sync that names only the worker.
+            // If a sync has changed the worker, a file that still names the former worker also has the former team.
             let is_behind = imported.is_synced(WORKER)
                 && imported.is_team_of_worker(self.case.team.as_ref())
                 && allocation.worker.as_deref().map(|it| staff.id_or(it))
@@ -137,8 +139,8 @@ impl Update<'_> {
         }
     }
 
-    /// Whether the case keeps its worker against a text that matches no person, and may be another spelling of theirs. No token
-    /// would show the case under a name or a registration number.
+    /// Whether the case keeps its worker although a file has a `text` that matches no person.
+    /// The text may be another spelling of that worker, and under a name or registration number no one could see the case.
     fn keeps_worker(&self, text: &str, table: Table, last: Option<&Allocated>) -> bool {
         let Some(worker) = self.case.social_worker.as_deref().filter(|it| *it != text) else {
             return false;
@@ -148,7 +150,7 @@ impl Update<'_> {
         is_known && (!is_user_id(text) || (is_of_table && table == Table::AnnexAList8))
     }
 
-    /// Whether a table had another name or number for the case's worker, who has therefore handed over.
+    /// Whether this table named the case's worker by a different text before, which shows that the worker has really changed.
     fn shows_handover(
         &self,
         text: &str,
@@ -164,7 +166,7 @@ impl Update<'_> {
             || imported.unused_workers.get(&table).is_some_and(is_replaced)
     }
 
-    /// Notes that the child has lost their worker to one who cannot see them, so that the manager is asked.
+    /// Records that the child's new worker is not among the staff and so cannot see the case. The manager then gets a task.
     fn note_successor(&self, former: Option<&str>, imported: &mut Imported) {
         let staff = &self.context.staff;
         let is_unknown = |id: &str| staff.find(id).is_err() && (!is_user_id(id) || staff.lacks(id));
@@ -203,12 +205,12 @@ impl Update<'_> {
     }
 }
 
-/// Whether an allocation is not from the return of an earlier year.
+/// Whether an allocation is current, as opposed to coming from the return of an earlier year.
 fn is_current(allocation: &Allocation, latest: Option<CollectionYear>) -> bool {
     allocation.year.is_none() || allocation.year >= latest
 }
 
-/// Whether the team or a person of a case stays against the value of the files.
+/// Whether a user's edit of a case's team, worker or officer overrides the value in the files.
 pub(in crate::work) fn is_edited(
     imported: &Imported,
     member: &str,
@@ -217,13 +219,13 @@ pub(in crate::work) fn is_edited(
 ) -> bool {
     let sent = |system: &String| imported.last_sent.get(Sender::System(system), member).flatten();
     let is_of_stopped_sync = imported.synced.keys().any(|it| sent(it) == stored);
-    // The first file is no news, and often has a name in place of the user id.
+    // The first file to send a value does not replace a stored one, because it often has a name in place of the user id.
     let last = imported.last_sent.get(Sender::Files, member);
     let is_inferred = member == TEAM && imported.is_team_of_worker(stored);
     !is_of_stopped_sync && !is_inferred && is_kept(stored, last, new, || stored.is_some())
 }
 
-/// The end of the worker's or the officer's allocation, if it came from `ssd_involvements` and the table no longer has any for the child.
+/// Builds the end of a worker's or officer's allocation that came from `ssd_involvements`, if that table has lost all its rows for the child.
 pub(in crate::work) fn deleted_involvement(
     member: &str,
     allocations: &[Allocation],

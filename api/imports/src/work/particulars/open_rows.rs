@@ -1,4 +1,5 @@
-//! Chooses among the open rows of several people for one post. A second row alone gives no one the child.
+//! Chooses a child's social worker or reviewing officer when several people have an allocation row without an end date.
+//! The present holder keeps the post until their own row ends, because a second open row is often a mistake.
 
 use std::collections::BTreeSet;
 use std::iter::once;
@@ -12,7 +13,7 @@ use super::WORKER;
 use crate::report::open_rows;
 use crate::work::changes::Update;
 
-/// The row of a table that applies.
+/// The allocation row that was chosen from a table.
 pub(in crate::work) struct Choice<'a> {
     pub(in crate::work) row: &'a Allocation,
     /// The people with an open row who have not left.
@@ -26,8 +27,8 @@ impl Choice<'_> {
 }
 
 impl Update<'_> {
-    /// Chooses the row of the first of `holders` who has one. Otherwise it is that of the earliest known person, as if each
-    /// night had been imported.
+    /// Chooses the row of the first of `holders` who has one.
+    /// Otherwise the earliest row of a known person is chosen, which is what importing the table every night would have given.
     pub(in crate::work) fn choose<'a>(
         &self,
         latest: &'a Allocation,
@@ -72,7 +73,8 @@ impl Update<'_> {
             self.changes.lines.push(open_rows(&self.child.reference, WORKER));
         }
         let worker = self.case.social_worker.as_deref();
-        // Only a further worker or a handover is a new question. The staff may have been imported since.
+        // The manager is asked again only if there is a further worker or a handover.
+        // Ids are resolved again, because the staff may have been imported since.
         let is_same = |it: &OpenRows| {
             let asked: BTreeSet<&str> = it.workers.iter().map(|id| staff.id_or(id)).collect();
             former.map(|id| staff.id_or(id)) == worker

@@ -1,5 +1,5 @@
-//! The case system's list of restricted records: a table with one id in each row. Its heading says which id that is, because
-//! one child's person id can be another child's legacy id.
+//! Reads the case system's list of restricted records: a table with one child's id in each row.
+//! Its heading says whether these are person ids or legacy ids, because one child's person id can be another child's legacy id.
 
 use std::collections::HashSet;
 
@@ -14,7 +14,7 @@ use permanence_returns::{Child, reference_key};
 use crate::report::Line;
 use crate::tables::mapping::key;
 
-/// In the order of [`Child::ssd_ids`].
+/// The possible headings of the list, in the order of [`Child::ssd_ids`].
 pub(super) const HEADINGS: [&str; 2] = ["restricted_person_id", "restricted_legacy_id"];
 
 /// The only heading of a file by which a council says that it sends no list.
@@ -24,12 +24,12 @@ pub(super) const NO_LIST: &str = "no_restricted_list";
 pub(crate) struct Restricted {
     /// Whether the files say that the council sends no list.
     pub(super) is_declined: bool,
-    /// The keys of the ids under each heading.
+    /// The `reference_key` of each id, for each of the [`HEADINGS`].
     ids: [HashSet<String>; 2],
     pub(crate) rows_used: u32,
     /// The rows whose id cannot be read.
     pub(crate) refused: Vec<Line>,
-    /// What the import's report says about each of its sheets.
+    /// The totals of each sheet of the list, for the import's result.
     pub(crate) sections: Vec<Section>,
 }
 
@@ -66,7 +66,7 @@ impl Restricted {
             for (number, cells) in &sheet.rows {
                 let text = plain::text(cells.get(place).map_or("", String::as_str));
                 let id = text.and_then(|it| {
-                    // A query that fails half-way can end its rows with the database's message.
+                    // A query that fails half-way can write the database's error message as its last row, which must not pass as an id.
                     match it.split_whitespace().count() {
                         ..=2 => {
                             plain::reference(&it).map(str::to_owned).ok_or(Rule::ChildShortened)
@@ -104,7 +104,7 @@ impl Restricted {
         person.is_empty() && !legacy.is_empty()
     }
 
-    /// Whether the list would have a child's id if the case system restricted them. `known` says which ids the child has here.
+    /// Whether the list could name a child, so that their absence from it means "not restricted". `known` says which of the two ids the child has.
     pub(super) fn could_name(&self, known: [bool; 2]) -> bool {
         self.is_empty()
             || self.ids.iter().zip(known).any(|(ids, is_known)| is_known && !ids.is_empty())
@@ -121,7 +121,7 @@ impl Restricted {
         self.has([Some(person), Some(legacy.as_ref().unwrap_or(person))])
     }
 
-    /// The same for a child with a case, whose stored ids count if `ssd_person` lacks the child.
+    /// Like [`Self::has_child`], for a child with a case. The case's stored ids are used if `ssd_person` lacks the child.
     pub(super) fn has_case(&self, child: &Child, case: &Case, imported: &Imported) -> bool {
         let others = [imported.ssd_person_id.as_ref(), imported.other_reference.as_ref()];
         let has_own = match child.ssd_ids {

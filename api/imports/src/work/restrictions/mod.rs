@@ -1,5 +1,8 @@
-//! Restricts the cases whose records the case system restricts. In a council that sends a list of them, a new case is restricted
-//! too, until a good list has cleared it. That is the only restriction which files lift, and a sync lifts none.
+//! Restricts the cases that the council's case system has marked as restricted, from the list of such records in an import.
+//!
+//! If a council sends these lists, each new case is restricted too, until a trustworthy list shows that it need not be.
+//! That is the only restriction that an import lifts; a sync lifts none.
+//! `list` reads the list, `review` checks it against the cases, and `verdict` has the result of that check.
 
 pub(crate) mod list;
 pub(super) mod review;
@@ -23,26 +26,27 @@ use self::list::Restricted;
 use self::verdict::{ListVerdict, References};
 use super::changes::Update;
 
-/// The list of an import, in a council that sends one. It is empty if the files lack it.
+/// An import's list of restricted records, and whether it can be trusted. The list is empty if the files lack it.
 #[derive(Debug)]
 pub(crate) struct Judged {
     pub(crate) list: Restricted,
     pub(crate) verdict: ListVerdict,
 }
 
-/// What the case system's word means for a case.
+/// The change to make in the restrictions of a case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Ruling {
-    /// It restricts the record. The import is named if the head of service is to check that.
+    /// The case system restricts the record.
+    /// The import's id is given if the head of service should be asked to check the restriction.
     Restricted(Option<ImportId>),
-    /// The case is new, and no good list has cleared it.
+    /// The case is new, and stays restricted until a trustworthy list omits it.
     Waits,
     Cleared,
 }
 
 impl Update<'_> {
-    /// Notes what the list says about the child, and what follows for the case. A person who has lifted a restriction overrides
-    /// the list until the child leaves it and comes back.
+    /// Records whether the list has the child, and decides the change to the case's restrictions.
+    /// If a person has lifted a restriction, it is set again only when the child drops off the list and comes back.
     pub(super) fn follow_restrictions(&mut self) -> Result<(), StoreError> {
         let context = self.context;
         let Some(Judged { list, verdict }) = context.restricted.as_deref() else { return Ok(()) };
@@ -89,7 +93,8 @@ impl Update<'_> {
     }
 }
 
-/// Stores the rulings. Call it after the other changes, so that a case which they have sealed raises no question.
+/// Applies the rulings.
+/// Call it after the other changes, so that the head of service is not asked about a case that was just sealed anyway.
 pub(crate) async fn rule_in_txn(
     tx: &mut Tx,
     caller: &Caller,

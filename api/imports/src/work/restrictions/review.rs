@@ -1,4 +1,5 @@
-//! Judges the list of restricted records before anything is written, because only a person can lift a restriction.
+//! Checks an import's list of restricted records against the children and cases before anything is written.
+//! A faulty list could hide many cases, and only a person can lift a restriction, so an implausible list holds back the import.
 
 use std::collections::HashSet;
 
@@ -21,13 +22,13 @@ use crate::work::writer::Writer;
 
 pub(crate) const RESTRICTS_MANY: &str = "restricts_many";
 
-/// The notice that each import with a list has.
+/// The rule id of the notice that every import with a list gets.
 pub(super) const TOTAL: &str = "cases_restricted";
 
-/// The name that the export gives the list.
+/// The file name that `permanence-export` gives the list.
 const FILE: &str = "restricted.csv";
 
-/// How many of some children the list would restrict.
+/// How many children of a group the list would newly restrict.
 #[derive(Debug, Clone, Copy, Default)]
 struct Share {
     new: usize,
@@ -42,18 +43,18 @@ pub(crate) struct Review<'a> {
     has_match: bool,
     /// The number of children whom an earlier list had. The first list brings the restrictions of many years.
     earlier: usize,
-    /// Those of them whom this list lacks.
+    /// How many of the `earlier` children this list lacks.
     dropped: usize,
     references: References,
     /// The numbers of children in care with and without a legacy id.
     legacy_ids: (usize, usize),
     seen: HashSet<CaseId>,
-    /// The keys of the references under which the report must not name anyone.
+    /// The `reference_key` of each restricted child, whom the report must not name.
     pub(crate) unnamed: HashSet<String>,
 }
 
 impl<'a> Review<'a> {
-    /// `None` if the files say that the council sends no list.
+    /// Starts the review of a list. Returns `None` if the files say that the council sends no list.
     pub(crate) fn of(list: &'a Restricted) -> Option<Self> {
         (!list.is_declined).then(|| Self {
             list,
@@ -69,7 +70,7 @@ impl<'a> Review<'a> {
         })
     }
 
-    /// Call it for everyone in the files, also if they get no case.
+    /// Checks the ids of a child against the list. Call it for everyone in the files, even those who get no case.
     pub(crate) fn add_person(&mut self, child: &Child) {
         if let [Some(person), Some(legacy)] =
             child.ssd_ids.each_ref().map(|it| it.as_deref().map(reference_key))
@@ -85,7 +86,7 @@ impl<'a> Review<'a> {
         }
     }
 
-    /// Call it for each child who has or gets a case.
+    /// Counts whether the list would restrict a child. Call it for each child who has or gets a case.
     pub(crate) fn add_child(
         &mut self,
         child: &Child,

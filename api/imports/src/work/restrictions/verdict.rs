@@ -1,4 +1,5 @@
-//! Whether a list of restricted records can clear new cases, and what a council's imports have said about such lists.
+//! The verdict on a list of restricted records (whether it is trusted to clear new cases), and the issues that report it.
+//! It also tracks from import to import whether the council sends such lists at all.
 
 use permanence_core::CouncilCode;
 use permanence_returns::report::{Action, Severity};
@@ -13,19 +14,19 @@ use crate::store::import_last_progress;
 use crate::store_issues::import_issue_exists;
 use crate::work::counts::Counts;
 
-/// What a council's imports have said so far. Each import passes it on, so an undo restores it.
+/// Whether a council sends lists of restricted records. Each import stores the state, so undoing it restores the earlier one.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Lists {
-    /// It has never sent one, or has said that it sends none.
+    /// The council has never sent a list, or has said that it sends none.
     #[default]
     NotSent,
     Sent,
-    /// A person has confirmed that its list is empty, and no list has had an id since.
+    /// A person has confirmed that the council's list is empty, and no list has had an id since.
     Empty,
 }
 
-/// Why a list clears no case.
+/// Why a list is not trusted to clear new cases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Doubt {
@@ -33,7 +34,7 @@ pub(crate) enum Doubt {
     Empty,
     /// No id belongs to anyone in the files or to a case.
     Unmatched,
-    /// It lacks most of the children of the last good list.
+    /// The list lacks most of the children who were on the last trusted one.
     Shrunk,
     /// An id that cannot be read could be any child's.
     Refused,
@@ -57,13 +58,13 @@ pub(crate) struct ListVerdict {
 }
 
 impl ListVerdict {
-    /// For files without a list, in a council that sends one.
+    /// The verdict for files without a list, in a council that normally sends one.
     pub(crate) const MISSING: Self =
         Self { doubt: Some(Doubt::Missing), references: References::OnlyId };
 }
 
 impl Lists {
-    /// The state after the council's last import. One of a version before 2.0 has it only in its report.
+    /// Loads the state after the council's last import. For an import by a version before 2.0, it is derived from the report.
     pub(crate) async fn load(conn: &mut Conn, council: &CouncilCode) -> Result<Self, StoreError> {
         let Some(last) = import_last_progress(conn, council).await? else {
             return Ok(Self::NotSent);
@@ -89,7 +90,7 @@ impl Lists {
 }
 
 impl Doubt {
-    /// Its warning. A refused row has its own error, and a missing list matters only if the import creates a case.
+    /// The warning for this doubt. A refused row has its own error, and a missing list is reported only if the import creates a case.
     fn line(self) -> Option<Line> {
         let (action, message) = match self {
             Self::Missing | Self::Refused => return None,
@@ -119,7 +120,7 @@ pub(crate) fn stopped() -> Line {
     line(Severity::Warning, Action::KeptAsItStands).saying("restrictions_stopped", message)
 }
 
-/// The report's lines on the verdict, and on the cases that wait or no longer do.
+/// The issues that report the verdict, and the numbers of cases that wait for a list or were cleared.
 pub(crate) fn lines(verdict: ListVerdict, counts: &Counts) -> Vec<Line> {
     let mut lines = Vec::from_iter(verdict.doubt.and_then(Doubt::line));
     if counts.cases_waiting > 0 {

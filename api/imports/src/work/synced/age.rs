@@ -1,4 +1,4 @@
-//! Finds an extract that is older than what the server has. It would take back what has happened since.
+//! Detects a sync whose data is older than what is stored for a child. Applying it would undo what has happened since.
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::{EPISODE, history};
@@ -12,7 +12,7 @@ use super::finding::Ids;
 use crate::sync::record::{Sent, SentChild, SyncIssue};
 use crate::work::stored::Stored;
 
-/// The refusal of an extract that is older than the child's last one, or than that of the system's successor.
+/// The error for data that is older than the system's last sync of the child, or than the data of a source that has replaced that system.
 pub(super) fn refusal(sent: &Sent, last: &Synced, days: &SyncDays) -> Option<SyncIssue> {
     let (day, own) =
         (sent.extracted_on?, days.get(&sent.system).copied().max(last.partly_used_on)?);
@@ -27,14 +27,16 @@ pub(super) fn is_whole(given: &SentChild) -> bool {
     !given.is_in_doubt() && given.held.iter().all(|loss| matches!(loss, Loss::Member(_)))
 }
 
-/// The first day of the child's latest time in care, if an extract without a day has nothing of it.
+/// Detects stale data in a request without `extractedOn`: it lacks the child's latest stored time in care altogether.
+/// Returns the first day of that time in care.
 pub(super) fn taken_back(
     (sent, given): (&Sent, &SentChild),
     ids: &Ids,
     stored: &Stored,
 ) -> Option<NaiveDate> {
     let is_unread = given.lacks(EPISODE) || given.is_in_doubt() || !given.held.is_empty();
-    // Without any episode the case stays open and is a question already. That is how a child who was entered by mistake is removed.
+    // A child without any episodes is not stale data: that is how a system removes a child entered by mistake.
+    // The weekly list then asks about the case.
     let has_episodes = given.events.iter().any(|(_, it)| it.kind.as_str() == EPISODE);
     if sent.extracted_on.is_some() || sent.confirm || is_unread || !has_episodes {
         return None;
@@ -71,7 +73,7 @@ pub(super) fn taken_back(
     (!is_sent && !is_corrected).then_some(since)
 }
 
-/// Notes that the other systems which sent the child's episodes have stopped, if they are behind.
+/// Marks each other system that sent the child's episodes as stopped, if its last sync is well before this one.
 pub(super) fn succeed(imported: &mut Imported, sent: &Sent, days: &SyncDays) {
     for (system, last) in &mut imported.synced {
         last.has_stopped |= is_behind(system, sent, days) && last.has_episodes;

@@ -28,15 +28,15 @@ use crate::work::stored::Stored;
 const MAX_SOURCE: usize = 50;
 const LOST_MATCH: Loss = Loss::Member("placed_for_adoption.matchedOn");
 
-/// The events of a sync with the stored ones that they are.
+/// The events that a sync sent for a child, each paired with its stored event if there is one.
 #[derive(Default)]
 pub(super) struct Pairs<'a> {
     sent: Vec<(&'a str, &'a NewCareEvent, Option<CareEvent>)>,
     /// The ids of reviews and planning meetings that are still to come. Stored, they would count as held once their day has passed.
     booked: Vec<(&'a str, CareEventKind)>,
-    /// The events of the API that the sync does not list.
+    /// The stored events from users or syncs that this request does not list.
     rest: Vec<CareEvent>,
-    /// The events that the system sends under another id of the case.
+    /// The stored events that the system sent under the id of another child, whose case was merged with this one.
     of_others: Vec<CareEvent>,
 }
 
@@ -54,7 +54,7 @@ pub(super) fn pair<'a>(
         false => !it.is_synced_under(&ids.own),
     };
     (pairs.of_others, pairs.rest) = recorded.cloned().partition(is_of_other);
-    // An id can also be on a withdrawn event, or on one of a merged case.
+    // A withdrawn event, or one from a merged case, can have the same id. This order lets the child's own current event match first.
     pairs.rest.sort_by_cached_key(|it| (!it.is_synced_under(&ids.own), it.withdrawn_on.is_some()));
     for event in pairs.rest.iter().filter(|event| event.id_in(system).is_some()) {
         let given = event.as_sent();
@@ -103,7 +103,8 @@ pub(super) fn pair<'a>(
     pairs
 }
 
-/// An earlier release stored some words as they were sent. Their codes are not new values, and must not undo an edit.
+/// Converts words in an event's details into codes.
+/// An earlier release stored the words, and their codes must not count as new values that overwrite an edit.
 fn as_read(mut event: CareEvent, vocabulary: &Vocabulary) -> CareEvent {
     if let Some((kind, details)) =
         CareEventKind::parse(&event.kind).zip(event.details.as_object_mut())
@@ -114,7 +115,8 @@ fn as_read(mut event: CareEvent, vocabulary: &Vocabulary) -> CareEvent {
     event
 }
 
-/// Whether an event that a user recorded, or that had another id, is this one. That of another system's sync never is.
+/// Whether a sent event is a stored one that a user recorded, or that the system sent under another id.
+/// Events of other systems never match.
 fn is_twin(event: &CareEvent, new: &NewCareEvent, system: &str) -> bool {
     let is_own = event.id_in(system).is_some();
     let sent = if is_own { &event.as_sent() } else { event };
@@ -127,7 +129,7 @@ fn is_twin(event: &CareEvent, new: &NewCareEvent, system: &str) -> bool {
         })
 }
 
-/// An event without the members that only a user has given it.
+/// A stored event without the fields that the sent event lacks.
 fn without_extras(event: &CareEvent, new: &NewCareEvent) -> CareEvent {
     let mut event = CareEvent { ended_on: new.ended_on.and(event.ended_on), ..event.clone() };
     if let Some(details) = event.details.as_object_mut() {
@@ -137,7 +139,7 @@ fn without_extras(event: &CareEvent, new: &NewCareEvent) -> CareEvent {
 }
 
 impl Syncing<'_, '_> {
-    /// Creates, corrects and withdraws events. Returns the events of the API afterwards.
+    /// Creates, corrects and withdraws events. Returns the case's events from users and syncs after these changes.
     pub(super) fn events(&mut self, pairs: &Pairs<'_>) -> Result<Vec<CareEvent>, ServiceError> {
         let system = self.sent.system.as_str();
         let is_usable = system.len() <= MAX_SOURCE && Teller::of(system) == Teller::Api;
@@ -194,7 +196,8 @@ impl Syncing<'_, '_> {
         Ok(standing)
     }
 
-    /// Counts a match that a decision in force has lost, and keeps it while the loss is held back.
+    /// Records a loss if the sync removes the date of the match from a current decision on adoption.
+    /// While that loss is held back, the date is kept.
     fn note_lost_match(&mut self, new: &mut NewCareEvent, same: Option<&CareEvent>) {
         let is_in_force = new.kind == CareEventKind::PlacedForAdoption && new.ended_on.is_none();
         let last = same.filter(|_| is_in_force).map(CareEvent::as_sent);
@@ -229,7 +232,7 @@ fn draft(
     }
 }
 
-/// The number of the system's events that count, by kind.
+/// Counts the system's events that are not withdrawn, by kind.
 fn counts(events: &[CareEvent], system: &str) -> HashMap<&'static str, usize> {
     let own = events.iter().filter(|it| it.withdrawn_on.is_none() && it.id_in(system).is_some());
     own.filter_map(|event| CareEventKind::parse(&event.kind)).counts_by(|kind| kind.as_str())

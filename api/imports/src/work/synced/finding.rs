@@ -1,4 +1,4 @@
-//! Matches each child of a sync to a case: by the system's id, or else as an import does.
+//! Finds the case of each child in a sync, and loads its records: by the system's id, or else by reference and date of birth as an import does.
 
 use std::collections::HashMap;
 
@@ -31,16 +31,16 @@ use crate::sync::record::{Sent, SentChild, SyncIssue};
 use crate::work::matching::{self, Matched, Matcher};
 use crate::work::stored::stored_of;
 
-/// A child with its case, if it has one.
+/// A child of a sync, with its case if it has one, and all that the comparison needs.
 pub(super) struct Found {
     pub(super) matched: Matched,
     pub(super) last: Synced,
-    /// What the system sent last.
+    /// The values of the case's fields that the system sent last.
     pub(super) values: Values,
     pub(super) ids: Ids,
     pub(super) is_new_id: bool,
     pub(super) is_hidden: bool,
-    /// Why the child is not used.
+    /// The errors for which the child is not used.
     pub(super) refusals: Vec<SyncIssue>,
     /// Whether a new child has the names and the date of birth of a case that the caller can see.
     pub(super) has_double: bool,
@@ -51,9 +51,9 @@ pub(super) struct Ids {
     /// The id under which the child is sent, as it is stored. An earlier release may have stored it with padding.
     pub(super) own: ExternalRef,
     pub(super) others: Vec<ExternalRef>,
-    /// Those that `own` replaces now.
+    /// The earlier ids of the case that `own` replaces in this request.
     pub(super) former: Vec<ExternalRef>,
-    /// Whether the members of the case follow this id.
+    /// Whether `own` is the case's first id in the system. Only that id's data sets the fields of the case.
     pub(super) is_first: bool,
     /// Whether the caller can see another case with the child's id or reference, apart from padding.
     pub(super) has_twin: bool,
@@ -104,7 +104,7 @@ pub(super) async fn find(
                 let alike = case_list_by_reference(conn, &caller.council, &case.reference).await?;
                 child.ids.has_twin |= has_other(caller, case, &alike);
             }
-            // An error in the request itself shows nothing of the case.
+            // A refusal that is caused by the request itself reveals nothing about the case, so it can be shown.
             child.is_hidden &= child.refusals.is_empty();
             let is_excluded =
                 child.matched.case.as_ref().is_some_and(|it| excluded.contains(&it.id));
@@ -173,7 +173,7 @@ fn like(child: &SentChild) -> Option<Particulars> {
     })
 }
 
-/// The child as the rules of imports see it.
+/// Converts a sent child into the form that the matching of imports takes, still without a case.
 fn unmatched(system: &str, given: &SentChild) -> Found {
     let mut child = Child::default();
     (child.reference, child.opens_case) = (given.reference.clone(), true);
@@ -279,7 +279,8 @@ async fn load(
     Ok(())
 }
 
-/// What the caller has sent with `putExternalCase`, so that its first sync can end an allocation.
+/// The values that the caller has set with `putExternalCase`.
+/// They count as last sent, so that the caller's first sync can clear them.
 async fn upserted(conn: &mut Conn, caller: &Caller, case: CaseId) -> Result<Values, StoreError> {
     let (mut sent, mut before) = (Values::new(), Value::Null);
     for change in audit_changes_of_cases(conn, &caller.council, &[case]).await? {

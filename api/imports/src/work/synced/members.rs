@@ -1,4 +1,5 @@
-//! Updates the fields of a case from a sync.
+//! Updates the fields of a case, such as its names, worker and team, from a sync.
+//! A user's edit stays until the system sends another value.
 
 use permanence_cases::imported::{Imported, SYNCED};
 use permanence_cases::last_sent::Values;
@@ -19,7 +20,7 @@ pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
 
 impl Syncing<'_, '_> {
-    /// Returns what the system has sent, for the next sync.
+    /// Updates the fields, given the `last` values that the system sent. Returns the values to remember for the next sync.
     pub(super) fn members(&mut self, last: &Values, is_in_care: bool) -> Values {
         let (given, mut case, mut sent) = (self.given, self.update.case.clone(), Values::new());
         self.issues.extend(self.ids.has_twin.then(|| padded_twin("").into()));
@@ -75,7 +76,7 @@ impl Syncing<'_, '_> {
         sent
     }
 
-    /// Gives the case its new worker's team, unless the system has `sent` one.
+    /// Gives the case its new worker's team, unless the `sent` values include a team.
     pub(super) fn follow_worker(
         &mut self,
         before: &Case,
@@ -91,7 +92,7 @@ impl Syncing<'_, '_> {
         handover.follow(&mut self.update.case, imported, &context.staff, context.today);
     }
 
-    /// The value of a member after the sync.
+    /// Decides the value of one field after the sync, and adds the system's value to `sent`.
     fn follow(
         &mut self,
         name: &'static str,
@@ -114,7 +115,8 @@ impl Syncing<'_, '_> {
         if new.is_none() && !is_unread && before.is_some_and(|it| cells::id(it).is_none()) {
             return stored.filter(|it| Some(it) != before);
         }
-        // It also noted some values with their padding, and a sex as its code. As they are read now, they are not new.
+        // An earlier release also stored values with surrounding spaces, and a sex as its code.
+        // The cleaned form of such a value is not a new value.
         let is_same = |(old, new): (&String, &String)| {
             is_same_reference(old, new) || (name == "sex" && cells::sex(old).as_ref() == Some(new))
         };

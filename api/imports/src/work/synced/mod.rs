@@ -1,4 +1,7 @@
-//! Compares the children of a sync with their cases, by the rules of an import.
+//! Compares the children of a sync with their cases, by the rules of an import, and collects the changes.
+//! `sync::service` stores them.
+//!
+//! `lookup` finds each child's case, `refusals` and `age` reject wrong or stale data, and `events` and `members` update the care events and fields.
 
 mod age;
 mod events;
@@ -43,7 +46,7 @@ use crate::carers::CARERS;
 use crate::report::{Line, of_doubt};
 use crate::sync::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 
-/// A child with its changes.
+/// One child of a sync after the comparison: its result, and the changes to store.
 pub(crate) struct Compared {
     /// The system's id of the child, as it is stored.
     pub(crate) id: String,
@@ -53,11 +56,11 @@ pub(crate) struct Compared {
     pub(crate) case_id: Option<CaseId>,
     /// The worker before the sync.
     pub(crate) worker: Option<String>,
-    /// Whether the history is that of today.
+    /// Whether the child's history was used in full, so that the case counts as up to date.
     pub(crate) is_current: bool,
-    /// Whether a change may not have been used. An older extract has none.
+    /// Whether the request may have had a change that was not used. Data that is refused as older has no such change.
     pub(crate) is_lost: bool,
-    /// What the child had, and whether it is lost.
+    /// Each thing that the child could have lost, and whether this sync takes it away.
     pub(crate) losses: BTreeMap<Loss, bool>,
     /// Whether the case gets the system's id now.
     pub(crate) is_new_id: bool,
@@ -201,7 +204,7 @@ fn child(
     })
 }
 
-/// The people whom no record has, and a case that may be the same child's.
+/// The warnings about unknown people, and about another case that may be the same child's.
 fn warnings(given: &SentChild, last: &Values, has_double: bool) -> Vec<SyncIssue> {
     // A council that keeps no staff here is warned once, and not every night.
     let is_new = |member: &&&str| {
@@ -218,7 +221,7 @@ fn warnings(given: &SentChild, last: &Values, has_double: bool) -> Vec<SyncIssue
     people.chain(has_double.then(|| SyncIssue::warning("case_similar", "id", double))).collect()
 }
 
-/// Counts it as a correction if a user has closed a case that follows the system's episodes.
+/// Marks the closing date as a user's correction if it differs from the one that the last sync set.
 fn note_closure(Matched { case, stored, .. }: &mut Matched, last: &Synced) {
     let Some(case) = case.as_ref().filter(|_| last.has_episodes) else { return };
     if !last.has_stopped && case.closed_on != last.closed_on {
@@ -227,7 +230,7 @@ fn note_closure(Matched { case, stored, .. }: &mut Matched, last: &Synced) {
 }
 
 impl Syncing<'_, '_> {
-    /// Updates the case itself. `events` are those of the API after the sync.
+    /// Updates the fields and the status of the case. `events` are its events from users and syncs after this sync.
     fn case(
         &mut self,
         before: &Case,
@@ -247,7 +250,7 @@ impl Syncing<'_, '_> {
         });
         let mut history = history(None, &events, Coverage::default()).0;
         let mut sent = values.clone();
-        // What the files have changed in the meantime is no edit.
+        // A worker or team that files set while the sync had stopped is not a user's edit.
         sent.retain(|name, _| !last.has_stopped || details.imported.allocated(name).is_none());
         let members = match self.ids.is_first {
             true => self.members(&sent, is_in_care(self.standing(&history, &events).as_slice())),
@@ -275,7 +278,7 @@ impl Syncing<'_, '_> {
                 .closed_on
                 .filter(|_| !self.update.is_closed_by_user() || before.status == CaseStatus::Open);
             sends_episodes = true;
-            // The rows of files no longer decide.
+            // The sync's episodes decide from here on, so refused rows of files are forgotten.
             (details.imported.refused, details.imported.has_refused_row) = Default::default();
             if !self.update.is_new && before.status == CaseStatus::Open {
                 self.losses.insert(Loss::Care, case.status == CaseStatus::Closed);
@@ -288,7 +291,7 @@ impl Syncing<'_, '_> {
             Teller::Api.as_str().clone_into(&mut case.source);
         }
         let mut complete_kinds = self.sent.complete_kinds.clone();
-        // A child in doubt stays as on the day of the last sync, if there was one.
+        // If it is unknown whether the child is in care, no further kind of event becomes complete.
         let is_in_doubt = self.given.is_in_doubt();
         complete_kinds.retain(|kind| {
             !self.given.lacks(kind) && (!is_in_doubt || last.complete_kinds.contains(kind))
@@ -296,7 +299,7 @@ impl Syncing<'_, '_> {
         let unread = self.given.unread.iter().filter_map(|it| it.member.clone()).collect();
         let restricts = self.given.restricted.unwrap_or(last.restricts);
         let changed_on = (!self.update.records.is_empty()).then_some(self.sent.day);
-        // In a full sync, a review that is only booked must not change a case.
+        // A full sync does not store the date of a booked review in an existing case, because that alone would count as a change.
         let booked_on = self.given.review_booked_on(self.update.context.today).filter(|on| {
             self.sent.changes_only || self.update.is_new || last.review_booked_on == Some(*on)
         });
@@ -324,7 +327,7 @@ impl Syncing<'_, '_> {
         Ok(note_change(case, before, self.update.context.today)?)
     }
 
-    /// What the episodes say about the child's care.
+    /// Whether the episodes have the child in care. A later admission in a return takes precedence over the sync's own episodes.
     fn standing(&self, own: &CareHistory, events: &[CareEvent]) -> Option<SourceState> {
         let of = |episodes: &[Episode]| {
             self.update.by_episodes(Teller::Api, episodes, &Behind::default())
@@ -345,7 +348,7 @@ impl Syncing<'_, '_> {
         }
     }
 
-    /// Reports what cannot be true in the history.
+    /// Reports the contradictions in the child's history.
     fn report_history(
         &mut self,
         history: &CareHistory,
@@ -366,7 +369,7 @@ impl Syncing<'_, '_> {
         self.update.report_doubt(evidence);
         let (today, mut evidence) = (self.update.context.today, Evidence::default());
         evidence.sources.push(SourceState::of_history(history, today, today));
-        // The checks above have reported the others.
+        // The checks above have reported all other kinds of doubt.
         let of_state = evidence
             .state(today, today)
             .doubt()
@@ -379,7 +382,7 @@ impl Syncing<'_, '_> {
         self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
     }
 
-    /// Moves the issues that the rules of imports have added to the result.
+    /// Moves the issues that the shared import code has collected into this child's result, linked to `event`.
     fn take_issues(&mut self, event: Option<&str>) {
         let lines = self.update.changes.lines.drain(..);
         self.issues.extend(lines.map(|line| SyncIssue::from(line).about(event)));

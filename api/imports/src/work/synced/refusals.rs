@@ -15,7 +15,8 @@ use super::members::REFERENCE;
 use crate::sync::record::{SentChild, SyncIssue};
 use crate::work::matching::Matched;
 
-/// Why the child must not change the case that was found.
+/// Checks that the case which was found is really this child's, and returns the error if it may not be.
+/// It also completes `found.ids`.
 pub(super) async fn refusal(
     conn: &mut Conn,
     caller: &Caller,
@@ -76,7 +77,7 @@ pub(super) async fn refusal(
     if (found.is_new_id && ids.former.is_empty())
         || other.as_ref().is_some_and(|other| other.id == case.id)
     {
-        // It is a former reference, or that of a merged case, so the present one is a correction.
+        // The sent reference is a former one, or that of a merged case, so the stored reference counts as a user's correction.
         found.values.insert(REFERENCE.to_owned(), Some(child.reference.clone()));
     }
     let follows = found
@@ -94,7 +95,7 @@ fn reference_used() -> SyncIssue {
 
 /// Refuses all entries that have the same id or reference, because nothing shows which of them is right.
 pub(super) fn refuse_repeats(found: &mut [Found], children: &[SentChild]) {
-    // Two cases of an earlier release that differ only in padding are still two children.
+    // An earlier release could store two cases whose references differ only in surrounding spaces. They are still two children.
     let keys = found.iter().zip(children).map(|(found, given)| {
         let stored = found.matched.case.as_ref().map(|it| &it.reference);
         let stored =
