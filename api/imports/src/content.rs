@@ -25,7 +25,7 @@ use crate::store_chunks::{
     CHUNK, import_chunk_add_in_txn, import_chunk_get, import_chunks_left,
     import_chunks_remove_in_txn,
 };
-use crate::tables::{Request, mapping};
+use crate::tables::{TableOptions, mapping};
 
 const LOG_TARGET: &str = "permanence_api::imports::content";
 
@@ -51,7 +51,7 @@ pub struct Arriving {
     /// The code of the main source.
     pub kind: &'static str,
     /// The options for the council's own tables. Set them before calling `complete`.
-    pub(crate) request: Request,
+    pub(crate) request: TableOptions,
     hashes: Vec<[u8; 32]>,
     open: Option<OpenFile>,
 }
@@ -75,7 +75,7 @@ impl Arriving {
             again: false,
             declared: Declared::default(),
             kind: SSDA903,
-            request: Request::default(),
+            request: TableOptions::default(),
             hashes: Vec::new(),
             open: None,
         })
@@ -150,7 +150,7 @@ impl Arriving {
         let (hash, piece) = hashed.await.map_err(|_| StoreError::Abandoned)?;
         open.hash = hash;
         let added = self.services.store.write_once(async move |tx: &mut Tx| {
-            import_chunk_add_in_txn(tx, &council, id, (file, seq), &piece).await
+            import_chunk_add_in_txn(tx, &council, id, file, seq, &piece).await
         });
         Ok(added.await?)
     }
@@ -275,9 +275,9 @@ async fn has_ended(services: &Services, id: ImportId) -> Result<bool, StoreError
 }
 
 /// The folder of one import on the worker's disk; it is removed when this value is dropped.
-pub(crate) struct Folder(PathBuf);
+pub(crate) struct ScratchFolder(PathBuf);
 
-impl Folder {
+impl ScratchFolder {
     /// Creates an empty folder that only this user can read.
     pub(crate) fn create(services: &Services, id: ImportId) -> io::Result<Self> {
         let path = services.scratch.join(format!("{FOLDER}{id}"));
@@ -293,7 +293,7 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for ScratchFolder {
     fn drop(&mut self) {
         if let Err(cause) = std::fs::remove_dir_all(&self.0) {
             tracing::warn!(target: LOG_TARGET,
@@ -306,9 +306,9 @@ impl Drop for Folder {
 
 /// The files of an import, after [`unpack`] has written them into this folder.
 pub(crate) fn unpacked<'a>(files: &'a [ImportFile], folder: &Path) -> Vec<SourceFile<'a>> {
-    let sources = files.iter().enumerate().map(|(place, file)| SourceFile {
+    let sources = files.iter().enumerate().map(|(file_index, file)| SourceFile {
         name: &file.name,
-        content: folder.join(place.to_string()).into(),
+        content: folder.join(file_index.to_string()).into(),
         year: file.collection_year.map(CollectionYear::starting),
     });
     sources.collect()
@@ -319,10 +319,10 @@ pub(crate) async fn unpack(
     services: &Services,
     council: &CouncilCode,
     import: &Import,
-    folder: &Folder,
+    folder: &ScratchFolder,
 ) -> Result<(), StoreError> {
-    for (place, file) in (0_i64..).zip(&import.files) {
-        let path = folder.path().join(place.to_string());
+    for (file_index, file) in (0_i64..).zip(&import.files) {
+        let path = folder.path().join(file_index.to_string());
         let mut out = private::create_file(&path)?;
         match &file.content {
             Some(text) => {
@@ -331,7 +331,7 @@ pub(crate) async fn unpack(
                     .map_err(|_| StoreError::Corrupt("a file of an import is not valid base64"))?;
                 out.write_all(&content)?;
             }
-            None => write_pieces(services, council, import.id, (place, file), &mut out).await?,
+            None => write_pieces(services, council, import.id, file_index, file, &mut out).await?,
         }
     }
     Ok(())
@@ -341,14 +341,16 @@ async fn write_pieces(
     services: &Services,
     council: &CouncilCode,
     id: ImportId,
-    (place, file): (i64, &ImportFile),
+    file_index: i64,
+    file: &ImportFile,
     out: &mut File,
 ) -> Result<(), StoreError> {
     let mut written = 0_u64;
     for seq in 0.. {
         let council = council.clone();
-        let read =
-            async move |conn: &mut Conn| import_chunk_get(conn, &council, id, (place, seq)).await;
+        let read = async move |conn: &mut Conn| {
+            import_chunk_get(conn, &council, id, file_index, seq).await
+        };
         let Some(piece) = services.store.list(read).await? else { break };
         out.write_all(&piece)?;
         written += u64::try_from(piece.len()).unwrap_or_default();

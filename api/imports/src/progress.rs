@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
 use crate::record::Import;
-use crate::tables::Request;
+use crate::tables::TableOptions;
 use crate::work::counts::Counts;
-use crate::work::restrictions::verdict::{ListVerdict, Lists};
+use crate::work::restrictions::verdict::{ListHistory, ListVerdict};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -35,7 +35,7 @@ pub struct Progress {
     pub(crate) confirmed: bool,
     pub(crate) declared: Declared,
     /// The options for the council's own tables.
-    pub(crate) request: Request,
+    pub(crate) request: TableOptions,
     /// How often a worker has started on the import without finishing it or returning it to the queue.
     pub(crate) attempts: u32,
     /// The point from which another worker can resume.
@@ -46,7 +46,7 @@ pub struct Progress {
     /// Each import copies it from the one before, so undoing an import restores the earlier value.
     pub(crate) last_extract: Option<LastExtract>,
     /// Whether the council sends lists of restricted records; copied like `last_extract`. Versions before 2.0 did not store it.
-    pub(crate) lists: Option<Lists>,
+    pub(crate) lists: Option<ListHistory>,
 }
 
 /// Which parts of an import are held back until the sender confirms them.
@@ -132,14 +132,14 @@ impl Checkpoint {
 
 /// How far a worker has read through the children of an import, for comparison with the [`Checkpoint`].
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Place {
+pub(crate) struct ChildPosition {
     children: u32,
     digest: [u8; 32],
     /// Issues so far that are not about a child.
     pub(crate) loose: usize,
 }
 
-impl Place {
+impl ChildPosition {
     /// Moves past these children.
     pub(crate) fn pass(&mut self, children: &[Child]) {
         for child in children {

@@ -24,7 +24,7 @@ use crate::routes_form::receive;
 use crate::service;
 use crate::service::{Arriving, NewFile, NewImport};
 use crate::tables::views::TableMapping;
-use crate::tables::{Request, Sender, mapping};
+use crate::tables::{Sender, TableOptions, mapping};
 use crate::views::{ImportKind, ImportView};
 use crate::views_issues::{ImportIssueView, IssueSeverity};
 
@@ -196,13 +196,14 @@ async fn create_import(
             let again = body.again;
             let declared = Declared { complete: body.complete, store_names: body.store_names };
             let mapping = mapping::read(&serde_json::json!(body.mapping));
-            let request = Request { mapping: mapping.map_err(ServiceError::Invalid)?, sender };
-            let prepare = |it: &mut Arriving| {
-                (it.kind, it.confirmed, it.declared) = (kind.as_str(), confirm, declared);
-                (it.again, it.request) = (again, request);
+            let request = TableOptions { mapping: mapping.map_err(ServiceError::Invalid)?, sender };
+            let prepare = |arriving: &mut Arriving| {
+                (arriving.kind, arriving.confirmed, arriving.declared) =
+                    (kind.as_str(), confirm, declared);
+                (arriving.again, arriving.request) = (again, request);
             };
             let new = off_worker(move || new_import(body)).await??;
-            service::create(who.services(), &caller, new, prepare, once).await?
+            service::create_from_memory(who.services(), &caller, new, prepare, once).await?
         }
         JsonOrForm::Form(mut form) => {
             let mut arriving = Arriving::begin(who.services(), &caller)?;
@@ -247,9 +248,9 @@ async fn get_import(
     who: Authz<scope::ImportsRead>,
     path: Path<ImportPath>,
 ) -> Reply<Tagged<ImportView>> {
-    let followed = service::get(who.services(), &who.caller(), path.import_id.into()).await?;
-    let (version, undo) = (followed.import.version, followed.undo.as_ref());
-    let view = ImportView::of(&followed.import, undo)?;
+    let found = service::get(who.services(), &who.caller(), path.import_id.into()).await?;
+    let (version, undo) = (found.import.version, found.undo.as_ref());
+    let view = ImportView::of(&found.import, undo)?;
     Ok(match undo {
         Some(_) => Tagged::computed(view, version),
         None => Tagged::new(view, version),

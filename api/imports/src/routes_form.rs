@@ -163,9 +163,7 @@ impl FormReader<'_> {
                 text.extend_from_slice(&bytes);
             }
         }
-        // Editors on Windows begin a file with a byte order mark.
-        let read = match serde_json::from_slice(text.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&text))
-        {
+        let read = match mapping::parse_json(&text) {
             _ if text.len() > mapping::MAX_BYTES => Err(vec![mapping::too_large()]),
             Ok(value) => mapping::read(&value),
             Err(error) => {

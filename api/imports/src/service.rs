@@ -27,7 +27,6 @@ use crate::undo::store::{import_undo_get, import_undo_list};
 pub use crate::content::Arriving;
 pub use crate::progress::{Progress, Stage};
 pub use crate::queue::{Queue, Worker, release_all};
-pub use crate::undo::service::{UndoProgress, UndoResult, undo};
 
 /// The statutory return on looked-after children (SSDA903), as the kind of an import and the source of its records.
 pub const SSDA903: &str = "ssda903";
@@ -49,7 +48,7 @@ pub struct NewImport {
 
 /// An import, with the request to undo it if there is one.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Followed {
+pub struct ImportWithUndo {
     /// The import, without the content of its files.
     pub import: Import,
     pub undo: Option<ImportUndo>,
@@ -98,7 +97,7 @@ pub struct ImportResult {
 /// # Errors
 ///
 /// [`ServiceError::Invalid`] if two files have the same name, [`ServiceError::NotFound`] if the council is not on this server.
-pub(super) async fn create(
+pub(super) async fn create_from_memory(
     services: &Services,
     caller: &Caller,
     new: NewImport,
@@ -196,7 +195,7 @@ pub async fn get(
     services: &Services,
     caller: &Caller,
     id: ImportId,
-) -> Result<Followed, ServiceError> {
+) -> Result<ImportWithUndo, ServiceError> {
     services.store.read(async |conn: &mut Conn| with_undo(conn, caller, id).await).await
 }
 
@@ -205,10 +204,10 @@ pub(crate) async fn with_undo(
     conn: &mut Conn,
     caller: &Caller,
     id: ImportId,
-) -> Result<Followed, ServiceError> {
+) -> Result<ImportWithUndo, ServiceError> {
     let import = import_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
     let undo = import_undo_get(conn, &caller.council, id).await?;
-    Ok(Followed { import: without_content(import), undo })
+    Ok(ImportWithUndo { import: without_content(import), undo })
 }
 
 /// Lists the syncs of `system`, or the imports of files if it is `None`, latest first. Also returns the position of the next page.
@@ -219,19 +218,19 @@ pub(crate) async fn list(
     status: Vec<ImportStatus>,
     before: Option<ImportId>,
     limit: u16,
-) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
+) -> Result<(Vec<ImportWithUndo>, Option<ImportId>), ServiceError> {
     let found = services.work(caller).list(async move |conn, caller| {
         let (system, rows) = (system.as_deref(), one_more(limit));
         let imports = import_list(conn, &caller.council, system, &status, before, rows).await?;
         let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
         let undos = import_undo_list(conn, &caller.council, &ids).await?;
-        let followed = imports.into_iter().map(|import| Followed {
+        let followed = imports.into_iter().map(|import| ImportWithUndo {
             undo: undos.iter().find(|undo| undo.import_id == import.id).cloned(),
             import: without_content(import),
         });
         Ok::<_, ServiceError>(followed.collect())
     });
-    Ok(whole_page(found.await?, limit, |followed: &Followed| followed.import.id))
+    Ok(whole_page(found.await?, limit, |followed: &ImportWithUndo| followed.import.id))
 }
 
 /// Lists the issues of an import. The second value is the position of the next page, if there is one.
@@ -244,11 +243,11 @@ pub async fn list_issues(
     limit: u16,
 ) -> Result<(Vec<ImportIssue>, Option<i64>), ServiceError> {
     let is_sender = caller.rights.has(Right::ImportsWrite);
-    list_issues_for(services, caller, is_sender, id, filter, after, limit).await
+    list_issues_with_references(services, caller, is_sender, id, filter, after, limit).await
 }
 
 /// Like [`list_issues`], but `is_sender` decides whether an issue shows the reference of a child who has no case.
-pub(crate) async fn list_issues_for(
+pub(crate) async fn list_issues_with_references(
     services: &Services,
     caller: &Caller,
     is_sender: bool,

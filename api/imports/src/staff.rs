@@ -13,7 +13,9 @@ use permanence_store::ids::PersonId;
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 
 use crate::carers::Carers;
-use crate::tables::staff::REGISTER;
+
+/// The `system` under which a person's `externalRefs` hold their registration number.
+pub(crate) const REGISTER: &str = "social_work_england";
 
 pub(crate) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
 
@@ -101,9 +103,9 @@ impl Staff {
     pub(crate) fn user_id(&self, system: &str, text: &str) -> Option<&str> {
         let (mut found, wanted) = (self.with_key(text), name_key(text));
         found.retain(|person| ids(person).any(|id| name_key(id) == wanted));
-        let is_own = |it: &&Person| {
-            it.reference.as_deref() == Some(text)
-                || it
+        let is_own = |person: &&Person| {
+            person.reference.as_deref() == Some(text)
+                || person
                     .external_refs
                     .iter()
                     .any(|id| id.system == system && name_key(&id.id) == wanted)

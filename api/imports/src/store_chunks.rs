@@ -20,7 +20,8 @@ pub async fn import_chunk_add_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     import_id: ImportId,
-    (file, seq): (i64, i64),
+    file: i64,
+    seq: i64,
     content: &[u8],
 ) -> Result<(), StoreError> {
     let row = (
@@ -39,7 +40,8 @@ pub async fn import_chunk_get(
     conn: &mut Conn,
     council: &CouncilCode,
     import_id: ImportId,
-    (file, seq): (i64, i64),
+    file: i64,
+    seq: i64,
 ) -> Result<Option<Vec<u8>>, StoreError> {
     let chunk = import_chunks::table.find((council.as_str(), import_id, file, seq));
     Ok(on!(conn, get_result(chunk.select(import_chunks::content))).optional()?)

@@ -15,7 +15,7 @@ use crate::record::{Import, ImportFile, ImportStatus};
 use crate::service::{ImportResult, Progress, Stage};
 use crate::sync::record::SYNC;
 use crate::undo::record::ImportUndo;
-use crate::undo::routes::ImportUndoView;
+use crate::undo::views::ImportUndoView;
 use crate::work::FAILED;
 
 /// The main source of an import. Files of the other sources can be included: each table is recognised by its columns.

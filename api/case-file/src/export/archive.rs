@@ -12,7 +12,7 @@ use serde_json::Value;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use super::service::CaseExport;
+use super::record::CaseExport;
 
 /// The papers of an export whose files the caller may read.
 pub(super) fn papers(export: &CaseExport, privileged: bool) -> Result<Vec<Paper>, StoreError> {

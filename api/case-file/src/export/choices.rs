@@ -9,10 +9,9 @@ use permanence_api_macros::dto;
 use permanence_pages::{Block, Document, Run, Text};
 use serde_json::Value;
 
-use super::leaving_out::{LeftOutKind, has_words};
-use super::parts::ExportPart;
+use super::leaving_out::has_words;
 use super::quotes::sentences;
-use super::service::ExportedRecord;
+use super::record::{ExportPart, ExportedRecord, LeftOutKind};
 use super::wording::{Wording, as_sentence, cleaned, member_name};
 
 /// A part's text that is longer than this is shortened to "…" in the text of its entry.

@@ -6,7 +6,7 @@ use permanence_store::audit::record::AuditEvent;
 use serde_json::{Map, Value, json};
 
 use super::marks::is_empty;
-use crate::history::service::StandingRecord;
+use crate::history::service::RecordVersion;
 
 /// Fields that change with each version or each import, and say nothing about the child.
 #[rustfmt::skip]
@@ -28,7 +28,7 @@ pub(super) struct Version {
 }
 
 /// The changes among the versions of one record, which are oldest first.
-pub(super) fn changes(kind: &str, versions: &[Version]) -> Vec<StandingRecord> {
+pub(super) fn changes(kind: &str, versions: &[Version]) -> Vec<RecordVersion> {
     // Merges that were undone are skipped, because they may have joined the records of two different children.
     let undone = versions.iter().rposition(|it| it.event.operation == UNDO_MERGE);
     let mut changes = Vec::new();
@@ -58,7 +58,7 @@ pub(super) fn changes(kind: &str, versions: &[Version]) -> Vec<StandingRecord> {
             "after": after,
         });
         let (version, since) = (event.subject_version.unwrap_or_default(), event.occurred_at);
-        changes.push(StandingRecord { kind: kind.to_owned(), id, version, since, document });
+        changes.push(RecordVersion { kind: kind.to_owned(), id, version, since, document });
     }
     changes
 }

@@ -6,9 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use permanence_api_macros::dto;
 use serde_json::Value;
 
-use super::parts::ExportPart;
 use super::quotes::{Withheld, plain, sentences};
-use super::service::{CaseExport, ExportedRecord};
+use super::record::{CaseExport, ExportPart, ExportedRecord, LeftOutKind};
 
 /// The marked parts that a copy leaves out.
 #[dto(code)]
@@ -19,26 +18,11 @@ pub enum ExportLeaveOut {
     Marked,
 }
 
-/// Kind of the parts that a copy leaves out.
-#[dto(code)]
-pub enum LeftOutKind {
-    /// Legal advice, privileged minutes, the protection of the case, files of withdrawn papers, copies of such text, and whole records.
-    Restricted,
-    /// Names of other people, and details about them.
-    OtherPeople,
-    /// Free text, which may name other people.
-    FreeText,
-    /// The text of a letter.
-    Letter,
-    /// The files of a paper.
-    Files,
-}
-
 /// The number of parts that were left out, by the code of their kind.
 pub(super) type LeftOut = BTreeMap<&'static str, usize>;
 
 /// An officer's choice of what to leave out of the child's copy.
-pub(super) struct Choice<'a> {
+pub(super) struct OfficerChoice<'a> {
     pub marked: ExportLeaveOut,
     /// Ids of further parts to leave out. `ID.2` names only the second sentence of a part.
     pub omit: &'a [String],
@@ -53,7 +37,7 @@ struct Omitted {
     sentences: BTreeSet<String>,
 }
 
-impl Choice<'_> {
+impl OfficerChoice<'_> {
     /// Removes the chosen parts from the export, and counts them.
     ///
     /// # Errors
@@ -107,11 +91,11 @@ impl Omitted {
     fn cut(&self, value: &mut Value, left_out: &mut LeftOut) {
         match value {
             Value::String(text) => {
-                let shown = |it: &str| match self.sentences.contains(&plain(it))
-                    || self.texts.is_quoted_in(it)
+                let shown = |text: &str| match self.sentences.contains(&plain(text))
+                    || self.texts.is_quoted_in(text)
                 {
-                    true => it.replacen(it.trim(), &note(LeftOutKind::FreeText, left_out), 1),
-                    false => it.to_owned(),
+                    true => text.replacen(text.trim(), &note(LeftOutKind::FreeText, left_out), 1),
+                    false => text.to_owned(),
                 };
                 *text = sentences(text).map(shown).collect();
             }

@@ -10,10 +10,10 @@ use permanence_panel::papers::record::PRIVILEGED_DOCUMENT;
 use serde_json::Value;
 
 use super::glossary::{STAFF, TECHNICAL, care_label};
-use super::parts::ExportPart;
 use super::quotes::Withheld;
+use super::record::Marks;
 use super::wording::is_own_format;
-use crate::history::service::{StandingRecord, pointer_to};
+use crate::history::service::{RecordVersion, pointer_to};
 
 /// Records that may be withheld as a whole: legal advice, who has access to a restricted case, and holds.
 const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
@@ -44,17 +44,6 @@ const CODES: [&str; 21] = [
     "service", "session", "sex", "source", "state", "status", "system", "team", "tracker",
 ];
 
-/// Parts of a record that have to be checked, as JSON Pointers. The empty pointer is the whole record.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Marks {
-    /// Parts that may be withheld.
-    pub restricted: Vec<String>,
-    /// Parts about other people, and free text that may name them.
-    pub third_party: Vec<String>,
-    /// The parts that an officer can choose, each before those inside it.
-    pub parts: Vec<ExportPart>,
-}
-
 /// Marks the records of one child.
 pub(super) struct Marker<'a> {
     pub policy: &'a Policy,
@@ -64,7 +53,7 @@ pub(super) struct Marker<'a> {
 
 impl Marker<'_> {
     /// Adds the reasons given in a restricted record, such as why a person has access to the case, to the withheld texts.
-    pub fn learn(&mut self, record: &StandingRecord) {
+    pub fn learn(&mut self, record: &RecordVersion) {
         if is_restricted(record) {
             for reason in texts_of(&record.document, &["reason"]) {
                 self.withheld.add(reason);
@@ -72,7 +61,7 @@ impl Marker<'_> {
         }
     }
 
-    pub fn of(&self, record: &StandingRecord) -> Marks {
+    pub fn of(&self, record: &RecordVersion) -> Marks {
         let mut marks = Marks::default();
         let has = |pointer: &str| record.document.pointer(pointer).is_some_and(|it| !is_empty(it));
         if is_restricted(record) {
@@ -83,7 +72,7 @@ impl Marker<'_> {
             marks.restricted.push("/details/files".to_owned());
         }
         let is_of_child = ["case", "minutes_item"].contains(&record.kind.as_str());
-        self.examine(&mut marks, is_of_child, ("", ""), &record.document, false);
+        self.examine(&mut marks, is_of_child, "", "", &record.document, false);
         marks
     }
 
@@ -93,7 +82,8 @@ impl Marker<'_> {
         &self,
         marks: &mut Marks,
         is_of_child: bool,
-        (pointer, name): (&str, &str),
+        pointer: &str,
+        name: &str,
         value: &Value,
         within: bool,
     ) {
@@ -116,7 +106,7 @@ impl Marker<'_> {
             marks.third_party.push(pointer.to_owned());
         }
         let mut examine = |pointer: String, name, value| {
-            self.examine(marks, is_of_child, (&pointer, name), value, within || is_others);
+            self.examine(marks, is_of_child, &pointer, name, value, within || is_others);
         };
         match value {
             Value::Object(members) => {
@@ -154,7 +144,7 @@ impl Marker<'_> {
 }
 
 /// Whether a record, or a change of one, may be withheld as a whole.
-fn is_restricted(record: &StandingRecord) -> bool {
+fn is_restricted(record: &RecordVersion) -> bool {
     let is = |name: &str, code: &str| record.document.get(name).is_some_and(|it| it == code);
     let is_advice = is("document", PRIVILEGED_DOCUMENT) || is("about", PRIVILEGED_DOCUMENT);
     RESTRICTED_KINDS.contains(&record.kind.as_str())

@@ -14,6 +14,7 @@ mod opening;
 mod page;
 mod parts;
 mod quotes;
+pub mod record;
 mod repeats;
 pub mod routes;
 pub mod service;

@@ -9,11 +9,11 @@ use permanence_panel::sittings::page::date_text;
 use permanence_service::rights::Right;
 
 use super::glossary::{SOURCES, look_up};
-use super::leaving_out::{LeftOut, LeftOutKind};
+use super::leaving_out::LeftOut;
 use super::marks::texts_of;
-use super::service::CaseExport;
+use super::record::{CaseExport, LeftOutKind};
 use super::wording::{bold, paragraph};
-use crate::history::readable::Readable;
+use crate::history::readable::ReadableCase;
 
 const FOR_OFFICER: &str = "Parts marked [Restricted] may be withheld, such as legal advice. Parts marked [Withdrawn] were taken back or \
     replaced, and may be about another child. Both are left out of the copy, unless you keep them. Parts marked [Others] are about other people, \
@@ -63,7 +63,7 @@ const LEFT_OUT: [(LeftOutKind, &str); 5] = [
 /// The details that the introduction needs besides the exported records.
 pub(super) struct Opening<'a> {
     pub council: &'a str,
-    pub readable: &'a Readable,
+    pub readable: &'a ReadableCase,
     /// `None` if the record is kept without an end.
     pub kept_until: Option<NaiveDate>,
     /// What was left out of the child's copy; `None` in the copy for staff, which has everything, with marks.

@@ -26,12 +26,12 @@ use super::glossary::{
     look_up,
 };
 use super::leaving_out::LeftOut;
-use super::marks::{Marks, texts_of};
+use super::marks::texts_of;
 use super::opening::Opening;
+use super::record::{CaseExport, ExportedRecord, Marks, ReadsOfRole};
 use super::repeats::Repeats;
-use super::service::{CaseExport, ExportedRecord, Readers};
 use super::wording::{Wording, as_sentence, bold, cleaned, day_of, paragraph};
-use crate::history::readable::Readable;
+use crate::history::readable::ReadableCase;
 use crate::overview::views_timeline::TimeInCareView;
 
 /// The fields of a decision with the rules' inputs and findings. They get a section of their own, after the chronology.
@@ -43,7 +43,7 @@ const OWN_DAYS: &str = "{startedOn}{endedOn}";
 /// Writes the page. Without `left_out` it is the copy for staff, which shows the marks.
 pub(super) async fn page(
     context: &CouncilContext,
-    readable: &Readable,
+    readable: &ReadableCase,
     export: &CaseExport,
     left_out: Option<&LeftOut>,
 ) -> Result<Document, ServiceError> {
@@ -53,7 +53,7 @@ pub(super) async fn page(
 /// The parts that the page for staff marks.
 pub(super) async fn choices(
     context: &CouncilContext,
-    readable: &Readable,
+    readable: &ReadableCase,
     export: &CaseExport,
 ) -> Result<Vec<ExportEntry>, ServiceError> {
     with_page(context, readable, export, None, |document, plain| entries(&document, plain)).await
@@ -61,7 +61,7 @@ pub(super) async fn choices(
 
 async fn with_page<T>(
     context: &CouncilContext,
-    readable: &Readable,
+    readable: &ReadableCase,
     export: &CaseExport,
     left_out: Option<&LeftOut>,
     finish: impl FnOnce(Document, Wording<'_>) -> T,
@@ -168,11 +168,11 @@ impl<'a> Page<'a> {
             ("legal status", view.legal_statuses),
             ("plan", view.plans),
         ] {
-            details.extend(spans.into_iter().filter_map(|it| {
+            details.extend(spans.into_iter().filter_map(|span| {
                 Some(format!(
                     "{what} {}: {}",
-                    days(it.started_on, it.ended_on),
-                    self.plain.code(&it.code?)
+                    days(span.started_on, span.ended_on),
+                    self.plain.code(&span.code?)
                 ))
             }));
         }
@@ -346,7 +346,7 @@ impl<'a> Page<'a> {
     }
 
     fn readers(&mut self) {
-        let line = |one: &Readers| {
+        let line = |one: &ReadsOfRole| {
             let role = one
                 .role
                 .as_deref()

@@ -5,33 +5,15 @@
 
 use std::collections::BTreeSet;
 
-use permanence_api_macros::dto;
 use permanence_cases::imported::IMPORT_UNDONE;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
-use super::leaving_out::LeftOutKind;
 use super::marks::is_about_others;
-use super::service::ExportedRecord;
+use super::record::{ExportPart, ExportedRecord, LeftOutKind};
 use super::wording::member_name;
 
 const ID_LENGTH: usize = 8;
-
-/// A part of a record that `omit` or `keep` can name.
-#[dto]
-#[derive(PartialEq, Eq)]
-pub struct ExportPart {
-    /// Id of the part. Parts with the same content have the same id.
-    #[rule(len(8, 8))]
-    #[schema(example = "3fa9c1d2")]
-    pub id: String,
-    /// Its place, as a JSON Pointer. An empty pointer is the whole record.
-    #[rule(len(0, 2000))]
-    #[schema(example = "/rationale")]
-    pub pointer: String,
-    /// The kind as which it counts if it is left out.
-    pub kind: LeftOutKind,
-}
 
 impl ExportedRecord {
     /// Adds an id for each marked part, for each paragraph of a letter, and for the whole record unless it is the case.

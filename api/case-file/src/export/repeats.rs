@@ -5,7 +5,7 @@ use permanence_store::ids::AnyId;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
-use super::service::{CaseExport, ExportedRecord};
+use super::record::{CaseExport, ExportedRecord};
 
 /// Fields that are copied from a duplicate to the printed event. Often only the statutory return has them.
 const ADDED: [&str; 4] = ["need", "participation", "placementChange", "provider"];
@@ -35,9 +35,9 @@ impl Repeats {
 
     /// Whether the event that is printed has the same note as its repeat.
     pub fn has_note_of(&self, repeat: &ExportedRecord, all: &[ExportedRecord]) -> bool {
-        let note = |it: &ExportedRecord| {
+        let note = |exported: &ExportedRecord| {
             ["/kind", "/startedOn", "/details/note"]
-                .map(|at| it.record.document.pointer(at).cloned())
+                .map(|at| exported.record.document.pointer(at).cloned())
         };
         all.iter().any(|it| !self.has(it.record.id) && note(it) == note(repeat))
     }
@@ -46,8 +46,8 @@ impl Repeats {
     pub fn complete(&self, kind: &str, event: &mut Value) {
         let day = json!(event.get("startedOn"));
         let Some(Value::Object(details)) = event.get_mut("details") else { return };
-        let is_same = |it: &&CareEvent| {
-            it.kind == kind && json!(it.started_on) == day && it.withdrawn_on.is_none()
+        let is_same = |event: &&CareEvent| {
+            event.kind == kind && json!(event.started_on) == day && event.withdrawn_on.is_none()
         };
         for repeat in self.0.iter().filter(is_same) {
             for name in ADDED {

@@ -21,12 +21,11 @@ use uuid::Uuid;
 
 use super::archive::{archive, on_disk, papers};
 use super::choices::ExportEntry;
-use super::leaving_out::{Choice, ExportLeaveOut, LeftOut, LeftOutKind};
+use super::leaving_out::{ExportLeaveOut, LeftOut, OfficerChoice};
 use super::page::{choices, page};
-use super::parts::ExportPart;
+use super::record::{CaseExport, ExportPart, ExportedRecord, LeftOutKind, ReadsOfRole};
 use super::service;
-use super::service::{CaseExport, ExportedRecord, Readers};
-use crate::history::readable::Readable;
+use crate::history::readable::ReadableCase;
 use crate::history::routes::readable;
 
 const ZIP: &str = "application/zip";
@@ -113,7 +112,7 @@ pub struct ExportedRecordView {
 }
 
 /// People and systems of one role that read the records of a child.
-#[dto(from(readers: &Readers))]
+#[dto(from(readers: &ReadsOfRole))]
 pub struct ReadersView {
     /// Role; null for callers without one.
     #[rule(len(1, 80))]
@@ -166,7 +165,7 @@ impl CaseExportView {
 /// The export of a case, and what was left out of it if the query asks for that.
 async fn exported(
     who: &Authz<scope::CasesExport>,
-    readable: &Readable,
+    readable: &ReadableCase,
     query: &ExportCase,
 ) -> Reply<(CaseExport, Option<LeftOut>)> {
     let mut export = service::export(&who.context()?, readable).await?;
@@ -174,7 +173,8 @@ async fn exported(
     if leave_out.is_none() && omit.is_empty() && keep.is_empty() {
         return Ok((export, None));
     }
-    let choice = Choice { marked: leave_out.unwrap_or(ExportLeaveOut::Restricted), omit, keep };
+    let choice =
+        OfficerChoice { marked: leave_out.unwrap_or(ExportLeaveOut::Restricted), omit, keep };
     let left_out = choice.apply(&mut export).map_err(|pointer| {
         let message = "No part or sentence that can be chosen has this id. If the record has changed, check the copy for staff again.";
         Problem::bad_query(&pointer, "unknown_part", message)

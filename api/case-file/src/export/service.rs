@@ -26,52 +26,16 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::earlier::{Version, changes};
-use super::marks::{Marker, Marks, texts_of};
+use super::marks::{Marker, texts_of};
 use super::quotes::Withheld;
+use super::record::{CaseExport, ExportedRecord, ReadsOfRole};
 use super::withdrawn::mark_withdrawn;
-use crate::history::readable::{Readable, own_document};
-use crate::history::service::{StandingRecord, as_of, changes_of};
+use crate::history::readable::{ReadableCase, own_document};
+use crate::history::service::{RecordVersion, as_of, changes_of};
 use crate::history::store::for_each_event;
 
 const MINUTES_ITEM: &str = "minutes_item";
 const ISSUED_LETTER: &str = "issued_letter";
-
-/// A record with the parts that have to be checked.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ExportedRecord {
-    pub record: StandingRecord,
-    /// The parts that an officer must check before the record is given out.
-    pub marks: Marks,
-}
-
-/// The people of one role who read the records.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Readers {
-    /// Role; `None` for callers without one.
-    pub role: Option<String>,
-    /// Number of people and systems.
-    pub people: usize,
-    pub reads: usize,
-    /// Time of the last read.
-    pub last_at: DateTime<Utc>,
-}
-
-/// Everything that is held on a child.
-#[derive(Debug, Clone, PartialEq)]
-pub struct CaseExport {
-    pub at: DateTime<Utc>,
-    /// The case first, then its records, grouped by kind.
-    pub records: Vec<ExportedRecord>,
-    pub readers: Vec<Readers>,
-    /// Each letter as it was issued.
-    pub letters: Vec<ExportedRecord>,
-    /// The earlier values of the records and the reasons for changes, oldest first.
-    pub changes: Vec<ExportedRecord>,
-    /// The panel and the day of each sitting that the records name.
-    pub(super) sittings: BTreeMap<SittingId, (Code, NaiveDate)>,
-    /// The role in which each user last changed a record.
-    pub(super) roles: BTreeMap<String, String>,
-}
 
 /// The versions of each record by its kind and id, oldest first.
 type Logs = BTreeMap<(String, AnyId), Vec<Version>>;
@@ -79,7 +43,7 @@ type Logs = BTreeMap<(String, AnyId), Vec<Version>>;
 /// Exports the records of a child that the caller's permissions cover.
 pub(crate) async fn export(
     context: &CouncilContext,
-    readable: &Readable,
+    readable: &ReadableCase,
 ) -> Result<CaseExport, ServiceError> {
     let services = &context.services;
     services.reads.drain(&services.store).await?;
@@ -125,7 +89,7 @@ pub(crate) async fn export(
     let first =
         logs.get(&("case".to_owned(), readable.case_id.untyped())).and_then(|it| it.first());
     let key = &first.ok_or(ServiceError::NotFound)?.event.hash;
-    let marked = |records: Vec<StandingRecord>| -> Vec<ExportedRecord> {
+    let marked = |records: Vec<RecordVersion>| -> Vec<ExportedRecord> {
         records
             .into_iter()
             .map(|record| ExportedRecord { marks: marker.of(&record), record }.with_parts(key))
@@ -149,7 +113,7 @@ pub(crate) async fn export(
 async fn logs_of(
     conn: &mut Conn,
     council: &CouncilCode,
-    readable: &Readable,
+    readable: &ReadableCase,
 ) -> Result<Logs, StoreError> {
     let mut events = Vec::new();
     for case_id in &readable.cases {
@@ -185,10 +149,10 @@ fn is_left_by_merge(Version { event, document }: &Version) -> bool {
 #[derive(Default)]
 struct OutsideLog {
     advice: BTreeMap<AnyId, Value>,
-    minutes: Vec<StandingRecord>,
+    minutes: Vec<RecordVersion>,
     /// The changes to the child's items in the minutes.
-    changes: Vec<StandingRecord>,
-    letters: Vec<StandingRecord>,
+    changes: Vec<RecordVersion>,
+    letters: Vec<RecordVersion>,
     sittings: BTreeMap<SittingId, (Code, NaiveDate)>,
     /// The legally privileged texts, loaded even if the caller may not read them, so that quotations of them can be marked.
     privileged: Vec<String>,
@@ -197,7 +161,7 @@ struct OutsideLog {
 async fn outside_log(
     conn: &mut Conn,
     council: &CouncilCode,
-    readable: &Readable,
+    readable: &ReadableCase,
     logs: &Logs,
 ) -> Result<OutsideLog, StoreError> {
     let mut found = OutsideLog::default();
@@ -247,7 +211,7 @@ async fn outside_log(
                 letter.content.blocks.iter().flat_map(paragraphs).collect();
             let document = json!({ "letterId": id, "code": code, "issuedAt": since, "paragraphs": paragraphs });
             let kind = ISSUED_LETTER.to_owned();
-            found.letters.push(StandingRecord { kind, id: issue, version: 1, since, document });
+            found.letters.push(RecordVersion { kind, id: issue, version: 1, since, document });
         }
     }
     found.letters.sort_by_key(|letter| (letter.since, letter.id));
@@ -255,7 +219,7 @@ async fn outside_log(
 }
 
 impl OutsideLog {
-    fn add_minutes(&mut self, readable: &Readable, minutes: Minutes) {
+    fn add_minutes(&mut self, readable: &ReadableCase, minutes: Minutes) {
         let (id, version, since) = (minutes.id.untyped(), minutes.version, minutes.updated_at);
         let items = minutes.content.items.into_iter();
         for mut item in items.filter(|item| readable.cases.contains(&item.case_id)) {
@@ -269,7 +233,7 @@ impl OutsideLog {
                 members.insert("sentTo".to_owned(), json!(minutes.details.sent_to));
             }
             let kind = MINUTES_ITEM.to_owned();
-            self.minutes.push(StandingRecord { kind, id, version, since, document });
+            self.minutes.push(RecordVersion { kind, id, version, since, document });
         }
     }
 }
@@ -278,9 +242,9 @@ impl OutsideLog {
 async fn changes_of_minutes(
     conn: &mut Conn,
     council: &CouncilCode,
-    readable: &Readable,
+    readable: &ReadableCase,
     minutes: &Minutes,
-) -> Result<Vec<StandingRecord>, StoreError> {
+) -> Result<Vec<RecordVersion>, StoreError> {
     let subject = Some(("minutes".to_owned(), minutes.id.untyped()));
     let filter = AuditFilter { subject, changes_only: true, ..AuditFilter::default() };
     let mut events = Vec::new();
@@ -333,7 +297,7 @@ async fn readers_of(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-) -> Result<Vec<Readers>, StoreError> {
+) -> Result<Vec<ReadsOfRole>, StoreError> {
     let mut by_role: BTreeMap<Option<String>, (BTreeSet<String>, usize, DateTime<Utc>)> =
         BTreeMap::new();
     let mut count = |event: AuditEvent| {
@@ -348,7 +312,7 @@ async fn readers_of(
         let filter = AuditFilter { case_id: Some(*case_id), ..AuditFilter::default() };
         for_each_event(conn, council, &filter, &mut count).await?;
     }
-    let readers = by_role.into_iter().map(|(role, (people, reads, last_at))| Readers {
+    let readers = by_role.into_iter().map(|(role, (people, reads, last_at))| ReadsOfRole {
         role,
         people: people.len(),
         reads,

@@ -4,10 +4,8 @@
 use std::collections::BTreeSet;
 
 use super::glossary::STAFF;
-use super::leaving_out::LeftOutKind;
-use super::parts::ExportPart;
 use super::quotes::{Withheld, plain};
-use super::service::{CaseExport, ExportedRecord};
+use super::record::{CaseExport, ExportPart, ExportedRecord, LeftOutKind};
 
 pub(super) fn mark_withdrawn(export: &mut CaseExport) {
     mark_papers_of_withdrawn_bookings(export);

@@ -17,9 +17,8 @@ use uuid::fmt::Hyphenated;
 use super::glossary::{
     FLAGS, INTERNAL, LABELS, NAMED, PARTS, SOURCES, STAFF, TECHNICAL, care_label, look_up,
 };
-use super::leaving_out::LeftOutKind;
-use super::marks::{Marks, OWN, is_empty};
-use super::service::CaseExport;
+use super::marks::{OWN, is_empty};
+use super::record::{CaseExport, LeftOutKind, Marks};
 use crate::history::service::pointer_to;
 
 /// A control character that starts and ends bold text. It is removed from all stored text before printing.

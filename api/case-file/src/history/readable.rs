@@ -26,7 +26,7 @@ use crate::moved_papers::{PaperMove, hide_moved};
 
 /// A case in the caller's scope, with the permissions that the caller has for it.
 #[derive(Debug, Clone)]
-pub struct Readable {
+pub struct ReadableCase {
     pub case_id: CaseId,
     /// The case and its merged duplicates, whose logs have the earlier events of its records.
     pub(crate) cases: Vec<CaseId>,
@@ -39,7 +39,7 @@ pub struct Readable {
     moves: Vec<PaperMove>,
 }
 
-impl Readable {
+impl ReadableCase {
     /// Checks the case against the scope of each permission.
     pub async fn of(
         services: &Services,

@@ -14,10 +14,10 @@ use permanence_store::audit::record::AuditEvent;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::readable::Readable;
+use super::readable::ReadableCase;
 use super::record::{TimelineEntry, TimelineEntryKind};
 use super::service;
-use super::service::{Difference, StandingRecord};
+use super::service::{Difference, RecordVersion};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_case_history).add(get_case_as_of).add(get_case_timeline);
@@ -174,8 +174,8 @@ impl From<Difference> for DifferenceView {
     }
 }
 
-impl From<StandingRecord> for StandingRecordView {
-    fn from(StandingRecord { kind, id, version, since, document }: StandingRecord) -> Self {
+impl From<RecordVersion> for StandingRecordView {
+    fn from(RecordVersion { kind, id, version, since, document }: RecordVersion) -> Self {
         Self { kind, id: id.into(), version, since_at: since, document }
     }
 }
@@ -235,11 +235,11 @@ async fn get_case_timeline(
 }
 
 /// Determines which of a case's records the caller may read. Fails if some are sealed after an adoption.
-pub(crate) async fn readable<S: Scope>(who: &Authz<S>, case_id: Uuid) -> Reply<Readable> {
+pub(crate) async fn readable<S: Scope>(who: &Authz<S>, case_id: Uuid) -> Reply<ReadableCase> {
     if who.limits().sealed.iter().any(|it| it.case_id == case_id.into()) {
         let detail = "This includes records that were sealed after an adoption. Ask for a grant of access to the case.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
     let scope_of = |right| who.scope_of(right);
-    Ok(Readable::of(who.services(), &who.caller(), case_id.into(), scope_of).await?)
+    Ok(ReadableCase::of(who.services(), &who.caller(), case_id.into(), scope_of).await?)
 }

@@ -32,10 +32,10 @@ async fn list_sitting_changes(
     let before = listing.after::<i64>(&query.0)?;
     let context = who.context()?;
     let sitting = service::get(&context, path.sitting_id.into()).await?;
-    let subject = ("sitting", sitting.id.untyped());
+    let id = sitting.id.untyped();
     let (services, caller) = (&context.services, &context.caller);
     let (mut changes, next) =
-        changes_of_record(services, caller, subject, before, query.limit).await?;
+        changes_of_record(services, caller, "sitting", id, before, query.limit).await?;
     if SittingTexts::of(&context).await?.hides(sitting.id) {
         changes.iter_mut().for_each(remove_texts);
     }

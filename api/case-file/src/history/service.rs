@@ -15,7 +15,7 @@ use permanence_store::audit::{AuditFilter, audit_list, audit_state_before};
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
-use super::readable::{Readable, own_document};
+use super::readable::{ReadableCase, own_document};
 use super::record::{TimelineEntry, TimelineEntryKind};
 use super::store::{case_timeline, for_each_event, import_entries};
 
@@ -37,7 +37,7 @@ pub struct Difference {
 
 /// A record of a case in its state at a given time.
 #[derive(Debug, Clone, PartialEq)]
-pub struct StandingRecord {
+pub struct RecordVersion {
     pub kind: String,
     pub id: AnyId,
     pub version: i64,
@@ -50,7 +50,7 @@ pub struct StandingRecord {
 /// of the next page, if there is one.
 pub(crate) async fn changes(
     context: &CouncilContext,
-    readable: Readable,
+    readable: ReadableCase,
     before: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
@@ -69,11 +69,12 @@ pub(crate) fn changes_of(case_id: CaseId) -> AuditFilter {
 pub async fn changes_of_record(
     services: &Services,
     caller: &Caller,
-    subject: (&'static str, AnyId),
+    kind: &str,
+    id: AnyId,
     before: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
-    let subject = Some((subject.0.to_owned(), subject.1));
+    let subject = Some((kind.to_owned(), id));
     let filter = AuditFilter { subject, changes_only: true, ..AuditFilter::default() };
     page_of_changes(services.work(caller), vec![filter], before, limit, None).await
 }
@@ -84,7 +85,7 @@ async fn page_of_changes(
     filters: Vec<AuditFilter>,
     before: Option<i64>,
     limit: u16,
-    readable: Option<Readable>,
+    readable: Option<ReadableCase>,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
     work.list(async move |conn, caller| {
         let foreign = readable.as_ref().map(|it| it.foreign.clone()).unwrap_or_default();
@@ -111,9 +112,9 @@ async fn page_of_changes(
 /// [`ServiceError::NotFound`] if the case does not exist, did not exist at that time, or is outside the caller's scope.
 pub(crate) async fn as_of(
     context: &CouncilContext,
-    readable: &Readable,
+    readable: &ReadableCase,
     at: DateTime<Utc>,
-) -> Result<Vec<StandingRecord>, ServiceError> {
+) -> Result<Vec<RecordVersion>, ServiceError> {
     let case_id = readable.case_id;
     catch_up(context, About::Case(case_id), Extent::All).await?;
     let (own, until) = (readable.clone(), Some(at + chrono::TimeDelta::microseconds(1)));
@@ -141,7 +142,7 @@ pub(crate) async fn as_of(
         let event = readable.shown(event);
         let Some(document) = own_document(&event)? else { continue };
         let (version, since) = (event.subject_version.unwrap_or_default(), event.occurred_at);
-        records.push(StandingRecord { kind, id, version, since, document });
+        records.push(RecordVersion { kind, id, version, since, document });
     }
     records.sort_by_key(|record| {
         (record.id != case_id.untyped(), record.kind != "case", record.kind.clone(), record.id)
@@ -185,7 +186,7 @@ pub async fn timeline(
 async fn compared(
     conn: &mut Conn,
     caller: &Caller,
-    readable: Option<&Readable>,
+    readable: Option<&ReadableCase>,
     events: Vec<AuditEvent>,
 ) -> Result<Vec<CaseChange>, ServiceError> {
     let mut changes: Vec<CaseChange> = Vec::with_capacity(events.len());

@@ -16,12 +16,12 @@ use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::{AnyId, Id};
 use serde_json::Value;
 
-use super::record::{Item, Items};
+use super::record::{RecordKey, RecordKeys};
 use crate::tables::CaseFile;
 
 impl CaseFile {
     /// All records of the case except withdrawn facts, each with the ids of the records that it belongs to.
-    pub(super) fn items(&self) -> Vec<(Item, Vec<AnyId>)> {
+    pub(super) fn items(&self) -> Vec<(RecordKey, Vec<AnyId>)> {
         // The pattern has no `..`, so that a new kind of record cannot be forgotten. Holds do not move, and cover both cases.
         let Self {
             facts,
@@ -35,26 +35,27 @@ impl CaseFile {
             advice,
             decisions,
             forms,
-            follow_ups,
+            tasks,
             holds: _,
             case_id: _,
         } = self;
         let facts = facts.iter().filter(|fact| fact.withdrawn_on.is_none());
         let lists = lists.iter().filter(|list| !list.is_undone());
-        let alone = (facts.map(Item::of_fact).chain(lists.map(Item::of_list)))
-            .chain(events.iter().map(Item::of))
-            .chain(access.iter().map(Item::of))
-            .chain(entries.iter().map(Item::of))
-            .chain(reports.iter().map(Item::of));
+        let alone = (facts.map(RecordKey::of_fact).chain(lists.map(RecordKey::of_list)))
+            .chain(events.iter().map(RecordKey::of))
+            .chain(access.iter().map(RecordKey::of))
+            .chain(entries.iter().map(RecordKey::of))
+            .chain(reports.iter().map(RecordKey::of));
         let mut items: Vec<_> = alone.map(|item| (item, Vec::new())).collect();
-        items.extend(bookings.iter().map(|it| (Item::of(it), any(it.continues_id))));
-        items.extend(papers.iter().map(|it| (Item::of(it), any(Some(it.booking_id)))));
-        items.extend(advice.iter().map(|it| (Item::of(it), any(it.booking_id))));
-        items.extend(decisions.iter().map(|it| (Item::of(it), any(it.booking_id))));
-        items.extend(forms.iter().map(|it| (Item::of(it), any(it.booking_id))));
-        items.extend(follow_ups.iter().map(|it| {
-            let owners = [any(it.booking_id), any(it.decision_id), any(it.details.follow_up_id)];
-            (Item::of(it), owners.concat())
+        items.extend(bookings.iter().map(|it| (RecordKey::of(it), any(it.continues_id))));
+        items.extend(papers.iter().map(|it| (RecordKey::of(it), any(Some(it.booking_id)))));
+        items.extend(advice.iter().map(|it| (RecordKey::of(it), any(it.booking_id))));
+        items.extend(decisions.iter().map(|it| (RecordKey::of(it), any(it.booking_id))));
+        items.extend(forms.iter().map(|it| (RecordKey::of(it), any(it.booking_id))));
+        items.extend(tasks.iter().map(|task| {
+            let owners =
+                [any(task.booking_id), any(task.decision_id), any(task.details.follow_up_id)];
+            (RecordKey::of(task), owners.concat())
         }));
         items
     }
@@ -72,12 +73,12 @@ impl CaseFile {
     }
 
     /// Adds to the `chosen` records all records of this case that belong to them, directly or indirectly.
-    fn with_dependants(&self, mut chosen: Items) -> Items {
+    fn with_dependants(&self, mut chosen: RecordKeys) -> RecordKeys {
         let mut others = self.items();
         loop {
             let count = others.len();
             others.retain(|(item, owners)| {
-                let is_owner = |it: &Item| it.id.is_some_and(|id| owners.contains(&id));
+                let is_owner = |it: &RecordKey| it.id.is_some_and(|id| owners.contains(&id));
                 let follows = chosen.iter().any(is_owner);
                 chosen.extend(follows.then(|| item.clone()));
                 !follows
@@ -100,15 +101,17 @@ pub(super) async fn for_merge(
     duplicate: &CaseFile,
     is_restricted: bool,
     today: NaiveDate,
-) -> Result<(Items, Items), ServiceError> {
-    let known: Items = own.items().into_iter().map(|(item, _)| item).collect();
-    let all: Items = duplicate.items().into_iter().map(|(item, _)| item).collect();
-    let mut left: Items = all.intersection(&known).cloned().collect();
-    left.extend(repeated(&duplicate.events, &own.events, is_same_event).map(Item::of));
-    left.extend(repeated(&duplicate.entries, &own.entries, is_same_entry).map(Item::of));
-    left.extend(repeated(&duplicate.follow_ups, &own.follow_ups, is_same_task).map(Item::of));
+) -> Result<(RecordKeys, RecordKeys), ServiceError> {
+    let known: RecordKeys = own.items().into_iter().map(|(item, _)| item).collect();
+    let all: RecordKeys = duplicate.items().into_iter().map(|(item, _)| item).collect();
+    let mut left: RecordKeys = all.intersection(&known).cloned().collect();
+    left.extend(repeated(&duplicate.events, &own.events, is_same_event).map(RecordKey::of));
+    left.extend(repeated(&duplicate.entries, &own.entries, is_same_entry).map(RecordKey::of));
+    left.extend(repeated(&duplicate.tasks, &own.tasks, is_same_task).map(RecordKey::of));
     // A grant of access to an unrestricted duplicate had no effect, and must not start to open a restricted case.
-    left.extend(duplicate.access.iter().filter(|it| !it.excluded && !is_restricted).map(Item::of));
+    left.extend(
+        duplicate.access.iter().filter(|it| !it.excluded && !is_restricted).map(RecordKey::of),
+    );
     for booking in repeated(&duplicate.bookings, &own.bookings, is_same_item) {
         let sitting = sitting_get(unit.tx, unit.council, booking.sitting_id).await?;
         let is_ahead =
@@ -121,17 +124,17 @@ pub(super) async fn for_merge(
             );
             return Err(ServiceError::conflict_at("", "booked_twice", message));
         }
-        left.insert(Item::of(booking));
+        left.insert(RecordKey::of(booking));
     }
     let left = duplicate.with_dependants(left);
     Ok((all.difference(&left).cloned().collect(), left))
 }
 
 /// The records of the remaining case that go back to the duplicate.
-pub(super) fn for_undo(own: &CaseFile, moved: &Items) -> Result<Items, ServiceError> {
+pub(super) fn for_undo(own: &CaseFile, moved: &RecordKeys) -> Result<RecordKeys, ServiceError> {
     let back = own.with_dependants(moved.clone());
     for decision in own.decisions.iter().filter(|it| it.withdrawn_on.is_none()) {
-        let item = Item::of(decision);
+        let item = RecordKey::of(decision);
         if back.contains(&item) && !moved.contains(&item) {
             let message = format!(
                 "Decision {} was made since the merge, on a booking of the duplicate. Withdraw it first.",

@@ -12,20 +12,20 @@ use permanence_store::StoreError;
 use serde::Deserialize as _;
 use serde_json::{Map, Value, json};
 
-use super::record::{Before, Merge};
+use super::record::{CaseBefore, Merge};
 
 /// The field of a duplicate's details that holds the [`Merge`].
 const MERGE: &str = "merge";
 /// The reason for closing a duplicate.
 const MERGED: &str = "merged";
 /// The prefix of those names in [`Merge::filled`] that only imports use. Responses omit them.
-pub(super) const MARK: &str = "imported.";
+pub(super) const IMPORT_PREFIX: &str = "imported.";
 
 pub(super) fn merge_of(duplicate: &Case) -> Result<Merge, StoreError> {
     Ok(Merge::deserialize(duplicate.details.get(MERGE).unwrap_or(&Value::Null))?)
 }
 
-impl Before {
+impl CaseBefore {
     pub(super) fn of(case: &Case) -> Self {
         Self {
             is_open: case.status == CaseStatus::Open,
@@ -105,7 +105,7 @@ pub(super) fn join(
 }
 
 /// Reverts [`join`] for the last duplicate of a case, except for fields that have been changed since.
-pub(super) fn part(
+pub(super) fn separate(
     case: &mut Case,
     duplicate: &mut Case,
     merge: &Merge,
@@ -181,7 +181,7 @@ impl Filling<'_> {
         let officer = self.names.iter().any(|it| it == "people").then_some("reviewingOfficer");
         for member in ["team", "socialWorker"].into_iter().chain(officer) {
             let mut last = own.allocated(member);
-            self.one(&format!("{MARK}{member}"), &mut last, &other.allocated(member));
+            self.one(&format!("{IMPORT_PREFIX}{member}"), &mut last, &other.allocated(member));
             own.set_allocated(member, last);
         }
         self.one("imported.otherReference", &mut own.other_reference, &other.other_reference);
@@ -192,12 +192,12 @@ impl Filling<'_> {
         }
         for (system, sent) in &other.synced {
             let kinds = &mut own.synced.entry(system.clone()).or_default().complete_kinds;
-            self.one(&format!("{MARK}{system}"), kinds, &sent.complete_kinds);
+            self.one(&format!("{IMPORT_PREFIX}{system}"), kinds, &sent.complete_kinds);
             let sender = Sender::System(system);
             for (member, value) in other.last_sent.of(sender) {
                 if self.names.contains(&member) && value.is_some() {
                     let mut last = own.last_sent.get(sender, &member).flatten().cloned();
-                    self.one(&format!("{MARK}{system}/{member}"), &mut last, &value);
+                    self.one(&format!("{IMPORT_PREFIX}{system}/{member}"), &mut last, &value);
                     match last {
                         Some(_) => own.last_sent.note(sender, &member, last),
                         None => own.last_sent.forget(sender, &member),
@@ -225,7 +225,7 @@ impl Filling<'_> {
 }
 
 /// Reverts the changes that syncs made to the case under external ids that have gone back to the duplicate.
-fn unsync(case: &mut Case, before: &Before) -> Result<(), StoreError> {
+fn unsync(case: &mut Case, before: &CaseBefore) -> Result<(), StoreError> {
     let (mut details, own) = (details_of(case)?, case.external_refs());
     let is_lost = |system: &String, _: &mut Synced| own.iter().all(|id| id.system != *system);
     let lost: Vec<_> = details.imported.synced.extract_if(.., is_lost).collect();

@@ -12,7 +12,7 @@ use permanence_service::{Audited, ServiceError, Subject, Unit};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;
 
-use super::record::{Item, Items};
+use super::record::{RecordKey, RecordKeys};
 use super::store::minutes_of_case;
 use crate::tables::CaseFile;
 
@@ -21,23 +21,27 @@ pub(super) async fn records(
     unit: &mut Unit<'_>,
     from: &CaseFile,
     to: &Case,
-    chosen: &Items,
+    chosen: &RecordKeys,
 ) -> Result<(), ServiceError> {
     macro_rules! give {
         ($($list:ident),+) => {
             // The pattern has no `..`, so that a new kind of record cannot be forgotten. Facts and lists are copied by `facts`.
             let CaseFile { $($list,)+ facts: _, lists: _, holds: _, case_id: _ } = from;
-            $(for record in $list.iter().filter(|it| chosen.contains(&Item::of(*it))) {
+            $(for record in $list.iter().filter(|it| chosen.contains(&RecordKey::of(*it))) {
                 let mut record = record.clone();
                 record.case_id = to.id.into();
                 store(unit, record, from.case_id).await?;
             })+
         };
     }
-    give!(access, events, bookings, papers, advice, decisions, follow_ups, forms, entries, reports);
+    give!(access, events, bookings, papers, advice, decisions, tasks, forms, entries, reports);
 
-    let bookings: Vec<_> =
-        from.bookings.iter().filter(|it| chosen.contains(&Item::of(*it))).map(|it| it.id).collect();
+    let bookings: Vec<_> = from
+        .bookings
+        .iter()
+        .filter(|it| chosen.contains(&RecordKey::of(*it)))
+        .map(|it| it.id)
+        .collect();
     if bookings.is_empty() {
         return Ok(());
     }
@@ -96,14 +100,14 @@ pub(super) async fn facts(
     unit: &mut Unit<'_>,
     own: &CaseFile,
     duplicate: &CaseFile,
-    chosen: &Items,
+    chosen: &RecordKeys,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    for fact in duplicate.facts.iter().filter(|it| chosen.contains(&Item::of_fact(it))) {
+    for fact in duplicate.facts.iter().filter(|it| chosen.contains(&RecordKey::of_fact(it))) {
         unit.update(CaseFact { withdrawn_on: Some(today), ..fact.clone() }, None).await?;
         unit.update(own.copy_of_fact(fact), None).await?;
     }
-    for list in duplicate.lists.iter().filter(|it| chosen.contains(&Item::of_list(it))) {
+    for list in duplicate.lists.iter().filter(|it| chosen.contains(&RecordKey::of_list(it))) {
         unit.update(own.copy_of_list(list), None).await?;
     }
     Ok(())
@@ -130,10 +134,10 @@ pub(super) async fn end_replaced_entries(
 pub(super) async fn end_entries(
     unit: &mut Unit<'_>,
     duplicate: &CaseFile,
-    left: &Items,
+    left: &RecordKeys,
     on: Option<NaiveDate>,
 ) -> Result<(), ServiceError> {
-    for entry in duplicate.entries.iter().filter(|it| left.contains(&Item::of(*it))) {
+    for entry in duplicate.entries.iter().filter(|it| left.contains(&RecordKey::of(*it))) {
         unit.update(TrackerEntry { left_on: on, ..entry.clone() }, None).await?;
     }
     Ok(())

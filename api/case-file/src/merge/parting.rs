@@ -19,7 +19,7 @@ use serde::Deserialize as _;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::record::{Item, Items};
+use super::record::{RecordKey, RecordKeys};
 use crate::tables::CaseFile;
 
 pub(super) struct Parting {
@@ -51,7 +51,7 @@ impl Parting {
     }
 
     /// The records that sources have created for the duplicate.
-    pub(super) fn created(&self, own: &CaseFile) -> Items {
+    pub(super) fn created(&self, own: &CaseFile) -> RecordKeys {
         let is_theirs = |id| self.log.of_record(id).next().and_then(|it| self.is_for_duplicate(it));
         let items = own.items().into_iter().map(|(item, _)| item);
         items.filter(|item| item.id.and_then(is_theirs) == Some(true)).collect()
@@ -63,11 +63,11 @@ impl Parting {
         &self,
         own: &mut CaseFile,
         duplicate: &CaseFile,
-        back: &Items,
+        back: &RecordKeys,
     ) -> Result<Vec<CareEvent>, StoreError> {
         let mut staying = Vec::new();
         for event in &mut own.events {
-            let goes = back.contains(&Item::of(event));
+            let goes = back.contains(&RecordKey::of(event));
             if let Some(earlier) =
                 self.before(event, |it| self.is_for_duplicate(it) == Some(!goes))?
             {
@@ -90,11 +90,11 @@ impl Parting {
         unit: &mut Unit<'_>,
         own: &CaseFile,
         duplicate: &CaseFile,
-        back: &Items,
+        back: &RecordKeys,
     ) -> Result<(), ServiceError> {
         let is_theirs = |it: &Version| it.is_of(&self.leaving);
         let mut given: Vec<CaseFact> = duplicate.facts.clone();
-        given.retain(|it| back.contains(&Item::of_fact(it)));
+        given.retain(|it| back.contains(&RecordKey::of_fact(it)));
         given.iter_mut().for_each(|it| it.withdrawn_on = None);
         for fact in own.facts.iter().filter(|it| it.withdrawn_on.is_none()) {
             let Some(last) = self.last(fact).filter(|it| is_theirs(it)) else { continue };
@@ -162,8 +162,10 @@ impl Parting {
     /// Keeps a case open whose child has come back into care since the merge.
     pub(super) fn keep_open(&self, case: &mut Case, file: &CaseFile) {
         let mut lasting = file.events.iter().filter(|it| it.ended_on.or(it.withdrawn_on).is_none());
-        if lasting.any(|it| {
-            it.kind == EPISODE && it.started_on >= case.closed_on && self.is_new(it.id.untyped())
+        if lasting.any(|event| {
+            event.kind == EPISODE
+                && event.started_on >= case.closed_on
+                && self.is_new(event.id.untyped())
         }) {
             (case.status, case.closed_on, case.closed_reason) = (CaseStatus::Open, None, None);
         }

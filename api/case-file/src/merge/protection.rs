@@ -9,7 +9,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::{CaseAccessId, CaseId, HoldId};
 
-use super::record::Before;
+use super::record::CaseBefore;
 use crate::tables::CaseFile;
 
 /// The reason given in a copied grant, exclusion or hold. The original reason may name the other child.
@@ -46,14 +46,16 @@ pub(super) async fn revoke_unused(unit: &mut Unit<'_>, own: &CaseFile) -> Result
 /// If this case has become restricted since the merge, the grants of access are copied too, so that staff can keep working on it.
 pub(super) async fn share(
     unit: &mut Unit<'_>,
-    (case, before): (&Case, &Before),
+    case: &Case,
+    before: &CaseBefore,
     own: &CaseFile,
     other: &CaseFile,
 ) -> Result<(), ServiceError> {
     let now = unit.now;
     for access in other.access.iter().filter(|it| it.is_current(now)) {
-        let is_known = own.access.iter().any(|it| {
-            it.is_current(now) && (&it.person, it.excluded) == (&access.person, access.excluded)
+        let is_known = own.access.iter().any(|known| {
+            known.is_current(now)
+                && (&known.person, known.excluded) == (&access.person, access.excluded)
         });
         if !is_known && (access.excluded || (case.restricted && !before.restricted)) {
             let copy = CaseAccess {

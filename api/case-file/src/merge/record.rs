@@ -14,20 +14,20 @@ use serde_json::{Map, Value};
 #[serde(rename_all = "camelCase")]
 pub struct Merge {
     pub at: DateTime<Utc>,
-    pub moved: Items,
+    pub moved: RecordKeys,
     /// The records that stayed with the duplicate.
-    pub left: Items,
+    pub left: RecordKeys,
     /// The fields of the remaining case that were empty, and got the duplicate's value.
     pub filled: Vec<String>,
     /// The remaining case before the merge.
-    pub case: Before,
-    pub duplicate: Before,
+    pub case: CaseBefore,
+    pub duplicate: CaseBefore,
 }
 
 /// The fields of a case that a merge, or a sync after it, can overwrite.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Before {
+pub struct CaseBefore {
     pub is_open: bool,
     pub closed_on: Option<NaiveDate>,
     pub closed_reason: Option<String>,
@@ -38,7 +38,7 @@ pub struct Before {
 
 /// A merge or its undo, with its cases.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Outcome {
+pub struct MergeOutcome {
     pub case_id: CaseId,
     pub duplicate_id: CaseId,
     pub merge: Merge,
@@ -46,7 +46,7 @@ pub struct Outcome {
 
 /// A record of a case: its kind as in the audit log, and its id or, for facts, its name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Item {
+pub struct RecordKey {
     pub kind: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<AnyId>,
@@ -54,9 +54,9 @@ pub struct Item {
     pub name: Option<String>,
 }
 
-pub type Items = BTreeSet<Item>;
+pub type RecordKeys = BTreeSet<RecordKey>;
 
-impl Item {
+impl RecordKey {
     pub(super) fn of(record: &impl Audited) -> Self {
         let subject = record.subject();
         Self { kind: subject.kind.to_owned(), id: Some(subject.id), name: None }

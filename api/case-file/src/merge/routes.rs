@@ -11,9 +11,9 @@ use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
-use super::details::MARK;
-use super::record::{Item, Outcome};
-use super::service::{self, Name, NewMerge};
+use super::details::IMPORT_PREFIX;
+use super::record::{MergeOutcome, RecordKey};
+use super::service::{self, CaseIdentifier, NewMerge};
 use super::undo::undo;
 
 pub fn configure(routes: &mut Routes) {
@@ -102,23 +102,27 @@ pub struct UnmovedRecord {
     pub name: Option<String>,
 }
 
-impl From<Outcome> for CaseMergeView {
-    fn from(Outcome { case_id, duplicate_id, merge }: Outcome) -> Self {
+impl From<MergeOutcome> for CaseMergeView {
+    fn from(MergeOutcome { case_id, duplicate_id, merge }: MergeOutcome) -> Self {
         // Grants and exclusions are not listed, because only callers who manage access may know of them.
-        let is_shown = |item: &Item| item.kind != "case_access";
+        let is_shown = |item: &RecordKey| item.kind != "case_access";
         let mut counts: BTreeMap<String, u32> = BTreeMap::new();
         for item in merge.moved.into_iter().filter(is_shown) {
             *counts.entry(item.kind).or_default() += 1;
         }
         let unmoved =
-            |Item { kind, id, name }| UnmovedRecord { kind, id: id.map(Into::into), name };
+            |RecordKey { kind, id, name }| UnmovedRecord { kind, id: id.map(Into::into), name };
         Self {
             case_id: case_id.into(),
             duplicate_id: duplicate_id.into(),
             merged_at: merge.at,
             moved: counts.into_iter().map(|(kind, count)| MovedRecords { kind, count }).collect(),
             not_moved: merge.left.into_iter().filter(is_shown).map(unmoved).collect(),
-            filled: merge.filled.into_iter().filter(|name| !name.starts_with(MARK)).collect(),
+            filled: merge
+                .filled
+                .into_iter()
+                .filter(|name| !name.starts_with(IMPORT_PREFIX))
+                .collect(),
         }
     }
 }
@@ -169,12 +173,16 @@ async fn merge_cases(
     Ok(Json(service::merge(who.services(), &who.caller(), new).await?.into()))
 }
 
-fn name(stem: &str, id: Option<Uuid>, key: Option<ExternalRef>) -> Result<Name, ServiceError> {
+fn name(
+    stem: &str,
+    id: Option<Uuid>,
+    key: Option<ExternalRef>,
+) -> Result<CaseIdentifier, ServiceError> {
     let message = format!("Send either `{stem}Id` or `{stem}Ref`.");
     let refusal = |code| ServiceError::invalid(format!("/{stem}Id"), code, message);
     match (id, key) {
-        (Some(id), None) => Ok(Name::Id(id.into())),
-        (None, Some(key)) => Ok(Name::External(key)),
+        (Some(id), None) => Ok(CaseIdentifier::Id(id.into())),
+        (None, Some(key)) => Ok(CaseIdentifier::External(key)),
         (None, None) => Err(refusal("required")),
         (Some(_), Some(_)) => Err(refusal("not_both")),
     }

@@ -21,14 +21,14 @@ use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 
 use super::details::{join, merge_of, note_merged_id};
-use super::record::{Before, Merge, Outcome};
+use super::record::{CaseBefore, Merge, MergeOutcome};
 use super::store::duplicate_link_in_txn;
 use super::{choice, moves, protection};
 use crate::tables::CaseFile;
 
 /// How a request names a case.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Name {
+pub enum CaseIdentifier {
     Id(CaseId),
     External(ExternalRef),
 }
@@ -36,8 +36,8 @@ pub enum Name {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewMerge {
     /// The case that remains.
-    pub case: Name,
-    pub duplicate: Name,
+    pub case: CaseIdentifier,
+    pub duplicate: CaseIdentifier,
     pub reason: String,
     /// Whether different dates of birth are accepted.
     pub confirmed: bool,
@@ -52,7 +52,7 @@ pub async fn merge(
     services: &Services,
     caller: &Caller,
     new: NewMerge,
-) -> Result<Outcome, ServiceError> {
+) -> Result<MergeOutcome, ServiceError> {
     let (today, names) = (services.today(), [new.case.clone(), new.duplicate.clone()]);
     let merged = services.work(caller).write(async move |unit| {
         let ids = [
@@ -64,12 +64,12 @@ pub async fn merge(
             refuse_only_named(unit.caller, case, local_day(unit.now))?;
         }
         let mut case = stored.clone();
-        if let [Name::External(kept), Name::External(gone)] = [&new.case, &new.duplicate]
+        if let [CaseIdentifier::External(kept), CaseIdentifier::External(gone)] = [&new.case, &new.duplicate]
             && kept.system == gone.system
         {
             note_merged_id(&mut case, [kept, gone])?;
         }
-        let named = |case: &Case, name: &Name| duplicates(case).into_iter().find(|it| name.is(it));
+        let named = |case: &Case, name: &CaseIdentifier| duplicates(case).into_iter().find(|it| name.is(it));
         if case.id == duplicate.id {
             let earlier = named(&case, &new.duplicate).or_else(|| named(&case, &new.case));
             let Some(earlier) = earlier.filter(|_| new.case != new.duplicate) else {
@@ -81,7 +81,7 @@ pub async fn merge(
             }
             let stored = case_get(unit.tx, unit.council, &CaseScope::all(), earlier.id).await?;
             let merge = merge_of(&stored.ok_or(ServiceError::NotFound)?)?;
-            return Ok(Outcome { case_id: case.id, duplicate_id: earlier.id, merge });
+            return Ok(MergeOutcome { case_id: case.id, duplicate_id: earlier.id, merge });
         }
         if named(&duplicate, &new.duplicate).is_some() {
             let message =
@@ -108,8 +108,8 @@ pub async fn merge(
     // The router logs refused attempts only for this service's case ids, so those that use external ids are logged here.
     if matches!(merged, Err(ServiceError::Invalid(_))) && !caller.scope.is_whole_council() {
         let external = names.into_iter().filter_map(|name| match name {
-            Name::External(key) => Some((ReferredKind::Case, key)),
-            Name::Id(_) => None,
+            CaseIdentifier::External(key) => Some((ReferredKind::Case, key)),
+            CaseIdentifier::Id(_) => None,
         });
         let named = Named { ids: Vec::new(), external: external.collect(), reference: None };
         record_refusal(services, caller, named, false).await?;
@@ -123,7 +123,7 @@ async fn merge_in_txn(
     duplicate: Case,
     reason: String,
     today: NaiveDate,
-) -> Result<Outcome, ServiceError> {
+) -> Result<MergeOutcome, ServiceError> {
     let mut own = CaseFile::load(unit.tx, unit.council, case.id).await?;
     let other = CaseFile::load(unit.tx, unit.council, duplicate.id).await?;
     moves::end_replaced_entries(unit, &mut own, &other, today).await?;
@@ -133,8 +133,8 @@ async fn merge_in_txn(
         moved,
         left,
         filled: Vec::new(),
-        case: Before::of(&case),
-        duplicate: Before::of(&duplicate),
+        case: CaseBefore::of(&case),
+        duplicate: CaseBefore::of(&duplicate),
     };
     if duplicate.restricted && !case.restricted {
         protection::revoke_unused(unit, &own).await?;
@@ -148,12 +148,12 @@ async fn merge_in_txn(
         !own.lists.is_empty() || own.events.iter().any(|it| Teller::of(&it.source) != Teller::Api);
     join(&mut case, &mut duplicate, &mut merge, has_imported, today)?;
     duplicate_link_in_txn(unit.tx, unit.council, duplicate.id, Some(case.id)).await?;
-    let outcome = Outcome { case_id: case.id, duplicate_id: duplicate.id, merge };
+    let outcome = MergeOutcome { case_id: case.id, duplicate_id: duplicate.id, merge };
     store(unit, [duplicate, case], reason).await?;
     Ok(outcome)
 }
 
-impl Name {
+impl CaseIdentifier {
     fn is(&self, duplicate: &Duplicate) -> bool {
         match self {
             Self::Id(id) => duplicate.id == *id,
@@ -167,10 +167,14 @@ impl Name {
 }
 
 /// Finds the case that a request names. If it was merged, the remaining case is returned.
-async fn find(unit: &mut Unit<'_>, name: &Name, stem: &str) -> Result<CaseId, ServiceError> {
+async fn find(
+    unit: &mut Unit<'_>,
+    name: &CaseIdentifier,
+    stem: &str,
+) -> Result<CaseId, ServiceError> {
     let id = match name {
-        Name::Id(id) => Some(*id),
-        Name::External(key) => {
+        CaseIdentifier::Id(id) => Some(*id),
+        CaseIdentifier::External(key) => {
             let found = external_ref_find(unit.tx, unit.council, ReferredKind::Case, key).await?;
             found.map(|id| CaseId::from(*id.as_uuid()))
         }

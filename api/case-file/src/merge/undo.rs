@@ -10,16 +10,16 @@ use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
-use super::details::{merge_of, part};
+use super::details::{merge_of, separate};
 use super::parting::Parting;
-use super::record::{Items, Merge, Outcome};
+use super::record::{Merge, MergeOutcome, RecordKeys};
 use super::service::{lock, store};
 use super::store::duplicate_link_in_txn;
 use super::{choice, moves, protection};
 use crate::tables::CaseFile;
 
 /// An undo that has passed its checks.
-struct Plan {
+struct CheckedUndo {
     /// The remaining case.
     case: Case,
     duplicate: Case,
@@ -30,7 +30,7 @@ struct Plan {
     own: CaseFile,
     parting: Parting,
     /// The records that go back to the duplicate.
-    back: Items,
+    back: RecordKeys,
 }
 
 /// Gives a duplicate its records, ids and references back.
@@ -43,7 +43,7 @@ pub async fn undo(
     caller: &Caller,
     id: CaseId,
     reason: String,
-) -> Result<Outcome, ServiceError> {
+) -> Result<MergeOutcome, ServiceError> {
     let today = services.today();
     let undone = services.work(caller).write(async move |unit| {
         let into = merged_into(&case_of(unit.tx, unit.caller, id).await?).ok_or_else(not_merged)?;
@@ -72,7 +72,7 @@ async fn plan(
     caller: &Caller,
     [into, id]: [CaseId; 2],
     today: NaiveDate,
-) -> Result<Plan, ServiceError> {
+) -> Result<CheckedUndo, ServiceError> {
     let case = case_of(conn, caller, into).await?;
     refuse_only_named(caller, &case, today)?;
     let duplicate = case_of(conn, caller, id).await?;
@@ -86,16 +86,16 @@ async fn plan(
     let own = CaseFile::load(conn, &caller.council, into).await?;
     let parting = Parting::of(conn, &caller.council, into, &duplicate, today).await?;
     let back = choice::for_undo(&own, &(&merge.moved | &parting.created(&own)))?;
-    Ok(Plan { case, duplicate, last, merge, own, parting, back })
+    Ok(CheckedUndo { case, duplicate, last, merge, own, parting, back })
 }
 
 async fn undo_in_txn(
     unit: &mut Unit<'_>,
-    plan: Plan,
+    plan: CheckedUndo,
     reason: String,
     today: NaiveDate,
-) -> Result<Outcome, ServiceError> {
-    let Plan { case, duplicate, last, merge, mut own, parting, back } = plan;
+) -> Result<MergeOutcome, ServiceError> {
+    let CheckedUndo { case, duplicate, last, merge, mut own, parting, back } = plan;
     let (into, id) = (case.id, duplicate.id);
     let other = CaseFile::load(unit.tx, unit.council, id).await?;
     let restored = parting.events(&mut own, &other, &back)?;
@@ -123,16 +123,16 @@ async fn undo_in_txn(
     {
         protection::hold(unit, id, hold).await?;
     }
-    protection::share(unit, (&case, &merge.case), &own, &other).await?;
-    protection::share(unit, (&duplicate, &merge.duplicate), &other, &own).await?;
-    part(&mut case, &mut duplicate, &merge, last)?;
+    protection::share(unit, &case, &merge.case, &own, &other).await?;
+    protection::share(unit, &duplicate, &merge.duplicate, &other, &own).await?;
+    separate(&mut case, &mut duplicate, &merge, last)?;
     moves::rename(unit, &merged_name, &case).await?;
     parting.keep_open(&mut case, &own);
     parting.keep_open(&mut duplicate, &other);
     parting.note_missed_imports(unit, [&mut case, &mut duplicate], merge.at).await?;
     duplicate_link_in_txn(unit.tx, unit.council, id, None).await?;
     store(unit, [case, duplicate], reason).await?;
-    Ok(Outcome { case_id: into, duplicate_id: id, merge: Merge { moved: back, ..merge } })
+    Ok(MergeOutcome { case_id: into, duplicate_id: id, merge: Merge { moved: back, ..merge } })
 }
 
 fn not_merged() -> ServiceError {

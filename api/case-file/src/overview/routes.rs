@@ -13,14 +13,16 @@ use permanence_service::CouncilContext;
 use permanence_service::access::is_in_scope;
 
 use super::views::CaseOverview;
-use super::views_parts::{Readers, overview};
+use super::views_parts::{PermittedContexts, overview};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_case_overview);
 }
 
 /// The caller's context under a further permission `T`, or `None` if they lack it.
-pub(crate) async fn also<T: Scope>(who: &Authz<impl Scope>) -> Reply<Option<CouncilContext>> {
+pub(crate) async fn context_with<T: Scope>(
+    who: &Authz<impl Scope>,
+) -> Reply<Option<CouncilContext>> {
     who.if_permitted::<T>().await?.map(|who| who.context()).transpose()
 }
 
@@ -44,16 +46,16 @@ async fn get_case_overview(
 ) -> Reply<Json<CaseOverview>> {
     let (context, today) = (who.context()?, who.services().today());
     let case = cases::get(&context.services, &context.caller, path.case_id.into()).await?;
-    let readers = Readers {
-        panel: covering(also::<scope::PanelRead>(&who).await?, &case).await?,
-        drift: covering(also::<scope::ExceptionsRead>(&who).await?, &case).await?,
-        forms: covering(also::<scope::FormsRead>(&who).await?, &case).await?,
+    let permitted = PermittedContexts {
+        panel: covering(context_with::<scope::PanelRead>(&who).await?, &case).await?,
+        drift: covering(context_with::<scope::ExceptionsRead>(&who).await?, &case).await?,
+        forms: covering(context_with::<scope::FormsRead>(&who).await?, &case).await?,
     };
-    let extent = if readers.panel.is_some() { Extent::All } else { Extent::Status };
+    let extent = if permitted.panel.is_some() { Extent::All } else { Extent::Status };
     catch_up(&context, About::Case(case.id), extent).await?;
     let child = child_of(&context, case.id).await?;
     let sheet = child.sheet(context.policy(today)?.dictionary(), today)?;
-    Ok(Json(overview(&context, &readers, &sheet).await?))
+    Ok(Json(overview(&context, &permitted, &sheet).await?))
 }
 
 /// Keeps a context only if its scope includes the case. A permission that comes from another role may cover fewer cases.

@@ -66,8 +66,8 @@ impl CareMove {
     }
 
     fn new(time: &TimeInCare, left: &Home, next: &Home, lost: &[NaiveDate]) -> Self {
-        let is_at_home = |it: &&Episode| {
-            it.placement.is_none_or(|code| code.group() != PlacementGroup::Temporary)
+        let is_at_home = |episode: &&Episode| {
+            episode.placement.is_none_or(|code| code.group() != PlacementGroup::Temporary)
         };
         let at_home = || time.episodes.iter().filter(is_at_home);
         let last =

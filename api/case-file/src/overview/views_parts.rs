@@ -62,7 +62,7 @@ use crate::facts::routes::CaseFactView;
 const MAX_ENTRIES: u16 = 200;
 
 /// The caller's context under each further permission; `None` unless that permission covers the case.
-pub(super) struct Readers {
+pub(super) struct PermittedContexts {
     pub(super) panel: Option<CouncilContext>,
     pub(super) drift: Option<CouncilContext>,
     pub(super) forms: Option<CouncilContext>,
@@ -96,7 +96,7 @@ struct DriftPart {
 
 pub(super) async fn overview(
     context: &CouncilContext,
-    readers: &Readers,
+    permitted: &PermittedContexts,
     sheet: &Sheet<'_>,
 ) -> Reply<CaseOverview> {
     let CouncilContext { services, caller, .. } = context;
@@ -104,9 +104,9 @@ pub(super) async fn overview(
     let (mut case, (events, _), panel, drift, form_submissions) = try_join!(
         Box::pin(case_part(context, case)),
         list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
-        Box::pin(panel_part(readers.panel.as_ref(), sheet)),
-        Box::pin(drift_part(readers, sheet)),
-        form_part(readers.forms.as_ref(), case),
+        Box::pin(panel_part(permitted.panel.as_ref(), sheet)),
+        Box::pin(drift_part(permitted, sheet)),
+        form_part(permitted.forms.as_ref(), case),
     )?;
     if drift.has_nothing_to_report {
         case.operations.refuse("createExceptionReport", "The child has no finding to report.");
@@ -215,9 +215,12 @@ async fn panel_part(
     Ok(PanelPart { bookings, decisions, tasks, bookings_to_check, review_asked_by })
 }
 
-async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, ServiceError> {
-    let Some(context) = &readers.drift else { return Ok(DriftPart::default()) };
-    let sight = Sight::of(&context.caller, readers.panel.as_ref().map(|it| &it.caller));
+async fn drift_part(
+    permitted: &PermittedContexts,
+    sheet: &Sheet<'_>,
+) -> Result<DriftPart, ServiceError> {
+    let Some(context) = &permitted.drift else { return Ok(DriftPart::default()) };
+    let sight = Sight::of(&context.caller, permitted.panel.as_ref().map(|it| &it.caller));
     let (case, today) = (&sheet.child.case, sheet.as_of);
     let filter = FindingFilter { case_id: Some(case.id), ..FindingFilter::default() };
     let question = FindingQuestion::first(usize::from(MAX_ENTRIES), filter, today);
@@ -232,7 +235,7 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
         trackers::list(context, entries, None, MAX_ENTRIES),
         context.ask_several(capabilities, today, facts.clone()),
     )?;
-    let followed = FollowedDecisions::load(readers.panel.as_ref(), &entries).await?;
+    let followed = FollowedDecisions::load(permitted.panel.as_ref(), &entries).await?;
     let names = Names::default().with_case(case);
     let policy = context.policy(today)?;
     let (listed, asked) = (found.listed.as_deref(), context.council.ask(today, facts).question);

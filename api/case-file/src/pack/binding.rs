@@ -15,7 +15,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use super::record::{Contents, Gap};
+use super::record::{Contents, SubstitutePage};
 
 const LOG_TARGET: &str = "permanence_api::pack";
 
@@ -70,11 +70,11 @@ fn scratch(context: &CouncilContext) -> Result<File, ServiceError> {
 async fn fetched(
     context: &CouncilContext,
     stored: &PaperFile,
-) -> Result<Result<File, Gap>, ServiceError> {
+) -> Result<Result<File, SubstitutePage>, ServiceError> {
     let mut file = scratch(context)?;
     match copy(&context.services, &context.caller.council, stored, &mut file).await {
         Err(ServiceError::NotFound | ServiceError::Internal(StoreError::Corrupt(_))) => {
-            Ok(Err(Gap::lost()))
+            Ok(Err(SubstitutePage::lost()))
         }
         copied => copied.map(|()| Ok(file)),
     }
@@ -100,20 +100,21 @@ pub(super) async fn as_pdf(
         for paper in &item.papers {
             let file = match &paper.file {
                 Ok((file, _)) if file.file_type == FileType::Pdf => fetched(context, file).await?,
-                Ok((file, _)) => Err(Gap::not_pdf(file.file_type)),
-                Err(gap) => Err(gap.clone()),
+                Ok((file, _)) => Err(SubstitutePage::not_pdf(file.file_type)),
+                Err(substitute) => Err(substitute.clone()),
             };
-            let gap = match file {
+            let substitute = match file {
                 Ok(file) => {
                     let entry = paper.entry(None);
                     let omission;
                     (pack, omission) = pack.step(move |pack| pack.paper(entry, file)).await?;
-                    omission.map(Gap::of)
+                    omission.map(SubstitutePage::of)
                 }
-                Err(gap) => Some(gap),
+                Err(substitute) => Some(substitute),
             };
-            if let Some(gap) = gap {
-                pack = add(pack, paper.entry(Some(&gap)), gap.page(item, paper)).await?;
+            if let Some(substitute) = substitute {
+                pack =
+                    add(pack, paper.entry(Some(&substitute)), substitute.page(item, paper)).await?;
             }
         }
     }
@@ -151,7 +152,7 @@ pub(super) async fn as_zip(
         for (paper, place) in item.papers.iter().zip(1..) {
             let file = match &paper.file {
                 Ok((file, name)) => fetched(context, file).await?.map(|file| (file, name)),
-                Err(gap) => Err(gap.clone()),
+                Err(substitute) => Err(substitute.clone()),
             };
             let start = format!("{folder}/{place:02}");
             match file {
@@ -160,11 +161,11 @@ pub(super) async fn as_zip(
                     rows.push(paper.entry(None).row(name.clone()));
                     (zip, ()) = zip.step(move |zip| original(zip, name, file)).await?;
                 }
-                Err(gap) => {
-                    let what = if gap.blocks.is_empty() { "not-included" } else { "record" };
+                Err(substitute) => {
+                    let what = if substitute.blocks.is_empty() { "not-included" } else { "record" };
                     let name = format!("{start}-{what}.pdf");
-                    rows.push(paper.entry(Some(&gap)).row(name.clone()));
-                    zip = add(zip, name, gap.page(item, paper)).await?;
+                    rows.push(paper.entry(Some(&substitute)).row(name.clone()));
+                    zip = add(zip, name, substitute.page(item, paper)).await?;
                 }
             }
         }

@@ -4,11 +4,11 @@ use permanence_pages::{Block, Document, Omission, Text};
 use permanence_panel::papers::file_type::FileType;
 use permanence_panel::papers::record::Paper;
 
-use super::record::{Gap, PackItem, PackPaper};
+use super::record::{PackItem, PackPaper, SubstitutePage};
 
 const IN_ZIP: &str = "The zip file of this pack has the original.";
 
-impl Gap {
+impl SubstitutePage {
     fn new(note: &str, text: impl Into<String>) -> Self {
         Self { note: note.to_owned(), text: text.into(), blocks: Vec::new() }
     }

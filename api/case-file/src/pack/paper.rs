@@ -20,8 +20,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
-use super::record::Gap;
-use super::service::Reader;
+use super::record::{PackReader, SubstitutePage};
 
 /// Maximum number of a child's forms of one kind, and of their exception reports.
 const MAX_RECORDS: u16 = 200;
@@ -41,11 +40,12 @@ pub(super) fn is_on_item(entry: &AgendaItem, paper: &Paper, entries: &[AgendaIte
 
 /// Returns a paper's file with its name, or the page that replaces it. `entries` are the agenda items that the reader sees.
 pub(super) async fn content(
-    reader: &Reader,
+    reader: &PackReader,
     policy: &Policy,
-    (item, entries): (&Item, &[AgendaItem]),
+    item: &Item,
+    entries: &[AgendaItem],
     paper: &Paper,
-) -> Result<Result<(PaperFile, String), Gap>, ServiceError> {
+) -> Result<Result<(PaperFile, String), SubstitutePage>, ServiceError> {
     let (context, booking) = (&reader.panel, &item.booking);
     let sharing = item.with_same_carers(context).await?;
     let is_together = |it: &&AgendaItem| {
@@ -56,13 +56,13 @@ pub(super) async fn content(
     let together: Vec<&AgendaItem> = entries.iter().filter(is_together).collect();
     let first = together.iter().find(|it| it.received.iter().any(|it| is_same(it, paper)));
     if let Some(first) = first.filter(|it| it.listed.booking.id != booking.id) {
-        return Ok(Err(Gap::shared(&first.case.full_name())));
+        return Ok(Err(SubstitutePage::shared(&first.case.full_name())));
     }
     if visible(&context.services, &context.caller, vec![paper.case_id]).await?.is_empty() {
-        return Ok(Err(Gap::hidden()));
+        return Ok(Err(SubstitutePage::hidden()));
     }
     if !may_read(context, &reader.privilege, paper).await? {
-        return Ok(Err(Gap::privileged()));
+        return Ok(Err(SubstitutePage::privileged()));
     }
     if let Some(file) = paper.file() {
         let name = paper.file_name(&file);
@@ -74,7 +74,7 @@ pub(super) async fn content(
     let context = match (is_later && paper.record().is_some(), &reader.panel_today) {
         (false, _) => context,
         (true, Some(today)) => today,
-        (true, None) => return Ok(Err(Gap::not_printed())),
+        (true, None) => return Ok(Err(SubstitutePage::not_printed())),
     };
     let mut page = Document::default();
     if paper.record() == Some(RecordKind::ExceptionReport) {
@@ -89,9 +89,9 @@ pub(super) async fn content(
         form(context, paper, cases).await?.iter().for_each(|it| add_answers(&mut page, policy, it));
     }
     Ok(Err(match (page.blocks.is_empty(), paper.record()) {
-        (false, _) => Gap::printed(page.blocks),
-        (true, None) => Gap::without_file(paper),
-        (true, Some(_)) => Gap::not_printed(),
+        (false, _) => SubstitutePage::printed(page.blocks),
+        (true, None) => SubstitutePage::without_file(paper),
+        (true, Some(_)) => SubstitutePage::not_printed(),
     }))
 }
 
@@ -131,9 +131,10 @@ fn add_report(page: &mut Document, policy: &Policy, report: &ExceptionReport) {
         .paragraph(report.finding.message.as_str());
     page.heading(3, "Reasons for the delay").paragraph(report.reasons.as_str());
     page.heading(3, "Plan").paragraph(report.plan.as_str());
-    let signatures = report.signatures.iter().filter(|it| !it.set_aside).map(|it| {
-        let (post, on) = (label(policy, it.role.as_str()), date_text(local_day(it.signed_at)));
-        vec![post.into(), it.name.clone().unwrap_or_default().into(), on.into()]
+    let signatures = report.signatures.iter().filter(|it| !it.set_aside).map(|signature| {
+        let (post, on) =
+            (label(policy, signature.role.as_str()), date_text(local_day(signature.signed_at)));
+        vec![post.into(), signature.name.clone().unwrap_or_default().into(), on.into()]
     });
     page.heading(3, "Signatures").table(&["Post", "Name", "Date"], signatures.collect());
 }

@@ -11,8 +11,9 @@ use permanence_panel::posts::views::privilege;
 use permanence_panel::sittings::routes::SittingPath;
 
 use super::binding::{as_pdf, as_zip, not_written, turn};
-use super::service::{Reader, contents};
-use crate::overview::routes::also;
+use super::record::PackReader;
+use super::service::contents;
+use crate::overview::routes::context_with;
 
 const PDF: &str = "application/pdf";
 const ZIP: &str = "application/zip";
@@ -80,11 +81,11 @@ async fn get_sitting_pack(
         Problem::new(ProblemCode::Unavailable, "Other packs are being built. Try again.")
     })?;
     let again = who.if_permitted::<scope::PanelRead>().await?;
-    let reader = Reader {
+    let reader = PackReader {
         panel: who.context()?,
         panel_today: again.map(|it| it.without_past_seats().context()).transpose()?,
-        cases: also::<scope::CasesRead>(&who).await?,
-        drift: also::<scope::ExceptionsRead>(&who).await?,
+        cases: context_with::<scope::CasesRead>(&who).await?,
+        drift: context_with::<scope::ExceptionsRead>(&who).await?,
         privilege: privilege(&who).await?,
     };
     let contents = contents(&reader, path.sitting_id.into()).await?;

@@ -16,7 +16,6 @@ use permanence_panel::decisions::service as decisions;
 use permanence_panel::papers::kept::Kept;
 use permanence_panel::papers::record::Paper;
 use permanence_panel::people::names::Names;
-use permanence_panel::posts::privilege::Privilege;
 use permanence_panel::sittings::page::{date_text, opened};
 use permanence_panel::sittings::record::Sitting;
 use permanence_service::codes::label;
@@ -24,23 +23,13 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
 
 use super::paper::{content, is_on_item, is_same};
-use super::record::{Contents, Gap, PackItem, PackPaper};
+use super::record::{Contents, PackItem, PackPaper, PackReader, SubstitutePage};
 use super::summary::Summary;
 
 /// Maximum number of findings of drift, and of decisions, for one child.
 const MAX_ENTRIES: u16 = 200;
 
-/// The reader of a pack: their context under each permission, or `None` if they lack it.
-pub(super) struct Reader {
-    pub panel: CouncilContext,
-    /// Like `panel`, but without the cases that the reader may see only as a former panel member.
-    pub panel_today: Option<CouncilContext>,
-    pub cases: Option<CouncilContext>,
-    pub drift: Option<CouncilContext>,
-    pub privilege: Privilege,
-}
-
-pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents, ServiceError> {
+pub(super) async fn contents(reader: &PackReader, id: SittingId) -> Result<Contents, ServiceError> {
     let context = &reader.panel;
     let (sitting, entries) = lists::agenda(context, id).await?;
     let policy = context.policy(sitting.held_on)?;
@@ -62,7 +51,7 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
             folder: folder(entry, &entries),
             summary: summary.page(policy, &title, entry),
             title,
-            papers: papers(reader, policy, &judged, (&entries, &mut printed)).await?,
+            papers: papers(reader, policy, &judged, &entries, &mut printed).await?,
         });
     }
     Ok(Contents {
@@ -99,7 +88,7 @@ async fn front(
     Ok(front)
 }
 
-async fn care(reader: &Reader, id: CaseId) -> Result<Option<Child>, ServiceError> {
+async fn care(reader: &PackReader, id: CaseId) -> Result<Option<Child>, ServiceError> {
     let Some(context) = &reader.cases else { return Ok(None) };
     match child_to_show(context, id).await {
         Err(ServiceError::NotFound) => Ok(None),
@@ -107,7 +96,7 @@ async fn care(reader: &Reader, id: CaseId) -> Result<Option<Child>, ServiceError
     }
 }
 
-async fn drift(reader: &Reader, id: CaseId) -> Result<Vec<Finding>, ServiceError> {
+async fn drift(reader: &PackReader, id: CaseId) -> Result<Vec<Finding>, ServiceError> {
     let Some(CouncilContext { services, caller, council }) = &reader.drift else {
         return Ok(Vec::new());
     };
@@ -133,10 +122,11 @@ async fn earlier_decisions(
 /// The papers of a booking in the order in which they were recorded, then the forms that go with them, and then the missing papers.
 /// `printed` has the forms that siblings of the same agenda item have already included.
 async fn papers(
-    reader: &Reader,
+    reader: &PackReader,
     policy: &Policy,
     judged: &Judged,
-    (entries, printed): (&[AgendaItem], &mut Vec<Paper>),
+    entries: &[AgendaItem],
+    printed: &mut Vec<Paper>,
 ) -> Result<Vec<PackPaper>, ServiceError> {
     let mut beside =
         judged.item.records_beside_papers(&reader.panel, judged.judgement.as_of).await?;
@@ -148,14 +138,14 @@ async fn papers(
     let kept = Kept::of(&present, &judged.item);
     let all = received.iter().filter(|it| !it.is_approval_among(received)).chain(&beside);
     for paper in all.filter_map(|it| kept.paper(it.clone())) {
-        let file = content(reader, policy, (&judged.item, entries), &paper).await?;
+        let file = content(reader, policy, &judged.item, entries, &paper).await?;
         papers.push(PackPaper { title: label(policy, paper.document.as_str()), file });
     }
     for entry in &judged.judgement.checklist {
         if entry.required && entry.received_at.is_none() {
             let kinds = entry.document.as_str().split('|');
             let title = kinds.map(|code| label(policy, code)).join(" or ");
-            papers.push(PackPaper { title, file: Err(Gap::missing()) });
+            papers.push(PackPaper { title, file: Err(SubstitutePage::missing()) });
         }
     }
     Ok(papers)

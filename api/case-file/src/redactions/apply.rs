@@ -13,8 +13,8 @@ use permanence_store::files::files_remove_in_txn;
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::{Value, json};
 
-use super::gather::Gathered;
-use super::piece::{Ids, Piece, Place, State, id_at};
+use super::gather::GatheredPieces;
+use super::piece::{Ids, Piece, PieceLocation, State, id_at};
 use super::record::{Redaction, Removed};
 use super::store::{links_delete_in_txn, response_delete_in_txn};
 use crate::tables::Table;
@@ -23,11 +23,11 @@ use crate::tables::store::typed;
 /// Stores the records and responses, and returns the edited rows of the log.
 pub(super) async fn records(
     unit: &mut Unit<'_>,
-    all: &mut Gathered,
+    all: &mut GatheredPieces,
 ) -> Result<(Removed, Vec<Changes>), ServiceError> {
     all.edit_dependent(unit.now)?;
     let mut changed: Vec<&Piece> = all.changed().collect();
-    changed.sort_by_key(|piece| piece.place);
+    changed.sort_by_key(|piece| piece.location);
     let deleted = || changed.iter().filter(|it| it.is_record() && it.state == State::Removed);
     let cases: Vec<CaseId> =
         all.cases.iter().copied().filter(|id| deleted().any(|it| it.id == id.untyped())).collect();
@@ -37,8 +37,8 @@ pub(super) async fn records(
 
     let mut removed = Removed::default();
     for piece in &changed {
-        match (piece.place, piece.state) {
-            (Place::Record(table), State::Removed) => {
+        match (piece.location, piece.state) {
+            (PieceLocation::Record(table), State::Removed) => {
                 if table.delete(unit.tx, unit.council, piece.id, &piece.document).await? != 1 {
                     return Err(StoreError::Corrupt("a redacted record was not deleted").into());
                 }
@@ -48,16 +48,16 @@ pub(super) async fn records(
                 }
                 removed.deleted_records += 1;
             }
-            (Place::Record(table), _) => {
+            (PieceLocation::Record(table), _) => {
                 table.update(unit, piece.id, &piece.document).await?;
                 removed.edited_records += 1;
             }
-            (Place::Response(index), _) => {
+            (PieceLocation::Response(index), _) => {
                 if let Some(response) = all.responses.get(index) {
                     response_delete_in_txn(unit.tx, unit.council, response).await?;
                 }
             }
-            (Place::Event(..) | Place::Reason(_), _) => {}
+            (PieceLocation::Event(..) | PieceLocation::Reason(_), _) => {}
         }
     }
     Ok((removed, all.edited_rows()))
@@ -104,10 +104,11 @@ fn note_removal(unit: &mut Unit<'_>, piece: &Piece) -> Result<(), ServiceError> 
     unit.audit_as(subject, &json!({ "id": id, "version": version, "removed": true }), None)
 }
 
-impl Gathered {
+impl GatheredPieces {
     /// Updates the versions and digests that depend on the edited pieces.
     fn edit_dependent(&mut self, now: DateTime<Utc>) -> Result<(), ServiceError> {
-        let of = |table| self.changed().filter(move |it| it.place == Place::Record(table));
+        let of =
+            |table| self.changed().filter(move |it| it.location == PieceLocation::Record(table));
         // The version of a sitting changes with its attendance.
         let sittings: Ids =
             of(Table::Attendance).filter_map(|it| id_at(&it.document, "/sittingId")).collect();
@@ -147,9 +148,9 @@ impl Gathered {
     /// The files of the removed papers that no other paper has.
     fn unused_files(&self) -> Vec<AnyId> {
         let of = |is_removed: bool| -> Ids {
-            let papers = self.pieces.iter().filter(|it| {
-                it.place == Place::Record(Table::Papers)
-                    && (it.state == State::Removed) == is_removed
+            let papers = self.pieces.iter().filter(|piece| {
+                piece.location == PieceLocation::Record(Table::Papers)
+                    && (piece.state == State::Removed) == is_removed
             });
             let files = papers.filter_map(|it| it.document.pointer("/details/files")?.as_array());
             files.flatten().filter_map(|file| id_at(file, "/id")).collect()
@@ -160,12 +161,14 @@ impl Gathered {
     fn edited_rows(&self) -> Vec<Changes> {
         let mut rows = std::collections::BTreeMap::new();
         for piece in self.changed() {
-            let (Place::Event(at, _) | Place::Reason(at)) = piece.place else { continue };
+            let (PieceLocation::Event(at, _) | PieceLocation::Reason(at)) = piece.location else {
+                continue;
+            };
             let Some(stored) = self.rows.get(at) else { continue };
             let row = rows.entry(at).or_insert_with(|| stored.clone());
             let left = (piece.state == State::Edited).then_some(&piece.document);
-            match (piece.place, left) {
-                (Place::Event(_, index), left) => match (row.events.get_mut(index), left) {
+            match (piece.location, left) {
+                (PieceLocation::Event(_, index), left) => match (row.events.get_mut(index), left) {
                     (Some(event), Some(left)) => event.document = Some(left.to_string()),
                     (Some(event), None) => event.remove_record(),
                     (None, _) => {}

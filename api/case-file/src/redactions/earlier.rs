@@ -9,16 +9,16 @@ use permanence_service::ServiceError;
 use permanence_store::ids::AnyId;
 use serde_json::Value;
 
-use super::gather::Gathered;
-use super::piece::{About, Ids, Leaf, Piece, Place, names};
+use super::gather::GatheredPieces;
+use super::piece::{About, Ids, Leaf, Piece, PieceLocation, names};
 use super::plan::Texts;
 use crate::tables::reader_of;
-use crate::tables::store::Reader;
+use crate::tables::store::TableReader;
 
 /// Fields that say when a version was made. They are never blanked, and nor are fields that end in `Id`.
 const BOOKKEEPING: [&str; 5] = ["version", "createdAt", "updatedAt", "recordedAt", BLANKED];
 
-impl Gathered {
+impl GatheredPieces {
     pub(super) fn remove_earlier_values(
         &mut self,
         id: AnyId,
@@ -38,9 +38,10 @@ impl Gathered {
         let mut former_names = names(self.pieces.iter().filter(|it| is_earlier(it)));
 
         self.remove_sent_names(&record);
-        self.mark(|it| is_earlier(it) && matches!(it.place, Place::Reason(_)));
+        self.mark(|it| is_earlier(it) && matches!(it.location, PieceLocation::Reason(_)));
         self.remove_responses(&Ids::from([id]));
-        let is_version = |it: &Piece| is_earlier(it) && matches!(it.place, Place::Event(..));
+        let is_version =
+            |it: &Piece| is_earlier(it) && matches!(it.location, PieceLocation::Event(..));
         for piece in self.pieces.iter_mut().filter(|it| is_version(it)) {
             if blank(&mut piece.document, &record.document, table) {
                 piece.note_edit();
@@ -94,7 +95,7 @@ fn is_sent(leaf: &Leaf<'_>) -> bool {
 
 /// Empties each field of an `earlier` version that differs from the `current` one, unless the record needs it.
 /// Returns whether it changed any.
-fn blank(earlier: &mut Value, current: &Value, table: Option<&Reader>) -> bool {
+fn blank(earlier: &mut Value, current: &Value, table: Option<&TableReader>) -> bool {
     let Value::Object(members) = earlier else { return false };
     let mut is_edited = false;
     for (name, value) in members.iter_mut() {
@@ -123,7 +124,7 @@ fn blank(earlier: &mut Value, current: &Value, table: Option<&Reader>) -> bool {
         };
         let mut trial = current.clone();
         trial.as_object_mut().map(|members| members.insert(name.clone(), emptied.clone()));
-        if *value != emptied && table.is_some_and(|it| (it.as_today)(&trial).is_some()) {
+        if *value != emptied && table.is_some_and(|it| (it.in_current_form)(&trial).is_some()) {
             (*value, is_edited) = (emptied, true);
         }
     }

@@ -12,16 +12,16 @@ use permanence_store::ids::{AnyId, CaseId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
-use super::piece::{About, Ids, Piece, Place, State, id_at, names};
+use super::piece::{About, Ids, Piece, PieceLocation, State, id_at, names};
 use super::store::{
-    StoredResponse, actions_naming, attendance_subjects, response_list_naming, sittings_naming,
+    StoredResponse, attendance_subjects, response_list_naming, sittings_naming, tasks_naming,
 };
-use super::store_records::{pieces_of_actions, pieces_of_case, pieces_of_sitting};
+use super::store_records::{pieces_of_case, pieces_of_sitting, pieces_of_tasks};
 use crate::moved_papers::PaperMove;
 use crate::tables::Table;
 
 #[derive(Default)]
-pub(super) struct Gathered {
+pub(super) struct GatheredPieces {
     /// The case and its merged duplicates.
     pub(super) cases: Vec<CaseId>,
     /// The ids of these cases, and of every record that they have or had.
@@ -42,10 +42,10 @@ pub(super) async fn gather(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: Vec<CaseId>,
-) -> Result<Gathered, StoreError> {
+) -> Result<GatheredPieces, StoreError> {
     let own = cases.iter().map(|id| id.untyped()).collect();
     let owners = Owners::after_undo(conn, council, &cases).await?;
-    let mut all = Gathered { cases, own, owners, ..Gathered::default() };
+    let mut all = GatheredPieces { cases, own, owners, ..GatheredPieces::default() };
     for case in &all.cases {
         all.pieces.extend(pieces_of_case(conn, council, *case, About::Child).await?);
     }
@@ -55,10 +55,10 @@ pub(super) async fn gather(
 
     // Earlier versions count too, because a booking does not list all the sittings that it was moved from.
     let mut sittings: Ids = all.ids_at("/sittingId");
-    let mut actions = Ids::new();
+    let mut tasks = Ids::new();
     for name in names(all.pieces.iter()) {
         sittings.extend(sittings_naming(conn, council, &name).await?);
-        actions.extend(actions_naming(conn, council, &name).await?);
+        tasks.extend(tasks_naming(conn, council, &name).await?);
     }
     let mut related: BTreeSet<CaseId> =
         all.owners.versions.iter().filter_map(|it| it.event.case_id).collect();
@@ -75,7 +75,7 @@ pub(super) async fn gather(
         shared.extend(pieces.iter().filter_map(|(kind, piece)| Some(((*kind)?, piece.id))));
         all.pieces.extend(pieces.into_iter().map(|(_, piece)| piece));
     }
-    let without_case = pieces_of_actions(conn, council, &actions).await?;
+    let without_case = pieces_of_tasks(conn, council, &tasks).await?;
     shared.extend(without_case.iter().map(|(kind, piece)| (*kind, piece.id)));
     sittings.extend(without_case.iter().map(|(_, piece)| piece.id));
     all.pieces.extend(without_case.into_iter().map(|(_, piece)| piece));
@@ -91,7 +91,8 @@ pub(super) async fn gather(
     all.add(changes, About::Other)?;
     all.claim_left_behind();
 
-    let bookings = all.pieces.iter().filter(|it| it.place == Place::Record(Table::Bookings));
+    let bookings =
+        all.pieces.iter().filter(|it| it.location == PieceLocation::Record(Table::Bookings));
     let cases = all.cases.iter().map(|id| id.untyped());
     let named: Ids = bookings.map(|it| it.id).chain(cases).chain(sittings).collect();
     with_responses(conn, council, all, &named).await
@@ -101,13 +102,13 @@ pub(super) async fn gather(
 pub(super) async fn with_responses(
     conn: &mut Conn,
     council: &CouncilCode,
-    mut all: Gathered,
+    mut all: GatheredPieces,
     named: &Ids,
-) -> Result<Gathered, StoreError> {
+) -> Result<GatheredPieces, StoreError> {
     all.responses = response_list_naming(conn, council, named).await?;
     for (index, response) in all.responses.iter().enumerate() {
         all.pieces.push(Piece {
-            place: Place::Response(index),
+            location: PieceLocation::Response(index),
             about: About::Sitting,
             kind: String::new(),
             id: AnyId::from(uuid::Uuid::nil()),
@@ -122,7 +123,7 @@ pub(super) async fn with_responses(
     Ok(all)
 }
 
-impl Gathered {
+impl GatheredPieces {
     /// Adds these rows of the audit log as pieces, unless they are already gathered.
     pub(super) fn add(
         &mut self,
@@ -134,8 +135,8 @@ impl Gathered {
         for row in rows.into_iter().filter(|row| !known.contains(&position(row))) {
             let at = self.rows.len();
             for (index, event) in row.events.iter().enumerate() {
-                let piece = |place, document| Piece {
-                    place,
+                let piece = |location, document| Piece {
+                    location,
                     about: about(event.case_id),
                     kind: event.subject_kind.clone(),
                     id: event.subject_id.unwrap_or_else(|| event.id.untyped()),
@@ -144,10 +145,11 @@ impl Gathered {
                     state: State::Kept,
                 };
                 if let Some(text) = event.document.as_ref().filter(|_| !event.is_removed()) {
-                    self.pieces.push(piece(Place::Event(at, index), serde_json::from_str(text)?));
+                    self.pieces
+                        .push(piece(PieceLocation::Event(at, index), serde_json::from_str(text)?));
                 }
                 if let Some(why) = row.why.as_ref().filter(|_| index == 0) {
-                    self.pieces.push(piece(Place::Reason(at), json!({ "reason": why })));
+                    self.pieces.push(piece(PieceLocation::Reason(at), json!({ "reason": why })));
                 }
             }
             self.rows.push(row);

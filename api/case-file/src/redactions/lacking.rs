@@ -24,7 +24,7 @@ use super::waiting::{Content, Waiting};
 type Branches = BTreeMap<(bool, Option<AnyId>), Vec<Protections>>;
 
 /// The result of comparing a destruction log with a database.
-pub(super) struct Found {
+pub(super) struct LogComparison {
     /// The undecided entries that the database lacks.
     pub waiting: Vec<Waiting>,
     /// The names of the logged redactions that the database has.
@@ -38,7 +38,7 @@ pub(super) async fn find(
     lineage: &Lineage<'_>,
     store: &Store,
     council: &CouncilCode,
-) -> Result<Found, StoreError> {
+) -> Result<LogComparison, StoreError> {
     let (mut rejected, mut calendars) = (BTreeMap::<_, bool>::new(), Vec::new());
     let (mut redactions, mut branches) = (Vec::new(), Branches::new());
     for (number, it) in log.lines.iter().enumerate().filter(|(_, it)| it.line.council() == council)
@@ -67,10 +67,10 @@ pub(super) async fn find(
         .collect();
     let mut all = protections(&branches, store, council).await?;
     // A case that only a copy has, or that was disposed of, needs no protection here.
-    all.retain(|it| match &it.content {
+    all.retain(|entry| match &entry.content {
         Content::Protections(of, lost) if lost.change.is_none() => {
-            !disposed.contains(&(it.is_of_copy, *of))
-                && (!it.is_of_copy || log.checkpoints.is_none())
+            !disposed.contains(&(entry.is_of_copy, *of))
+                && (!entry.is_of_copy || log.checkpoints.is_none())
         }
         _ => true,
     });
@@ -99,7 +99,7 @@ pub(super) async fn find(
     let removals = all.iter().map(|it| i64::from(it.stops_start())).sum();
     all.retain(|it| !(decided.contains(&it.id) || is_settled(it)));
     all.iter_mut().for_each(|it| it.was_rejected = rejected.contains_key(&it.id));
-    Ok(Found { waiting: all, present, removals })
+    Ok(LogComparison { waiting: all, present, removals })
 }
 
 async fn protections(

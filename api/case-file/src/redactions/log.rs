@@ -98,11 +98,12 @@ impl Log {
 
     /// Adds the lines of a file.
     pub fn add(&mut self, file: &Path, text: &str) {
-        let is_valid = |it: &Labelled<Line>| match &it.line {
+        let is_valid = |labelled: &Labelled<Line>| match &labelled.line {
             Line::Redaction(entry) => entry.redaction.status == RedactionStatus::Approved,
             _ => true,
         };
-        for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+        let (text, _) = encoding_rs::UTF_8.decode_with_bom_removal(text.as_bytes());
+        for (line, number) in text.lines().zip(1..) {
             match serde_json::from_str(line).ok().filter(is_valid) {
                 Some(line) => self.lines.push(line),
                 None if line.trim().is_empty() => {}
@@ -174,7 +175,7 @@ pub(super) async fn unwritten(
 }
 
 /// Appends the [`unwritten`] lines to the log file.
-pub(super) async fn keep(
+pub(super) async fn append_unwritten(
     store: &Store,
     council: &CouncilCode,
     folder: &Path,
@@ -189,7 +190,7 @@ pub(super) async fn keep(
 pub(super) async fn finish(services: &Services, council: &CouncilCode) {
     let kept = async {
         if let Some(folder) = services.log_folder(council) {
-            keep(&services.store, council, folder).await?;
+            append_unwritten(&services.store, council, folder).await?;
         }
         write_checkpoint(services, council).await
     };

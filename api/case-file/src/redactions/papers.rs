@@ -9,12 +9,12 @@ use permanence_service::ServiceError;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
-use super::gather::Gathered;
-use super::piece::{About, Ids, Place, State};
+use super::gather::GatheredPieces;
+use super::piece::{About, Ids, PieceLocation, State};
 use crate::moved_papers::PaperMove;
 use crate::moved_papers::store::paper_moves;
 
-impl Gathered {
+impl GatheredPieces {
     /// Loads the moves of papers, and returns the other cases from or to which a paper of this child has moved.
     /// Those papers can share a file.
     pub(super) async fn load_moves(
@@ -42,7 +42,7 @@ impl Gathered {
             if !moves.iter().any(|it| it.covers(piece.id, piece.version)) {
                 continue;
             }
-            if matches!(piece.place, Place::Reason(_)) {
+            if matches!(piece.location, PieceLocation::Reason(_)) {
                 piece.state = State::Removed;
             } else if piece.document.get_mut("details").is_some_and(remove_content) {
                 piece.note_edit();

@@ -16,7 +16,7 @@ use permanence_store::ids::AnyId;
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::json;
 
-use super::gather::{Gathered, with_responses};
+use super::gather::{GatheredPieces, with_responses};
 use super::piece::{About, Ids};
 use super::store_people::{Mention, mentions, pieces_of_person};
 
@@ -25,17 +25,17 @@ pub(super) async fn gather_person(
     conn: &mut Conn,
     council: &CouncilCode,
     id: AnyId,
-) -> Result<Gathered, StoreError> {
+) -> Result<GatheredPieces, StoreError> {
     let pieces = pieces_of_person(conn, council, id).await?;
     let records: Vec<(&str, AnyId)> = pieces.iter().map(|it| (it.kind.as_str(), it.id)).collect();
     let changes = audit_changes_to_redact(conn, council, &[], &records).await?;
     let own = pieces.iter().map(|it| it.id).collect();
-    let mut all = Gathered { own, pieces, ..Gathered::default() };
+    let mut all = GatheredPieces { own, pieces, ..GatheredPieces::default() };
     all.add(changes, |_| About::Child)?;
     with_responses(conn, council, all, &Ids::from([id])).await
 }
 
-impl Gathered {
+impl GatheredPieces {
     /// The values that a field of the person has had, the current one first.
     pub(super) fn of_person(&self, member: &str) -> impl Iterator<Item = &str> {
         let versions = self.pieces.iter().filter(|it| it.kind == PERSON.name);
@@ -67,8 +67,9 @@ impl Gathered {
         while let Some(position) = after {
             let mut found = mentions(conn, council, &texts, position).await?;
             after = found.last().map(|it| it.seq);
-            found.retain(|it| {
-                it.kind != REDACTION.name && it.id.is_none_or(|id| !self.own.contains(&id))
+            found.retain(|mention| {
+                mention.kind != REDACTION.name
+                    && mention.id.is_none_or(|id| !self.own.contains(&id))
             });
             kinds.extend(
                 found.iter().filter(|it| has_any(it, &texts)).map(|it| format!("`{}`", it.kind)),

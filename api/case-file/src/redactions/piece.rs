@@ -13,7 +13,7 @@ use crate::tables::Table;
 pub(super) type Ids = BTreeSet<AnyId>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Place {
+pub(super) enum PieceLocation {
     Record(Table),
     /// The document of an event, by the indexes of its row and of the event in the row.
     Event(usize, usize),
@@ -42,7 +42,7 @@ pub(super) enum State {
 
 #[derive(Debug, Clone)]
 pub(super) struct Piece {
-    pub(super) place: Place,
+    pub(super) location: PieceLocation,
     pub(super) about: About,
     /// The kind of record, as the audit log names it.
     pub(super) kind: String,
@@ -69,7 +69,7 @@ pub(super) fn id_at(document: &Value, pointer: &str) -> Option<AnyId> {
 
 impl Piece {
     pub(super) fn is_record(&self) -> bool {
-        matches!(self.place, Place::Record(_))
+        matches!(self.location, PieceLocation::Record(_))
     }
 
     /// Visits each text. `own` are the ids of the child's records; `edit` returns whether it has changed the text.
@@ -81,17 +81,17 @@ impl Piece {
         // It is taken out here and visited separately below.
         let (shared, mut taken) = (self.sharing_with(own), Vec::new());
         let items = self.document.pointer_mut("/content/items").and_then(Value::as_array_mut);
-        for (place, item) in
+        for (index, item) in
             items.into_iter().flatten().enumerate().filter(|it| belongs_to(it.1, &shared))
         {
-            taken.extend(item.get_mut("discussion").map(|it| (place, it.take())));
+            taken.extend(item.get_mut("discussion").map(|it| (index, it.take())));
         }
         let mut is_edited = walk(&mut self.document, &mut Vec::new(), about, own, &mut edit);
-        for (place, mut text) in taken {
+        for (index, mut text) in taken {
             let mut path = ["content", "items", "discussion"].map(str::to_owned).into();
             is_edited |= walk(&mut text, &mut path, About::Child, own, &mut edit);
             if let Some(stored) =
-                self.document.pointer_mut(&format!("/content/items/{place}/discussion"))
+                self.document.pointer_mut(&format!("/content/items/{index}/discussion"))
             {
                 *stored = text;
             }

@@ -10,8 +10,8 @@ use permanence_service::ServiceError;
 use permanence_store::ids::AnyId;
 use serde_json::Value;
 
-use super::gather::Gathered;
-use super::piece::{About, Ids, Leaf, Piece, Place, State, belongs_to, id_at, names};
+use super::gather::GatheredPieces;
+use super::piece::{About, Ids, Leaf, Piece, PieceLocation, State, belongs_to, id_at, names};
 use super::record::Target;
 use crate::tables::Table;
 
@@ -28,7 +28,7 @@ const MIN_COPIED: usize = 6;
 
 pub(super) type Texts = BTreeSet<String>;
 
-impl Gathered {
+impl GatheredPieces {
     /// Edits the pieces, and returns the texts that should now be gone.
     ///
     /// # Errors
@@ -44,7 +44,7 @@ impl Gathered {
             }
             Target::Record { record_id } => {
                 let ids = self.with_dependants(record_id);
-                self.refuse_counting(&ids)?;
+                self.refuse_in_force(&ids)?;
                 self.remove_records(&ids);
                 let removed = self.typed_texts(|it| it.state == State::Removed);
                 Ok(self.remove_copies(removed))
@@ -83,7 +83,7 @@ impl Gathered {
         });
         // An idempotency key can contain the text even if its response does not.
         let in_key: Vec<bool> = self.responses.iter().map(|it| has(&it.key, text)).collect();
-        self.mark(|it| matches!(it.place, Place::Response(at) if in_key.get(at) == Some(&true)));
+        self.mark(|it| matches!(it.location, PieceLocation::Response(at) if in_key.get(at) == Some(&true)));
         Ok(texts)
     }
 
@@ -119,9 +119,12 @@ impl Gathered {
             ids.extend(same.map(|it| it.id));
         }
         loop {
-            let belongs = |it: &&Piece| {
-                let mut parents = PARENTS.iter().filter_map(|parent| id_at(&it.document, parent));
-                it.is_record() && it.about == About::Child && parents.any(|id| ids.contains(&id))
+            let belongs = |piece: &&Piece| {
+                let mut parents =
+                    PARENTS.iter().filter_map(|parent| id_at(&piece.document, parent));
+                piece.is_record()
+                    && piece.about == About::Child
+                    && parents.any(|id| ids.contains(&id))
             };
             let more: Ids = self.pieces.iter().filter(belongs).map(|it| it.id).collect();
             if more.is_subset(&ids) {
@@ -133,22 +136,24 @@ impl Gathered {
 
     /// Fails if a decision or booking among these records is still in force.
     /// It must be withdrawn first, because only that corrects what followed from it.
-    fn refuse_counting(&self, ids: &Ids) -> Result<(), ServiceError> {
+    fn refuse_in_force(&self, ids: &Ids) -> Result<(), ServiceError> {
         let has_status = |piece: &Piece, status: &str| {
             piece.document.get("status").is_some_and(|it| it == status)
         };
         let is_to_come = |id: Option<AnyId>| {
-            let mut sittings =
-                self.pieces.iter().filter(|it| it.place == Place::Record(Table::Sittings));
+            let mut sittings = self
+                .pieces
+                .iter()
+                .filter(|it| it.location == PieceLocation::Record(Table::Sittings));
             sittings
                 .any(|it| Some(it.id) == id && has_status(it, SittingStatus::Scheduled.as_str()))
         };
         for piece in self.pieces.iter().filter(|it| ids.contains(&it.id)) {
-            let counts = match piece.place {
-                Place::Record(Table::Decisions) => {
+            let counts = match piece.location {
+                PieceLocation::Record(Table::Decisions) => {
                     piece.document.get("withdrawnOn").is_none_or(Value::is_null)
                 }
-                Place::Record(Table::Bookings) => {
+                PieceLocation::Record(Table::Bookings) => {
                     has_status(piece, BookingStatus::Listed.as_str())
                         && is_to_come(id_at(&piece.document, "/sittingId"))
                 }
@@ -165,8 +170,8 @@ impl Gathered {
     /// Removes these records, their events, their parts of shared records, and the stored responses that name them.
     fn remove_records(&mut self, ids: &Ids) {
         self.remove_responses(ids);
-        self.mark(|piece| match piece.place {
-            Place::Record(Table::Attendance) => belongs_to(&piece.document, ids),
+        self.mark(|piece| match piece.location {
+            PieceLocation::Record(Table::Attendance) => belongs_to(&piece.document, ids),
             _ => ids.contains(&piece.id) && !matches!(piece.about, About::Other(_)),
         });
         let shared = self.pieces.iter_mut().filter(|it| it.about == About::Sitting);
@@ -179,7 +184,10 @@ impl Gathered {
     pub(super) fn remove_responses(&mut self, naming: &Ids) {
         let ids: Vec<String> = naming.iter().map(ToString::to_string).collect();
         let names = |response: String| ids.iter().any(|id| response.contains(id));
-        self.mark(|it| matches!(it.place, Place::Response(_)) && names(it.document.to_string()));
+        self.mark(|piece| {
+            matches!(piece.location, PieceLocation::Response(_))
+                && names(piece.document.to_string())
+        });
     }
 
     /// The texts that people typed into these pieces of the child.
@@ -216,9 +224,11 @@ impl Gathered {
     pub(super) fn mark(&mut self, is_removed: impl Fn(&Piece) -> bool) {
         let rows = &self.rows;
         // Several events in one row of the audit log share a reason, which is removed only with the whole case.
-        let is_shared = |piece: &Piece| matches!(piece.place, Place::Reason(row) if rows.get(row).is_some_and(|it| it.events.len() > 1));
-        let whole_case =
-            self.pieces.iter().any(|it| it.place == Place::Record(Table::Cases) && is_removed(it));
+        let is_shared = |piece: &Piece| matches!(piece.location, PieceLocation::Reason(row) if rows.get(row).is_some_and(|it| it.events.len() > 1));
+        let whole_case = self
+            .pieces
+            .iter()
+            .any(|it| it.location == PieceLocation::Record(Table::Cases) && is_removed(it));
         for piece in &mut self.pieces {
             if is_removed(piece) && (whole_case || !is_shared(piece)) {
                 piece.state = State::Removed;
@@ -251,8 +261,10 @@ impl Gathered {
         let lines: Vec<&str> = lines.filter(|line| line.len() >= MIN_COPIED).collect();
         for piece in self.pieces.iter_mut().filter(|it| it.state != State::Removed) {
             let (is_copy, is_response) =
-                (is_copy(piece), matches!(piece.place, Place::Response(_)));
-            let lines = lines.iter().filter(|_| piece.place == Place::Record(Table::IssuedLetters));
+                (is_copy(piece), matches!(piece.location, PieceLocation::Response(_)));
+            let lines = lines
+                .iter()
+                .filter(|_| piece.location == PieceLocation::Record(Table::IssuedLetters));
             let parts: Vec<&str> = parts.iter().chain(lines).copied().collect();
             piece.visit(&self.own, |leaf| {
                 // An edited response is deleted anyway, so any of its texts may be changed, even codes.
@@ -266,7 +278,10 @@ impl Gathered {
 /// Whether the server made the whole piece from other records.
 fn is_copy(piece: &Piece) -> bool {
     piece.kind == "minutes"
-        || matches!(piece.place, Place::Record(Table::IssuedLetters) | Place::Response(_))
+        || matches!(
+            piece.location,
+            PieceLocation::Record(Table::IssuedLetters) | PieceLocation::Response(_)
+        )
 }
 
 fn is_in_copy(leaf: &Leaf<'_>) -> bool {

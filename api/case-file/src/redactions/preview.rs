@@ -6,20 +6,20 @@ use permanence_cases::disposed::text::has;
 use permanence_store::ids::CaseId;
 use uuid::Uuid;
 
-use super::gather::Gathered;
-use super::piece::{About, Piece, Place, State};
+use super::gather::GatheredPieces;
+use super::piece::{About, Piece, PieceLocation, State};
 use super::plan::Texts;
 use super::record::{RedactedRecord, RedactionEffect, RemainingText};
 
-impl Gathered {
+impl GatheredPieces {
     /// The records that the plan changes.
     pub(super) fn affected(&self) -> Vec<RedactedRecord> {
         let mut effects = BTreeMap::new();
         for piece in self.changed() {
-            let effect = match (piece.place, piece.state) {
-                (Place::Response(_), _) => continue,
-                (Place::Record(_), State::Removed) => RedactionEffect::Deleted,
-                (Place::Record(_), _) => RedactionEffect::Edited,
+            let effect = match (piece.location, piece.state) {
+                (PieceLocation::Response(_), _) => continue,
+                (PieceLocation::Record(_), State::Removed) => RedactionEffect::Deleted,
+                (PieceLocation::Record(_), _) => RedactionEffect::Edited,
                 _ if is_of_other_child(piece) => continue,
                 _ => RedactionEffect::HistoryEdited,
             };
@@ -38,9 +38,12 @@ impl Gathered {
     pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<RemainingText> {
         let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
         let mut found = BTreeSet::new();
-        let is_left = |it: &&mut Piece| {
-            let is_listed = it.is_record() || it.about == About::Child || it.kind != "attendance";
-            is_listed && it.state != State::Removed && !matches!(it.place, Place::Response(_))
+        let is_left = |piece: &&mut Piece| {
+            let is_listed =
+                piece.is_record() || piece.about == About::Child || piece.kind != "attendance";
+            is_listed
+                && piece.state != State::Removed
+                && !matches!(piece.location, PieceLocation::Response(_))
         };
         for piece in self.pieces.iter_mut().filter(is_left) {
             let (kind, id) = (piece.kind.clone(), Uuid::from(piece.id));

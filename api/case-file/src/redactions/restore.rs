@@ -23,7 +23,7 @@ use permanence_store::ids::RedactionId;
 use permanence_store::{Store, StoreError, Tx};
 
 use super::again;
-use super::log::{Entry, keep};
+use super::log::{Entry, append_unwritten};
 use super::review::Review;
 use super::waiting::{Content, Waiting};
 
@@ -224,7 +224,7 @@ impl Review {
     /// Appends the missing lines to the destruction log in this folder.
     pub async fn write_log(&self, store: &Store, folder: &Path) -> Result<(), StoreError> {
         LogFile::read(folder, &self.council)?.add_periods(store).await?;
-        keep(store, &self.council, folder).await
+        append_unwritten(store, &self.council, folder).await
     }
 }
 

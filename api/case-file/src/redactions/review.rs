@@ -55,9 +55,9 @@ impl fmt::Display for Doubt {
                 out,
                 "the checkpoints show changes that the destruction log lacks, so it may be an old copy; put the newest one back"
             ),
-            Self::Damaged(place) => write!(
+            Self::Damaged(location) => write!(
                 out,
-                "the database may have been restored and {place} is damaged, so removed data may be back; put in the line from a copy of the log"
+                "the database may have been restored and {location} is damaged, so removed data may be back; put in the line from a copy of the log"
             ),
         }
     }
@@ -78,7 +78,7 @@ impl Review {
         let (database, periods) =
             (Database::read(store, council, is_running).await?, log.periods(council));
         let lineage = Lineage::new(&database, &periods);
-        let lacking::Found { mut waiting, present, removals } =
+        let lacking::LogComparison { mut waiting, present, removals } =
             lacking::find(log, &lineage, store, council).await?;
         let (mut doubts, mut is_lost, mut is_behind) = (Vec::new(), false, false);
         if let Some(checkpoints) = &log.checkpoints {
@@ -108,13 +108,13 @@ impl Review {
             // Damaged lines matter only if the database may have been restored. A power failure can cut a line, but loses no change.
             if is_behind || (!database.is_intact() && (is_new || database.has_moved())) {
                 let later = log.damaged.iter().filter(|(number, _)| Some(*number) > own_line);
-                doubts.extend(later.map(|(_, place)| Doubt::Damaged(place.clone())));
+                doubts.extend(later.map(|(_, location)| Doubt::Damaged(location.clone())));
             } else if is_new {
                 // This is the first start after an upgrade.
                 // Version 1.0.0 has applied its own lines, except those of cases that an earlier restore lost.
                 waiting.retain(|it| it.lost().is_none_or(|it| it.change.is_some()));
-                let is_of_copy = |it: &&mut Waiting| {
-                    it.redaction().is_some() || it.position() > Some(database.head + JUMP)
+                let is_of_copy = |entry: &&mut Waiting| {
+                    entry.redaction().is_some() || entry.position() > Some(database.head + JUMP)
                 };
                 let has_copy =
                     checkpoints.iter().any(|it| it.position > Some(database.head + JUMP));
@@ -168,9 +168,9 @@ async fn has_lost_events(
     database: &Database,
     store: &Store,
 ) -> Result<bool, StoreError> {
-    let may_be_own = |it: &&Checkpoint| {
-        !lineage.writer(it.period, None).0
-            && (it.period.is_some() || it.position < Some(database.head + JUMP))
+    let may_be_own = |checkpoint: &&Checkpoint| {
+        !lineage.writer(checkpoint.period, None).0
+            && (checkpoint.period.is_some() || checkpoint.position < Some(database.head + JUMP))
     };
     let last = match checkpoints.iter().rfind(may_be_own) {
         // If the database has never used this folder, any checkpoint there must have come from another database.

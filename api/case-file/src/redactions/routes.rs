@@ -12,7 +12,7 @@ use permanence_service::ServiceError;
 use uuid::Uuid;
 
 use super::record::{RedactionFilter, RedactionReason, RedactionScope, RedactionStatus};
-use super::service::{self, Named, Previewed, Wanted};
+use super::service::{self, RecordName, RedactionWithPreview, RequestedTarget};
 use super::views::{RedactionCreate, RedactionDecision, RedactionVerdict, RedactionView};
 
 pub fn configure(routes: &mut Routes) {
@@ -72,18 +72,18 @@ async fn create_redaction(
 ) -> Reply<Created<RedactionView>> {
     let who = who.without_sealed_cases();
     let (caller, body) = (who.caller(), body.0);
-    let request = (body.case_id.unwrap_or_default().into(), wanted(&body)?, body.reason);
+    let (case_id, target) = (body.case_id.unwrap_or_default().into(), requested_target(&body)?);
     let council = caller.council.clone();
-    let answer = move |(redaction, preview): &Previewed| {
+    let answer = move |(redaction, preview): &RedactionWithPreview| {
         let location = format!("/v1/councils/{council}/redactions/{}", redaction.id);
         let view = RedactionView::new(redaction, preview.clone());
         Ok(Created::new(view, location, redaction.version))
     };
     let (once, created) = once(&key, &caller, answer);
-    created(service::create(who.services(), &caller, request, once).await?)
+    created(service::create(who.services(), &caller, case_id, target, body.reason, once).await?)
 }
 
-fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {
+fn requested_target(body: &RedactionCreate) -> Result<RequestedTarget, ServiceError> {
     let invalid = ServiceError::invalid;
     let scope = body.scope;
     let of_record = matches!(scope, RedactionScope::Record | RedactionScope::EarlierVersions);
@@ -111,26 +111,26 @@ fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {
         }
     }
     let named = || match (body.record_id, &body.fact) {
-        (Some(id), _) => Ok(Named::Id(id.into())),
+        (Some(id), _) => Ok(RecordName::Id(id.into())),
         (None, Some(name)) => FactName::new(snake(name))
-            .map(Named::Fact)
+            .map(RecordName::Fact)
             .map_err(|_| invalid("/fact", "not_found", "The case has no such record.")),
         (None, None) => Err(invalid("/recordId", "required", "Send `recordId` or `fact`.")),
     };
     match scope {
-        RedactionScope::Case => Ok(Wanted::Case),
+        RedactionScope::Case => Ok(RequestedTarget::Case),
         RedactionScope::Person => {
             let required = || invalid("/recordId", "required", "Send the id of the person.");
-            body.record_id.map(|id| Wanted::Person(id.into())).ok_or_else(required)
+            body.record_id.map(|id| RequestedTarget::Person(id.into())).ok_or_else(required)
         }
-        RedactionScope::Record => named().map(Wanted::Record),
-        RedactionScope::EarlierVersions => named().map(Wanted::EarlierVersions),
+        RedactionScope::Record => named().map(RequestedTarget::Record),
+        RedactionScope::EarlierVersions => named().map(RequestedTarget::EarlierVersions),
         RedactionScope::Text => {
             let text = body.text.as_deref().map(str::trim);
             let text = text
                 .filter(|text| text.chars().count() > 2 && text.contains(char::is_alphanumeric));
             let required = || invalid("/text", "required", "Send the words to remove.");
-            text.map(|text| Wanted::Text(text.to_owned())).ok_or_else(required)
+            text.map(|text| RequestedTarget::Text(text.to_owned())).ok_or_else(required)
         }
     }
 }

@@ -21,9 +21,9 @@ use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde::Deserialize as _;
 use serde_json::Value;
 
-use super::gather::{Gathered, gather};
+use super::gather::{GatheredPieces, gather};
 use super::person::gather_person;
-use super::piece::{About, Place};
+use super::piece::{About, PieceLocation};
 use super::record::{
     Redaction, RedactionFilter, RedactionPreview, RedactionReason, RedactionStatus, Removed, Target,
 };
@@ -33,42 +33,44 @@ use crate::tables::Table;
 
 /// What a request asks to remove.
 #[derive(Clone)]
-pub enum Wanted {
+pub enum RequestedTarget {
     Text(String),
-    Record(Named),
-    EarlierVersions(Named),
+    Record(RecordName),
+    EarlierVersions(RecordName),
     Case,
     Person(AnyId),
 }
 
 #[derive(Clone)]
-pub enum Named {
+pub enum RecordName {
     Id(AnyId),
     /// A fact is named by its name, because it has no id in the API.
     Fact(FactName),
 }
 
 /// A redaction, with its preview while it is pending and can be done.
-pub type Previewed = (Redaction, Option<RedactionPreview>);
+pub type RedactionWithPreview = (Redaction, Option<RedactionPreview>);
 
 pub async fn create(
     services: &Services,
     caller: &Caller,
-    (case_id, wanted, reason): (CaseId, Wanted, RedactionReason),
-    once: Idempotent<Previewed>,
-) -> Result<Creation<Previewed>, ServiceError> {
+    case_id: CaseId,
+    requested: RequestedTarget,
+    reason: RedactionReason,
+    once: Idempotent<RedactionWithPreview>,
+) -> Result<Creation<RedactionWithPreview>, ServiceError> {
     let (work, services) = (services.work(caller), services.clone());
     work.create(once, async move |unit| {
         // No change may come between the preview and the event of the request.
         audit_lock_in_txn(unit.tx, unit.council).await?;
-        let person = if let Wanted::Person(id) = wanted { Some(id) } else { None };
+        let person = if let RequestedTarget::Person(id) = requested { Some(id) } else { None };
         let (case, all) = covered(unit.tx, unit.caller, case_id, person).await?;
-        let (target, text) = match wanted {
-            Wanted::Text(text) => (Target::Text, Some(text)),
-            Wanted::Record(named) => (all.target(&named, false)?, None),
-            Wanted::EarlierVersions(named) => (all.target(&named, true)?, None),
-            Wanted::Case => (Target::Case, None),
-            Wanted::Person(record_id) => (Target::Person { record_id }, None),
+        let (target, text) = match requested {
+            RequestedTarget::Text(text) => (Target::Text, Some(text)),
+            RequestedTarget::Record(named) => (all.target(&named, false)?, None),
+            RequestedTarget::EarlierVersions(named) => (all.target(&named, true)?, None),
+            RequestedTarget::Case => (Target::Case, None),
+            RequestedTarget::Person(record_id) => (Target::Person { record_id }, None),
         };
         let redaction = Redaction {
             id: RedactionId::generate(),
@@ -100,7 +102,7 @@ pub async fn get(
     services: &Services,
     caller: &Caller,
     id: RedactionId,
-) -> Result<Previewed, ServiceError> {
+) -> Result<RedactionWithPreview, ServiceError> {
     let (work, services) = (services.work(caller), services.clone());
     work.list(async move |conn, caller| {
         let redaction = visible(conn, caller, id).await?;
@@ -199,7 +201,7 @@ pub async fn decide(
 pub(super) async fn carry_out(
     unit: &mut Unit<'_>,
     redaction: &mut Redaction,
-    mut all: Gathered,
+    mut all: GatheredPieces,
 ) -> Result<Vec<Changes>, ServiceError> {
     let (removed, rows) = apply::records(unit, &mut all).await?;
     let wrong_papers = all.moves_to_changed().iter().map(|it| it.wrong.0).collect();
@@ -216,7 +218,7 @@ async fn covered(
     caller: &Caller,
     case_id: CaseId,
     person: Option<AnyId>,
-) -> Result<(Option<Case>, Gathered), ServiceError> {
+) -> Result<(Option<Case>, GatheredPieces), ServiceError> {
     if let Some(id) = person {
         return Ok((None, gather_person(conn, &caller.council, id).await?));
     }
@@ -297,7 +299,7 @@ async fn preview(
     caller: &Caller,
     case: Option<&Case>,
     redaction: &Redaction,
-    mut all: Gathered,
+    mut all: GatheredPieces,
 ) -> Result<RedactionPreview, ServiceError> {
     let siblings = all.heard_jointly().into_iter().filter(|_| redaction.target == Target::Case);
     let discussion_left_to =
@@ -324,16 +326,17 @@ fn conflict(code: &str, message: &str) -> ServiceError {
     ServiceError::conflict_at("", code, message)
 }
 
-impl Gathered {
-    fn target(&self, named: &Named, earlier_versions: bool) -> Result<Target, ServiceError> {
+impl GatheredPieces {
+    fn target(&self, named: &RecordName, earlier_versions: bool) -> Result<Target, ServiceError> {
         let (pointer, found) = match named {
-            Named::Id(id) if self.is_left_behind(*id) => {
+            RecordName::Id(id) if self.is_left_behind(*id) => {
                 return Ok(Target::Record { record_id: *id });
             }
-            Named::Id(id) => ("/recordId", self.record(*id)),
-            Named::Fact(name) => {
-                let mut facts = self.pieces.iter().filter(|it| {
-                    it.place == Place::Record(Table::Facts) && it.about == About::Child
+            RecordName::Id(id) => ("/recordId", self.record(*id)),
+            RecordName::Fact(name) => {
+                let mut facts = self.pieces.iter().filter(|piece| {
+                    piece.location == PieceLocation::Record(Table::Facts)
+                        && piece.about == About::Child
                 });
                 let name = Some(name.as_str());
                 ("/fact", facts.find(|it| it.document.get("name").and_then(Value::as_str) == name))
@@ -344,13 +347,13 @@ impl Gathered {
             return refused("not_found", "The case has no such record.");
         };
         let (record_id, before_version) = (record.id, record.version);
-        match record.place {
-            Place::Record(Table::Access | Table::Holds) => refused(
+        match record.location {
+            PieceLocation::Record(Table::Access | Table::Holds) => refused(
                 "not_allowed",
                 "Only a text can be removed from a record of access or a hold.",
             ),
             _ if earlier_versions => Ok(Target::EarlierVersions { record_id, before_version }),
-            Place::Record(Table::Cases) => {
+            PieceLocation::Record(Table::Cases) => {
                 refused("not_allowed", "Use the scope `case` to remove a whole case.")
             }
             _ => Ok(Target::Record { record_id }),

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
-use super::gather::Gathered;
+use super::gather::GatheredPieces;
 use super::piece::{Ids, Piece, belongs_to, id_at};
 
 const ITEMS: &str = "/content/items";
@@ -30,8 +30,8 @@ impl Piece {
         let Some(Value::Array(all)) = self.document.pointer_mut(ITEMS) else { return };
         let gone: Vec<Value> = all.iter().filter(|it| belongs_to(it, removed)).cloned().collect();
         for source in gone.iter().filter(|it| id_at(it, WITH).is_none()) {
-            let refers = |it: &&mut Value| {
-                !belongs_to(it, removed) && id_at(it, WITH) == id_at(source, "/bookingId")
+            let refers = |value: &&mut Value| {
+                !belongs_to(value, removed) && id_at(value, WITH) == id_at(source, "/bookingId")
             };
             let mut heirs = all.iter_mut().filter(refers).filter_map(Value::as_object_mut);
             let Some(first) = heirs.next() else { continue };
@@ -44,7 +44,7 @@ impl Piece {
     }
 }
 
-impl Gathered {
+impl GatheredPieces {
     /// The other children who share a text in minutes that the plan has changed. `before` has the minutes as they were gathered.
     pub(super) fn other_owners(&self, before: &[Value]) -> Vec<CaseId> {
         let mut owners: BTreeSet<AnyId> = BTreeSet::new();

@@ -113,7 +113,7 @@ pub(super) async fn sittings_naming(
 }
 
 /// The tasks without a case that may contain this text, in any version.
-pub(super) async fn actions_naming(
+pub(super) async fn tasks_naming(
     conn: &mut Conn,
     council: &CouncilCode,
     text: &str,

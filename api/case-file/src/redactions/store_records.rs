@@ -18,11 +18,15 @@ use permanence_store::schema::{follow_ups, issued_letters};
 use permanence_store::{CaseScope, Conn, Row as _, StoreError, load};
 use serde_json::{Value, json};
 
-use super::piece::{About, Ids, Piece, Place, State};
-use crate::tables::store::{Stored, stored};
+use super::piece::{About, Ids, Piece, PieceLocation, State};
+use crate::tables::store::{RecordJson, stored};
 use crate::tables::{CaseFile, Table};
 
-pub(super) fn piece(table: Table, about: About, (subject, document): Stored) -> Piece {
+pub(super) fn piece(
+    table: Table,
+    about: About,
+    RecordJson { subject, document }: RecordJson,
+) -> Piece {
     Piece {
         version: subject.version,
         ..unaudited(table, about, subject.kind, subject.id, document)
@@ -31,8 +35,8 @@ pub(super) fn piece(table: Table, about: About, (subject, document): Stored) -> 
 
 /// The piece for a row that has no audit events of its own.
 fn unaudited(table: Table, about: About, kind: &str, id: AnyId, document: Value) -> Piece {
-    let (place, kind) = (Place::Record(table), kind.to_owned());
-    Piece { place, about, kind, id, version: 1, document, state: State::Kept }
+    let (location, kind) = (PieceLocation::Record(table), kind.to_owned());
+    Piece { location, about, kind, id, version: 1, document, state: State::Kept }
 }
 
 /// The case, its records and its issued letters as pieces; empty if the case does not exist.
@@ -49,16 +53,17 @@ pub(super) async fn pieces_of_case(
     let mut pieces = vec![piece(Table::Cases, about, stored(&case)?)];
     pieces.extend(file.documents()?.into_iter().map(|(table, it)| piece(table, about, it)));
     // Parent records come first, so that an error names a booking before its decision.
-    pieces.sort_by_key(|piece| Reverse(piece.place));
+    pieces.sort_by_key(|piece| Reverse(piece.location));
 
-    let follow_ups: Vec<TaskId> = file.follow_ups.iter().map(|it| it.id).collect();
+    let tasks: Vec<TaskId> = file.tasks.iter().map(|it| it.id).collect();
     let issued = issued_letters::table
         .filter(issued_letters::council.eq(council.as_str()))
-        .filter(issued_letters::follow_up_id.eq_any(&follow_ups));
+        .filter(issued_letters::follow_up_id.eq_any(&tasks));
     let letters: Vec<IssuedLetter> = load!(conn, issued.select(IssuedLetter::as_select()))?;
     for letter in letters {
-        let (id, follow_up) = (letter.id.untyped(), letter.follow_up_id);
-        let document = json!({ "followUpId": follow_up, "sha256": letter.digest()?, "content": letter.content });
+        let (id, task) = (letter.id.untyped(), letter.follow_up_id);
+        let document =
+            json!({ "followUpId": task, "sha256": letter.digest()?, "content": letter.content });
         pieces.push(unaudited(Table::IssuedLetters, about, "issued_letter", id, document));
     }
     Ok(pieces)
@@ -70,7 +75,7 @@ pub(super) async fn pieces_of_sitting(
     council: &CouncilCode,
     id: SittingId,
 ) -> Result<Vec<(Option<&'static str>, Piece)>, StoreError> {
-    let shared = |table, it: Stored| (Some(it.0.kind), piece(table, About::Sitting, it));
+    let shared = |table, it: RecordJson| (Some(it.subject.kind), piece(table, About::Sitting, it));
     let mut pieces = Vec::new();
     if let Some(sitting) = sitting_get(conn, council, id).await? {
         pieces.push(shared(Table::Sittings, stored(&sitting)?));
@@ -84,7 +89,7 @@ pub(super) async fn pieces_of_sitting(
         .filter(follow_ups::case_id.is_null());
     let duties: Vec<TaskRow> = load!(conn, duties.select(TaskRow::as_select()))?;
     for duty in TaskRow::records(duties) {
-        pieces.push(shared(Table::FollowUps, stored(&duty)?));
+        pieces.push(shared(Table::Tasks, stored(&duty)?));
     }
     for entry in attendance_list_of_sitting(conn, council, id).await? {
         let (id, document) = (entry.id.untyped(), serde_json::to_value(&entry)?);
@@ -95,17 +100,17 @@ pub(super) async fn pieces_of_sitting(
 }
 
 /// Loads those of these tasks that have no case or sitting, each with its kind. Like a sitting's records, they can mention any child.
-pub(super) async fn pieces_of_actions(
+pub(super) async fn pieces_of_tasks(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &Ids,
 ) -> Result<Vec<(&'static str, Piece)>, StoreError> {
     let ids: Vec<AnyId> = ids.iter().copied().collect();
-    let actions = follow_ups::table
+    let tasks = follow_ups::table
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::id.eq_any(&ids))
         .filter(follow_ups::case_id.is_null().and(follow_ups::sitting_id.is_null()));
-    let actions: Vec<TaskRow> = load!(conn, actions.select(TaskRow::as_select()))?;
-    let shared = |it: Stored| (it.0.kind, piece(Table::FollowUps, About::Sitting, it));
-    TaskRow::records(actions).iter().map(|it| Ok(shared(stored(it)?))).collect()
+    let tasks: Vec<TaskRow> = load!(conn, tasks.select(TaskRow::as_select()))?;
+    let shared = |it: RecordJson| (it.subject.kind, piece(Table::Tasks, About::Sitting, it));
+    TaskRow::records(tasks).iter().map(|it| Ok(shared(stored(it)?))).collect()
 }

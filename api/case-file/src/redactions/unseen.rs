@@ -13,14 +13,14 @@ use permanence_store::audit::redaction::REDACTION;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::RedactionId;
 
-use super::gather::Gathered;
-use super::piece::{Piece, Place, State};
+use super::gather::GatheredPieces;
+use super::piece::{Piece, PieceLocation, State};
 
 /// Refuses a plan that reaches a later merge, deletes a later version, or edits a record that got the data later.
 pub(super) async fn refuse(
     unit: &mut Unit<'_>,
     id: RedactionId,
-    plan: &Gathered,
+    plan: &GatheredPieces,
 ) -> Result<(), ServiceError> {
     let subject = Some((REDACTION.to_owned(), id.untyped()));
     let filter = AuditFilter { subject, changes_only: true, ..AuditFilter::default() };
@@ -45,11 +45,11 @@ pub(super) async fn refuse(
     Err(ServiceError::conflict_at("", "preview_changed", message))
 }
 
-fn event_of<'a>(plan: &'a Gathered, piece: &Piece) -> Option<&'a AuditEvent> {
-    match piece.place {
-        Place::Event(row, index) => plan.rows.get(row)?.events.get(index),
-        Place::Reason(row) => plan.rows.get(row)?.events.first(),
-        Place::Record(_) | Place::Response(_) => None,
+fn event_of<'a>(plan: &'a GatheredPieces, piece: &Piece) -> Option<&'a AuditEvent> {
+    match piece.location {
+        PieceLocation::Event(row, index) => plan.rows.get(row)?.events.get(index),
+        PieceLocation::Reason(row) => plan.rows.get(row)?.events.first(),
+        PieceLocation::Record(_) | PieceLocation::Response(_) => None,
     }
 }
 

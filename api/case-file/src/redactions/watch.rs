@@ -151,11 +151,11 @@ async fn compare(
 /// Updates the alerts from a review. Returns whether more entries wait than before.
 fn alert(services: &Services, found: &Review) -> bool {
     let (council, waiting) = (&found.council, found.waiting.len() + found.doubts.len());
-    let before = services.logs.with(council, |it| {
-        let before = it.alerts;
-        it.alerts.waiting = waiting;
+    let before = services.logs.with(council, |state| {
+        let before = state.alerts;
+        state.alerts.waiting = waiting;
         // A log that could not be created does not count as lost.
-        it.alerts.was_lost |= found.is_lost && !before.is_failing;
+        state.alerts.was_lost |= found.is_lost && !before.is_failing;
         before
     });
     if found.is_lost && !before.was_lost && !before.is_failing {

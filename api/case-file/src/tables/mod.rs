@@ -30,7 +30,9 @@ use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::{Conn, Row, StoreError, Tx};
 use serde_json::Value;
 
-use self::store::{Hook, Reader, Stored, Upload, delete, load, reader, stored, typed};
+use self::store::{
+    AuditedImport, AuditedWebhook, RecordJson, TableReader, delete, load, reader, stored, typed,
+};
 use crate::redactions::record::Redaction;
 
 /// Generates [`CaseFile`], [`Table`] and [`READERS`] from one list.
@@ -58,7 +60,7 @@ macro_rules! tables {
             $($near,)+
         }
 
-        pub static READERS: &[Reader] = &[
+        pub static READERS: &[TableReader] = &[
             $(reader!($own_row, $own_table $own_key, $own_kinds),)+
             $(reader!($near_row, $near_table(id), $near_kinds),)+
             $(reader!($row, $table(id), $kinds),)+
@@ -70,7 +72,7 @@ macro_rules! tables {
             }
 
             /// Every record in its JSON form.
-            pub(crate) fn documents(&self) -> Result<Vec<(Table, Stored)>, StoreError> {
+            pub(crate) fn documents(&self) -> Result<Vec<(Table, RecordJson)>, StoreError> {
                 let mut all = Vec::new();
                 $(for record in &self.$field {
                     all.push((Table::$own, stored(record)?));
@@ -113,7 +115,7 @@ macro_rules! tables {
 // A table comes before those that it refers to.
 tables! {
     of_case {
-        follow_ups, FollowUps: TaskRow in follow_ups(id) for [ACTION, LETTER, RECORD, DISTRIBUTION, NOTICE];
+        tasks, Tasks: TaskRow in follow_ups(id) for [ACTION, LETTER, RECORD, DISTRIBUTION, NOTICE];
         decisions, Decisions: DecisionRow in decisions(id) for [DECISION];
         advice, LegalAdvice: LegalAdvice in legal_advice(id) for [LEGAL_ADVICE];
         papers, Papers: Paper in paperwork(id) for [PAPERWORK];
@@ -137,19 +139,19 @@ tables! {
     of_council {
         PanelMember in panel_members for [PANEL_MEMBER];
         LetterTemplate in letter_templates for [LETTER_TEMPLATE];
-        Hook in webhooks for [WEBHOOK];
-        Upload in imports for [IMPORT];
+        AuditedWebhook in webhooks for [WEBHOOK];
+        AuditedImport in imports for [IMPORT];
         Redaction in redactions for [REDACTION];
     }
 }
 
 /// The reader of the table that has the records of this kind.
-pub fn reader_of(kind: &str) -> Option<&'static Reader> {
+pub fn reader_of(kind: &str) -> Option<&'static TableReader> {
     READERS.iter().find(|reader| reader.kinds.contains(&kind))
 }
 
 /// The readers of all tables, in the order of their kinds.
-pub fn readers() -> impl Iterator<Item = &'static Reader> {
+pub fn readers() -> impl Iterator<Item = &'static TableReader> {
     let of_first = |kind| READERS.iter().find(|reader| reader.kinds.first() == Some(&kind));
     kinds::KINDS.iter().map(|kind| kind.name).filter_map(of_first)
 }

@@ -22,29 +22,32 @@ pub(super) const PAGE: i64 = 500;
 type Answer<'a, T> = std::pin::Pin<Box<dyn Future<Output = Result<Vec<T>, StoreError>> + 'a>>;
 
 /// A record's kind, id and version, and its JSON as an audit event would store it.
-pub(crate) type Stored = (Subject, Value);
+pub struct RecordJson {
+    pub subject: Subject,
+    pub document: Value,
+}
 
 /// Reads a whole table in pages.
-pub struct Reader {
+pub struct TableReader {
     pub name: &'static str,
     /// The kinds of audit event that are about this table's records.
     pub kinds: &'static [&'static str],
     /// Converts the document of an audit event to the record's current JSON form, which fills in fields that old events lack.
-    pub as_today: fn(&Value) -> Option<Value>,
+    pub in_current_form: fn(&Value) -> Option<Value>,
     /// The next page of keys. Several rows can have one key.
     pub keys: for<'a> fn(&'a mut Conn, &'a CouncilCode, AnyId) -> Answer<'a, AnyId>,
     /// The rows from one key to another.
-    pub rows: for<'a> fn(&'a mut Conn, &'a CouncilCode, AnyId, AnyId) -> Answer<'a, Stored>,
+    pub rows: for<'a> fn(&'a mut Conn, &'a CouncilCode, AnyId, AnyId) -> Answer<'a, RecordJson>,
 }
 
 macro_rules! reader {
     ($row:ident, $table:ident($key:ident $(, $name:ident)*), [$($kind:ident),+]) => {{
         use diesel::prelude::*;
         use permanence_store::{on, schema::$table as it};
-        Reader {
+        TableReader {
             name: stringify!($table),
             kinds: &[$(kinds::$kind.name),+],
-            as_today: store::as_today::<<$row as Row>::Record>,
+            in_current_form: store::in_current_form::<<$row as Row>::Record>,
             keys: |conn, council, after| Box::pin(async move {
                 let later = it::table.filter(it::council.eq(council.as_str())).filter(it::$key.gt(after));
                 Ok(on!(conn, load(later.order(it::$key).select(it::$key).limit(store::PAGE)))?)
@@ -121,18 +124,18 @@ pub(crate) fn typed<T: DeserializeOwned>(document: &Value) -> Result<T, ServiceE
     T::deserialize(document).map_err(|_| ServiceError::conflict_at("/text", "in_use", message))
 }
 
-pub(super) fn as_today<T: Serialize + DeserializeOwned>(document: &Value) -> Option<Value> {
+pub(super) fn in_current_form<T: Serialize + DeserializeOwned>(document: &Value) -> Option<Value> {
     serde_json::to_value(T::deserialize(document).ok()?).ok()
 }
 
-pub(crate) fn stored(record: &impl Audited) -> Result<Stored, StoreError> {
-    Ok((record.subject(), serde_json::to_value(record)?))
+pub(crate) fn stored(record: &impl Audited) -> Result<RecordJson, StoreError> {
+    Ok(RecordJson { subject: record.subject(), document: serde_json::to_value(record)? })
 }
 
 /// A webhook as its audit events store it, without its signing keys.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Hook {
+pub(super) struct AuditedWebhook {
     id: AnyId,
     url: String,
     description: Option<String>,
@@ -144,18 +147,18 @@ pub(super) struct Hook {
 }
 
 row! {
-    Hook in webhooks {
+    AuditedWebhook in webhooks {
         key { id }
         fields { url, description, record_kinds, status, status_reason, created_by, version }
     }
 }
 
-audited!(Hook as WEBHOOK);
+audited!(AuditedWebhook as WEBHOOK);
 
 /// The fields of an import that never change. Its progress is left out, because it changes without audit events.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Upload {
+pub(super) struct AuditedImport {
     id: AnyId,
     kind: String,
     dry_run: bool,
@@ -165,13 +168,13 @@ pub(super) struct Upload {
 }
 
 row! {
-    Upload in imports {
+    AuditedImport in imports {
         key { id }
         fields { kind, dry_run, content_hash, created_by, created_at }
     }
 }
 
-impl Audited for Upload {
+impl Audited for AuditedImport {
     fn subject(&self) -> Subject {
         Subject { kind: IMPORT.name, id: self.id, version: 1, case_id: None }
     }

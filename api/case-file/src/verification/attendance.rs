@@ -19,9 +19,9 @@ use super::store::attendance_sittings;
 
 /// The last logged attendance of each sitting, by booking.
 #[derive(Default)]
-pub(super) struct Lists(BTreeMap<AnyId, BTreeMap<BookingId, Part>>);
+pub(super) struct LoggedAttendance(BTreeMap<AnyId, BTreeMap<BookingId, BookingDigest>>);
 
-struct Part {
+struct BookingDigest {
     digest: [u8; 32],
     /// Whether the event lists the people who stood down. Earlier versions left them out.
     has_away: bool,
@@ -29,26 +29,27 @@ struct Part {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Saved {
+struct AttendanceEvent {
     sitting_id: SittingId,
     booking_id: BookingId,
     attendance: Vec<Attendance>,
     away: Option<Vec<Attendance>>,
 }
 
-impl Lists {
+impl LoggedAttendance {
     pub(super) fn note(&mut self, event: &AuditEvent, document: &Value) {
         if event.subject_kind == "sitting" && event.operation.starts_with("recordAttendance") {
             self.0.extend(event.subject_id.map(|id| (id, BTreeMap::new())));
         } else if event.subject_kind == "attendance"
-            && let Ok(mut saved) = Saved::deserialize(document)
+            && let Ok(mut saved) = AttendanceEvent::deserialize(document)
         {
             saved.attendance.extend(saved.away.into_iter().flatten());
             saved.attendance.sort_by_key(|entry| entry.id);
             let has_away = document.get("away").is_some();
-            let digest = part(saved.sitting_id, saved.booking_id, &saved.attendance, has_away);
+            let digest =
+                booking_digest(saved.sitting_id, saved.booking_id, &saved.attendance, has_away);
             let parts = self.0.entry(saved.sitting_id.untyped()).or_default();
-            parts.insert(saved.booking_id, Part { digest, has_away });
+            parts.insert(saved.booking_id, BookingDigest { digest, has_away });
         }
     }
 
@@ -71,8 +72,8 @@ impl Lists {
                 let mut named = list.iter().filter_map(|entry| entry.booking_id);
                 let is_covered = named.all(|booking| parts.contains_key(&booking))
                     || !parts.values().any(|part| part.has_away);
-                let is_same = |(booking, last): (&BookingId, &Part)| {
-                    last.digest == part(sitting, *booking, &list, last.has_away)
+                let is_same = |(booking, last): (&BookingId, &BookingDigest)| {
+                    last.digest == booking_digest(sitting, *booking, &list, last.has_away)
                 };
                 is_covered && parts.iter().all(is_same)
             });
@@ -84,7 +85,12 @@ impl Lists {
 
 /// The digest of the entries that apply to a booking.
 /// Versions and times are ignored, because a change for another booking updates a shared entry.
-fn part(sitting: SittingId, booking: BookingId, list: &[Attendance], has_away: bool) -> [u8; 32] {
+fn booking_digest(
+    sitting: SittingId,
+    booking: BookingId,
+    list: &[Attendance],
+    has_away: bool,
+) -> [u8; 32] {
     let timeless = |entry: &Attendance| Attendance {
         version: 1,
         updated_at: entry.created_at,

@@ -20,31 +20,31 @@ use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
-use super::attendance::Lists;
+use super::attendance::LoggedAttendance;
 use super::links::Links;
 use super::record::{Compared, Difference, RowFault};
 use super::store::{file_piece, is_bad_value, issued_letter_text, issued_tasks};
-use crate::tables::store::{Reader, Stored};
+use crate::tables::store::{RecordJson, TableReader};
 use crate::tables::{reader_of, readers};
 
 /// Number of events in one database read.
-const STRIDE: i64 = 500;
+const EVENTS_AT_ONCE: i64 = 500;
 
 /// Maximum number of comparisons. A redaction changes old events, so a comparison during which one was approved is repeated.
 const ATTEMPTS: u8 = 3;
 
 /// What the log says about the records that exist.
 #[derive(Default)]
-struct Logged {
-    records: HashMap<(&'static str, AnyId), Last>,
-    attendance: Lists,
+struct LoggedState {
+    records: HashMap<(&'static str, AnyId), LastEvent>,
+    attendance: LoggedAttendance,
     links: Links,
     /// The tasks whose last event has the digest of an issued letter.
     letters: HashSet<AnyId>,
 }
 
 /// The last event of a record.
-struct Last {
+struct LastEvent {
     digest: [u8; 32],
     /// The digest of the record's privileged text. Events of earlier versions have none.
     seal: Option<String>,
@@ -52,7 +52,7 @@ struct Last {
 
 /// What has happened since a comparison began.
 #[derive(Default)]
-struct Meanwhile {
+struct ConcurrentChanges {
     changed: HashSet<AnyId>,
     has_redaction: bool,
 }
@@ -64,7 +64,7 @@ pub(super) async fn compare(store: &Store, council: &CouncilCode) -> Result<Comp
         let began = store.read(end).await?.map_or(0, |end| end.seq);
         let issued = async |conn: &mut Conn| issued_tasks(conn, council).await;
         let issued: HashSet<_> = store.read(issued).await?.into_iter().collect();
-        let mut logged = changes(store, council, 0, Logged::note).await?;
+        let mut logged = changes(store, council, 0, LoggedState::note).await?;
         let without_digest = issued.difference(&logged.letters).map(|_| 1).sum();
         let mut found = Compared { without_digest, ..Compared::default() };
         for table in readers() {
@@ -76,7 +76,7 @@ pub(super) async fn compare(store: &Store, council: &CouncilCode) -> Result<Comp
         logged.attendance.compare(store, council, &mut found).await?;
         logged.links.compare(store, council, &mut found).await?;
 
-        let note = |meanwhile: &mut Meanwhile, event: &AuditEvent| {
+        let note = |meanwhile: &mut ConcurrentChanges, event: &AuditEvent| {
             meanwhile.changed.extend(event.subject_id);
             meanwhile.has_redaction |= event.subject_kind == REDACTION;
         };
@@ -101,10 +101,11 @@ async fn changes<T: Default + Send + 'static>(
         let council = council.clone();
         let page = async move |conn: &mut Conn| {
             let filter = AuditFilter { changes_only: true, ..AuditFilter::default() };
-            let events = audit_list(conn, &council, &filter, Some(after), false, STRIDE).await?;
+            let events =
+                audit_list(conn, &council, &filter, Some(after), false, EVENTS_AT_ONCE).await?;
             let mut notes = notes;
             events.iter().for_each(|event| note(&mut notes, event));
-            let is_full = i64::try_from(events.len()) == Ok(STRIDE);
+            let is_full = i64::try_from(events.len()) == Ok(EVENTS_AT_ONCE);
             Ok::<_, StoreError>((notes, events.last().filter(|_| is_full).map(|last| last.seq)))
         };
         match store.list(page).await? {
@@ -114,7 +115,7 @@ async fn changes<T: Default + Send + 'static>(
     }
 }
 
-impl Logged {
+impl LoggedState {
     fn note(&mut self, event: &AuditEvent) {
         let document = event.document.as_deref().and_then(|text| serde_json::from_str(text).ok());
         let (Some(id), Some::<Value>(document)) = (event.subject_id, document) else { return };
@@ -130,14 +131,14 @@ impl Logged {
             return;
         }
         let seal = document.get(SEAL).and_then(Value::as_str).map(str::to_owned);
-        let mut record = match (table.as_today)(&document) {
+        let mut record = match (table.in_current_form)(&document) {
             Some(record) => record,
             // This event records the end of an undo. It has the import's id, but not the import as its document.
             None if table.name == "imports" => return,
             None => document,
         };
         take_privileged(&event.subject_kind, &mut record);
-        self.records.insert((table.name, id), Last { digest: digest(record), seal });
+        self.records.insert((table.name, id), LastEvent { digest: digest(record), seal });
     }
 
     /// Compares the rows of a table with their events, and removes them from `records`. What remains there at the end was deleted.
@@ -145,7 +146,7 @@ impl Logged {
         &mut self,
         store: &Store,
         council: &CouncilCode,
-        table: &'static Reader,
+        table: &'static TableReader,
         found: &mut Compared,
     ) -> Result<(), StoreError> {
         let mut after = AnyId::from(Uuid::nil());
@@ -161,9 +162,9 @@ impl Logged {
                 self.records.remove(&(table.name, id));
                 found.add(table.name, id, Some(RowFault::Changed));
             }
-            for (Subject { id, .. }, record) in rows {
-                contents(store, council, (id, &record), &mut files, found).await?;
-                let fault = self.fault_of(table, (id, record), found);
+            for RecordJson { subject: Subject { id, .. }, document: record } in rows {
+                contents(store, council, id, &record, &mut files, found).await?;
+                let fault = self.fault_of(table, id, record, found);
                 found.add(table.name, id, fault);
             }
         }
@@ -171,8 +172,9 @@ impl Logged {
 
     fn fault_of(
         &mut self,
-        table: &Reader,
-        (id, mut record): (AnyId, Value),
+        table: &TableReader,
+        id: AnyId,
+        mut record: Value,
         found: &mut Compared,
     ) -> Option<RowFault> {
         let Some(last) = self.records.remove(&(table.name, id)) else {
@@ -196,7 +198,7 @@ impl Compared {
 
 struct Page {
     last: AnyId,
-    rows: Vec<Stored>,
+    rows: Vec<RecordJson>,
     /// The keys of rows that cannot be parsed as their record.
     unreadable: Vec<AnyId>,
 }
@@ -204,7 +206,7 @@ struct Page {
 async fn page(
     conn: &mut Conn,
     council: &CouncilCode,
-    table: &Reader,
+    table: &TableReader,
     after: AnyId,
 ) -> Result<Option<Page>, StoreError> {
     let mut keys = (table.keys)(conn, council, after).await?;
@@ -236,7 +238,8 @@ pub(super) fn readable<T>(read: Result<T, StoreError>) -> Result<Option<T>, Stor
 async fn contents(
     store: &Store,
     council: &CouncilCode,
-    (id, record): (AnyId, &Value),
+    id: AnyId,
+    record: &Value,
     seen: &mut HashSet<AnyId>,
     found: &mut Compared,
 ) -> Result<(), StoreError> {

@@ -141,12 +141,12 @@ async fn verify_audit_chain(
             "The position must be at least 1.",
         ));
     }
-    let wanted = VerifyOptions {
+    let options = VerifyOptions {
         checkpoints: sent.iter().cloned().collect(),
         from: sent.clone().filter(|_| query.from_checkpoint),
         records: query.compare_records,
     };
-    let verified = service::verify(&services.store, &council, wanted).await;
+    let verified = service::verify(&services.store, &council, options).await;
     let verified = verified.map_err(ServiceError::from)?;
     let (intact, head) = (verified.is_intact(), verified.chain.head.as_ref());
     let status = match verified.unmet.first().map(|(_, found)| found) {

@@ -22,13 +22,13 @@ pub struct VerifyOptions {
 pub async fn verify(
     store: &Store,
     council: &CouncilCode,
-    wanted: VerifyOptions,
+    options: VerifyOptions,
 ) -> Result<Verified, StoreError> {
     let (mut unmet, mut continued_from) = (Vec::new(), None);
-    let others = wanted.checkpoints.iter().filter(|it| wanted.from.as_ref() != Some(it));
-    for checkpoint in others.chain(&wanted.from) {
+    let others = options.checkpoints.iter().filter(|it| options.from.as_ref() != Some(it));
+    for checkpoint in others.chain(&options.from) {
         match checkpoint.find(store).await? {
-            Found::Event(at) if wanted.from.as_ref() == Some(checkpoint) => {
+            Found::Event(at) if options.from.as_ref() == Some(checkpoint) => {
                 continued_from = Some(at);
             }
             Found::Event(_) => {}
@@ -36,7 +36,7 @@ pub async fn verify(
         }
     }
     let chain = verify_chain_from(store, council, continued_from.unwrap_or(1)).await?;
-    let records = match wanted.records && chain.broken_at.is_none() {
+    let records = match options.records && chain.broken_at.is_none() {
         true => Some(compare(store, council).await?),
         false => None,
     };

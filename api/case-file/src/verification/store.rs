@@ -45,11 +45,11 @@ pub(super) async fn issued_tasks(
 pub(super) async fn issued_letter_text(
     conn: &mut Conn,
     council: &CouncilCode,
-    follow_up: AnyId,
+    task: AnyId,
 ) -> Result<Option<String>, StoreError> {
     let last = issued_letters::table
         .filter(issued_letters::council.eq(council.as_str()))
-        .filter(issued_letters::follow_up_id.eq(follow_up))
+        .filter(issued_letters::follow_up_id.eq(task))
         .order(issued_letters::id.desc())
         .limit(1);
     Ok(on!(conn, get_result(last.select(issued_letters::content))).optional()?)

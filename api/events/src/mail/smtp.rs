@@ -111,12 +111,12 @@ fn of_server(error: &Error, step: &'static str) -> Failure {
         None if is_timeout(error) => "timeout",
         None => step,
     };
-    Failure { blame: Blame::Server, problem, status: status(error), detail: detail(error) }
+    Failure { blame: Blame::Server, problem, status: status(error), detail: describe_error(error) }
 }
 
 /// Classifies a failure at the recipient or at the content. A refusal of the content is usually about the sender's rights or quota.
 fn of_message(error: &Error, is_recipient: bool) -> Failure {
-    let (status, detail) = (status(error), detail(error));
+    let (status, detail) = (status(error), describe_error(error));
     let (blame, problem) = match status {
         Some(code) if ABOUT_THE_SERVER.contains(&code) => (Blame::Server, "not_reached:sender"),
         Some(_) if is_recipient => (Blame::AddressOrRelay, "refused"),
@@ -138,7 +138,7 @@ fn is_timeout(error: &Error) -> bool {
 }
 
 /// Describes an error for the log. Of a server's reply it keeps only the codes, such as `550 5.1.1`.
-fn detail(error: &Error) -> String {
+fn describe_error(error: &Error) -> String {
     let Some(code) = status(error) else {
         return if error.is_response() { "no valid reply".to_owned() } else { error.to_string() };
     };

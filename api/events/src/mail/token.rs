@@ -13,7 +13,7 @@ use serde::Deserialize;
 const SCOPE: &str = "https://outlook.office365.com/.default";
 
 #[derive(Default, Deserialize)]
-struct Answer {
+struct TokenResponse {
     access_token: Option<String>,
     error: Option<String>,
 }
@@ -40,7 +40,7 @@ pub(super) async fn fetch(settings: &Mail) -> Result<String, String> {
         .body(form.query().unwrap_or_default().to_owned());
     let response = request.send().await.map_err(failed)?;
     let status = response.status().as_u16();
-    let Answer { access_token, error } = response.json().await.unwrap_or_default();
+    let TokenResponse { access_token, error } = response.json().await.unwrap_or_default();
     access_token
         .ok_or_else(|| format!("`mail.token_url` answered {status} {}", error.unwrap_or_default()))
 }

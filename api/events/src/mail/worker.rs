@@ -168,7 +168,7 @@ impl Round {
                     {
                         (sent.outage, is_down) = (Some(it.problem), it.blame == Blame::Server);
                     }
-                    self.keep(delivery, failure).await?
+                    self.store_attempt(delivery, failure).await?
                 }
                 // A delivery can already be `Delivered` if a server stopped before it recorded that in the message's task.
                 status => status,
@@ -204,7 +204,7 @@ impl Round {
             if is_address {
                 let is_for_good = failure.status >= Some(500);
                 let blame = if is_for_good { Blame::Address } else { Blame::Message };
-                match self.keep(delivery, Some(Failure { blame, ..failure })).await? {
+                match self.store_attempt(delivery, Some(Failure { blame, ..failure })).await? {
                     DeliveryStatus::Failed => {
                         mail::refused(&self.context, message).await?;
                         sent.refused += 1;
@@ -213,7 +213,7 @@ impl Round {
                 }
             } else {
                 sent.outage.get_or_insert(failure.problem);
-                self.keep(delivery, Some(failure)).await?;
+                self.store_attempt(delivery, Some(failure)).await?;
                 sent.waiting += 1;
             }
         }
@@ -277,7 +277,7 @@ impl Round {
     }
 
     /// Stores the result of an attempt, and returns the new status.
-    async fn keep(
+    async fn store_attempt(
         &self,
         delivery: Delivery,
         failure: Option<Failure>,

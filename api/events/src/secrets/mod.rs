@@ -13,7 +13,10 @@ use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::ids::WebhookId;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
-use self::store::{Place, SecretRow, response_remove_in_txn, secret_list, secret_replace_in_txn};
+use self::store::{
+    SecretOwner, SecretRow, response_remove_in_txn, secret_list, secret_replace_in_txn,
+    webhook_record,
+};
 use crate::webhooks::record::{Secret, Webhook, WebhookStatus};
 use crate::webhooks::store::webhook_get;
 
@@ -33,10 +36,6 @@ pub enum SecretsError {
     NoKey(usize),
     #[error("the secrets in the database cannot be checked or encrypted: {0}")]
     Store(#[from] StoreError),
-}
-
-fn webhook_record(council: &str, id: WebhookId) -> String {
-    format!("webhook\n{council}\n{id}")
 }
 
 impl Secret {
@@ -125,12 +124,12 @@ pub async fn discard_lost(
     let work = async move |tx: &mut Tx| {
         let mut discarded = Discarded::default();
         for held in secret_list(tx).await?.iter().filter(|held| held.is_lost(&keys)) {
-            match &held.place {
-                Place::Response { caller, operation, key } => {
-                    response_remove_in_txn(tx, (&held.council, caller, operation, key)).await?;
+            match &held.owner {
+                SecretOwner::Response { caller, operation, key } => {
+                    response_remove_in_txn(tx, &held.council, caller, operation, key).await?;
                     discarded.responses += 1;
                 }
-                Place::Webhook(id) => {
+                SecretOwner::Webhook(id) => {
                     let council = CouncilCode::new(held.council.clone()).map_err(|_| {
                         StoreError::Corrupt("a webhook has an invalid council code")
                     })?;

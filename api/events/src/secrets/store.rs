@@ -6,18 +6,17 @@ use permanence_store::ids::WebhookId;
 use permanence_store::schema::{idempotency_keys, webhooks};
 use permanence_store::{Conn, StoreError, Tx, load, on};
 
-use super::webhook_record;
 use crate::webhooks::record::mail_webhook;
 
 /// A row with secrets: the key of a webhook and its former key, or the body of a response and its address.
 pub(super) struct SecretRow {
     pub(super) council: String,
-    pub(super) place: Place,
+    pub(super) owner: SecretOwner,
     pub(super) first: String,
     pub(super) second: Option<String>,
 }
 
-pub(super) enum Place {
+pub(super) enum SecretOwner {
     Webhook(WebhookId),
     Response { caller: String, operation: String, key: String },
 }
@@ -25,9 +24,9 @@ pub(super) enum Place {
 impl SecretRow {
     /// The name of the row. Encryption binds each secret to it, so that a secret cannot be copied to another row.
     pub(super) fn record(&self) -> String {
-        match &self.place {
-            Place::Webhook(id) => webhook_record(&self.council, *id),
-            Place::Response { caller, operation, key } => {
+        match &self.owner {
+            SecretOwner::Webhook(id) => webhook_record(&self.council, *id),
+            SecretOwner::Response { caller, operation, key } => {
                 response_record(&self.council, caller, operation, key)
             }
         }
@@ -36,6 +35,10 @@ impl SecretRow {
     pub(super) fn secrets(&self) -> impl Iterator<Item = &String> {
         std::iter::once(&self.first).chain(&self.second)
     }
+}
+
+pub(super) fn webhook_record(council: &str, id: WebhookId) -> String {
+    format!("webhook\n{council}\n{id}")
 }
 
 pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<SecretRow>, StoreError> {
@@ -56,14 +59,14 @@ pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<SecretRow>, Store
     )?;
     let hooks = hooks.into_iter().map(|(council, id, first, second)| SecretRow {
         council,
-        place: Place::Webhook(id),
+        owner: SecretOwner::Webhook(id),
         first,
         second,
     });
     let responses = responses.into_iter().filter_map(|row| {
         let (council, caller, operation, key, body, second) = row;
-        let place = Place::Response { caller, operation, key };
-        Some(SecretRow { council, place, first: body?, second })
+        let owner = SecretOwner::Response { caller, operation, key };
+        Some(SecretRow { council, owner, first: body?, second })
     });
     Ok(hooks.chain(responses).collect())
 }
@@ -75,15 +78,15 @@ pub(super) async fn secret_replace_in_txn(
     first: &str,
     second: Option<&str>,
 ) -> Result<(), StoreError> {
-    match &held.place {
-        Place::Webhook(id) => {
+    match &held.owner {
+        SecretOwner::Webhook(id) => {
             let row = webhooks::table
                 .find((held.council.as_str(), *id))
                 .filter(webhooks::secret.eq(&held.first));
             let new = (webhooks::secret.eq(first), webhooks::former_secret.eq(second));
             on!(tx, execute(diesel::update(row).set(new)))?;
         }
-        Place::Response { caller, operation, key } => {
+        SecretOwner::Response { caller, operation, key } => {
             let row = idempotency_keys::table
                 .find((held.council.as_str(), caller, operation, key))
                 .filter(idempotency_keys::body.eq(&held.first));
@@ -97,8 +100,12 @@ pub(super) async fn secret_replace_in_txn(
 /// Removes a stored response with its idempotency key.
 pub(super) async fn response_remove_in_txn(
     tx: &mut Tx,
-    id: (&str, &str, &str, &str),
+    council: &str,
+    caller: &str,
+    operation: &str,
+    key: &str,
 ) -> Result<(), StoreError> {
+    let id = (council, caller, operation, key);
     on!(tx, execute(diesel::delete(idempotency_keys::table.find(id))))?;
     Ok(())
 }

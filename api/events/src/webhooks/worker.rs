@@ -37,7 +37,7 @@ const LOG_TARGET: &str = "permanence_api::events::webhooks::worker";
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 
 /// Number of changes read at a time.
-const STRIDE: i64 = 100;
+const EVENTS_AT_ONCE: i64 = 100;
 
 /// Delivers changes for as long as the server runs.
 pub async fn deliver_forever(services: Services) {
@@ -76,7 +76,7 @@ struct Worker {
     unreadable: RefCell<HashSet<WebhookId>>,
 }
 
-struct Next {
+struct NextDelivery {
     event: AuditEvent,
     /// The delivery, if the event was sent before.
     delivery: Option<Delivery>,
@@ -125,9 +125,10 @@ impl Worker {
         let read = async |conn: &mut Conn| webhook_progress(conn, Clock::System.now()).await;
         let all = self.services.store.read::<_, StoreError, _>(read).await?;
         let (councils, examined) = (self.services.latest().councils, self.examined.borrow());
-        let with_work = all.iter().filter(|it| {
-            it.repeats
-                || it.head > it.position.max(examined.get(&it.id).copied().unwrap_or_default())
+        let with_work = all.iter().filter(|webhook| {
+            webhook.repeats
+                || webhook.head
+                    > webhook.position.max(examined.get(&webhook.id).copied().unwrap_or_default())
         });
         Ok(with_work.filter_map(|it| Some(councils.get(&it.council)?.code().clone())).collect())
     }
@@ -159,7 +160,7 @@ impl Worker {
                 event_seq: next.event.seq,
                 ..Delivery::new(webhook.id, next.event.id, view.event_type, now)
             });
-            match self.keep(council, &webhook, delivery, &outcome).await? {
+            match self.store_attempt(council, &webhook, delivery, &outcome).await? {
                 Some(kept) if kept.paused_until.is_none() => state = kept,
                 _ => return Ok(()),
             }
@@ -176,7 +177,7 @@ impl Worker {
         council: &CouncilCode,
         webhook: &Webhook,
         position: i64,
-    ) -> Result<Option<Next>, ServiceError> {
+    ) -> Result<Option<NextDelivery>, ServiceError> {
         let now = Clock::System.now();
         let examined = self.examined.borrow().get(&webhook.id).copied().unwrap_or_default();
         let read = async |conn: &mut Conn| {
@@ -190,7 +191,7 @@ impl Worker {
             let hidden =
                 hidden_cases(&self.services, council, &webhook.created_by, Ways::OF_SYSTEM).await?;
             if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
-                return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
+                return Ok(event.map(|event| NextDelivery { event, delivery: Some(delivery) }));
             }
             // The event's case has become hidden from the webhook's owner, so the delivery is not repeated.
             let (council, ended) = (council.clone(), delivery.withheld());
@@ -199,8 +200,8 @@ impl Worker {
         }
         let mut after = position.max(examined);
         while after < head {
-            let events = self.changes_after(council, after, STRIDE).await?;
-            let is_last = i64::try_from(events.len()).is_ok_and(|count| count < STRIDE);
+            let events = self.changes_after(council, after, EVENTS_AT_ONCE).await?;
+            let is_last = i64::try_from(events.len()).is_ok_and(|count| count < EVENTS_AT_ONCE);
             let last = events.last().map(|event| event.seq);
             // The hidden cases are read after the events, so that a restriction among those events already applies.
             let hidden =
@@ -211,7 +212,7 @@ impl Worker {
                     && (kinds.is_empty() || kinds.contains(&event.subject_kind))
             };
             if let Some(event) = events.into_iter().find(wanted) {
-                return Ok(Some(Next { event, delivery: None }));
+                return Ok(Some(NextDelivery { event, delivery: None }));
             }
             after = if is_last { head } else { last.unwrap_or(head) };
         }
@@ -253,7 +254,7 @@ impl Worker {
 
     /// Stores the outcome of an attempt and the new position. Returns the new state; `None` if the webhook was removed, changed
     /// or taken over by another server.
-    async fn keep(
+    async fn store_attempt(
         &self,
         council: &CouncilCode,
         webhook: &Webhook,

@@ -31,6 +31,7 @@ use self::files::{DONE, Marker, ScannedFile};
 use self::report::{REPORT, Report};
 use crate::record::ImportStatus;
 use crate::service::{self, Arriving};
+use crate::tables::mapping::parse_json;
 
 const LOG_TARGET: &str = "permanence_api::imports::folders";
 
@@ -64,7 +65,8 @@ impl Watcher {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         thread::Builder::new().name("import folders".to_owned()).spawn(move || {
             runtime.block_on(async {
-                let mut folders: Vec<Folder> = folders.into_iter().map(Folder::new).collect();
+                let mut folders: Vec<WatchedFolder> =
+                    folders.into_iter().map(WatchedFolder::new).collect();
                 loop {
                     for folder in &mut folders {
                         folder.scan(&services.latest()).await;
@@ -81,7 +83,7 @@ impl Watcher {
 
 /// A watched folder, with the files that the last scan found in it.
 #[derive(Debug)]
-struct Folder {
+struct WatchedFolder {
     council: CouncilCode,
     path: PathBuf,
     declared: Declared,
@@ -95,7 +97,7 @@ struct Folder {
     open: HashMap<ImportId, PathBuf>,
 }
 
-impl Folder {
+impl WatchedFolder {
     fn new(folder: ImportFolder) -> Self {
         let open = unreported(&folder.path.join(DONE));
         let declared = Declared { complete: folder.complete, store_names: folder.store_names };
@@ -237,7 +239,7 @@ async fn send(
         match file.marker() {
             Some(Marker::Confirm) => arriving.confirmed = true,
             Some(Marker::DryRun) => {}
-            Some(Marker::Mapping) => arriving.map(&mapping(content()?)?)?,
+            Some(Marker::Mapping) => arriving.map(&read_mapping(content()?)?)?,
             None => {
                 arriving.file(file.name.display().to_string(), None).await?;
                 let mut content = content()?;
@@ -250,16 +252,14 @@ async fn send(
     arriving.complete().await
 }
 
-fn mapping(file: File) -> Result<serde_json::Value, ServiceError> {
+fn read_mapping(file: File) -> Result<serde_json::Value, ServiceError> {
     let mut bytes = Vec::new();
     file.take(MAX_MAPPING_BYTES).read_to_end(&mut bytes).map_err(StoreError::from)?;
-    serde_json::from_slice(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes)).map_err(
-        |cause| {
-            let message =
-                format!("This is not JSON: see line {}, column {}.", cause.line(), cause.column());
-            ServiceError::Invalid(vec![Fault::new("/mapping", "wrong_type", message)])
-        },
-    )
+    parse_json(&bytes).map_err(|cause| {
+        let message =
+            format!("This is not JSON: see line {}, column {}.", cause.line(), cause.column());
+        ServiceError::Invalid(vec![Fault::new("/mapping", "wrong_type", message)])
+    })
 }
 
 /// Finds imports without a report, which remain if the server was restarted before it was written.

@@ -35,7 +35,7 @@ pub(super) struct Report<'a> {
 
 impl Report<'_> {
     pub(super) async fn write(&self, folder: &Path) -> Result<(), ServiceError> {
-        let mut text = Text::create(folder)?;
+        let mut text = ReportFile::create(folder)?;
         text.add(self.head().await?)?;
         let of = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
         let grave = IssueFilter { severity: of(&["error", "warning"]), ..IssueFilter::default() };
@@ -79,14 +79,15 @@ impl Report<'_> {
         &self,
         filter: &IssueFilter,
         is_wanted: impl Fn(&ImportIssue) -> bool,
-        text: &mut Text<'_>,
+        text: &mut ReportFile<'_>,
     ) -> Result<(), ServiceError> {
         let (Self { services, caller, has_files, .. }, mut after) = (self, None);
         loop {
             let (id, filter) = (self.import.id, filter.clone());
-            let (mut issues, next) =
-                service::list_issues_for(services, caller, !has_files, id, filter, after, PAGE)
-                    .await?;
+            let (mut issues, next) = service::list_issues_with_references(
+                services, caller, !has_files, id, filter, after, PAGE,
+            )
+            .await?;
             // The heading of a held-back import already has the message of the issue that held it back.
             let problem = self.import.problem.as_deref().unwrap_or_default();
             issues.retain(|it| is_wanted(it) && !problem.starts_with(&it.message));
@@ -121,7 +122,7 @@ pub(super) fn write_refusal(
     id: ImportId,
     faults: &[Fault],
 ) -> Result<(), StoreError> {
-    let mut text = Text::create(folder)?;
+    let mut text = ReportFile::create(folder)?;
     let status = ImportStatus::Failed.as_str();
     text.add([
         format!("Import {id}: {status}"),
@@ -132,12 +133,12 @@ pub(super) fn write_refusal(
 }
 
 /// A report being written. It has a temporary name until `finish`, so that `report.txt` is always complete.
-struct Text<'a> {
+struct ReportFile<'a> {
     folder: &'a Path,
     file: BufWriter<File>,
 }
 
-impl<'a> Text<'a> {
+impl<'a> ReportFile<'a> {
     const UNFINISHED: &'static str = "report.part";
 
     fn create(folder: &'a Path) -> Result<Self, StoreError> {

@@ -42,7 +42,7 @@ pub(crate) enum Loss {
 
 /// One parsed request of a sync.
 #[derive(Debug, Clone)]
-pub(crate) struct Sent {
+pub(crate) struct SyncRequest {
     pub(crate) system: String,
     /// The day of the extract, if the request names it.
     pub(crate) extracted_on: Option<NaiveDate>,
@@ -64,7 +64,7 @@ pub(crate) struct Sent {
     pub(crate) children: Vec<SentChild>,
 }
 
-impl Sent {
+impl SyncRequest {
     /// The warnings about the request as a whole.
     pub(crate) fn warnings(&self) -> Vec<SyncIssue> {
         let plan = CareEventKind::PermanencePlan.as_str();

@@ -12,7 +12,7 @@ use permanence_http::external::system_of;
 use permanence_http::{Json, Partial, Path, Reply, Routes, off_worker};
 use permanence_service::ServiceError;
 
-use super::record::Sent;
+use super::record::SyncRequest;
 use super::routes_reading::read;
 use super::service;
 use super::views::SyncResults;
@@ -222,7 +222,7 @@ async fn sync_cases(
         service::follows_recovery(who.services(), &who.caller(), &system).await?;
     let has_many_behind = changes_only
         && service::has_many_behind(who.services(), &who.caller(), &system, &children).await?;
-    let sent = Arc::new(Sent {
+    let sent = Arc::new(SyncRequest {
         follows_recovery,
         has_many_behind,
         vocabulary,

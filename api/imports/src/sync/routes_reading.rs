@@ -48,7 +48,7 @@ pub(super) fn read(
     let (options, mut children) = (of_request.read(&body)?, Vec::new());
     for (index, mut case) in cases.into_iter().enumerate() {
         cells::read_fields(&mut case);
-        let (mut unread, has_reference) = stand_in(&mut case);
+        let (mut unread, has_reference) = fill_placeholders(&mut case);
         let (place, events) =
             (format!("/cases/{index}"), take_list(&mut case, "careEvents", MAX_EVENTS));
         let id = id_of(&case).unwrap_or_else(|| place.clone());
@@ -92,7 +92,7 @@ pub(super) fn read(
 
 /// Fills in placeholders for a missing reference or list of events, so that the rest of the child passes validation.
 /// Returns the issues for these, and whether the child had a reference.
-fn stand_in(case: &mut Value) -> (Vec<SyncIssue>, bool) {
+fn fill_placeholders(case: &mut Value) -> (Vec<SyncIssue>, bool) {
     let Value::Object(members) = case else { return (Vec::new(), false) };
     let has_reference = members.get("reference").is_some_and(|it| !it.is_null());
     let mut issues = Vec::new();

@@ -6,16 +6,16 @@ use permanence_service::Caller;
 use permanence_store::ids::ImportId;
 use serde_json::json;
 
-use super::record::{SYNC, Sent, SyncIssue};
+use super::record::{SYNC, SyncIssue, SyncRequest};
 use crate::progress::Progress;
 use crate::record::{Import, ImportIssue, ImportStatus};
 use crate::work::outcome::result_of;
-use crate::work::synced::Compared;
+use crate::work::synced::ComparedChild;
 
 /// Builds the import and its issues. The `row` of an issue is the position of its child in the request.
 pub(super) fn import_of(
-    children: &[Option<Compared>],
-    sent: &Sent,
+    children: &[Option<ComparedChild>],
+    sent: &SyncRequest,
     caller: &Caller,
     now: DateTime<Utc>,
 ) -> (Import, Vec<ImportIssue>) {
@@ -31,7 +31,7 @@ pub(super) fn import_of(
     };
     issues.extend(sent.warnings().into_iter().map(|issue| stored(issue, &mut progress)));
     for ((child, given), row) in children.iter().zip(&sent.children).zip(1..) {
-        let Some(Compared { result, case_id, .. }) = child else { continue };
+        let Some(ComparedChild { result, case_id, .. }) = child else { continue };
         progress.children += 1;
         progress.checkpoint.counts.add(&result.counts);
         issues.extend(result.issues.iter().cloned().map(|issue| ImportIssue {

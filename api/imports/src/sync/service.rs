@@ -17,19 +17,19 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, Tx};
 use serde_json::json;
 
-use super::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
+use super::record::{ChildResult, Loss, SentChild, SyncIssue, SyncRequest, SyncStatus};
 use super::run::import_of;
 use super::store::{
     has_recovery_since_sync, is_review_sender, open_days_by_id, review_sender_note_in_txn,
     sync_note_in_txn,
 };
-use super::unchanged::{self, Unchanged};
+use super::unchanged::{self, UnsentChildren};
 use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
 use crate::work::changes::Changes;
 use crate::work::restrictions::{Ruling, rule_in_txn};
-use crate::work::synced::{Compared, compare};
+use crate::work::synced::{ComparedChild, compare};
 
 /// Number of attempts, because another request may change a child between the comparison and the write.
 const MAX_TRIES: usize = 4;
@@ -96,13 +96,14 @@ pub(super) async fn has_many_behind(
 pub(super) async fn sync(
     services: &Services,
     caller: &Caller,
-    sent: &Arc<Sent>,
+    sent: &Arc<SyncRequest>,
 ) -> Result<Vec<ChildResult>, ServiceError> {
     let mut results = once_for_each_case(services, caller, sent).await?;
     while results.iter().any(Option::is_none) {
         let waiting = results.iter().zip(&sent.children).filter(|(result, _)| result.is_none());
         let children = waiting.map(|(_, child)| child.clone()).collect();
-        let rest = Arc::new(Sent { children, follows_recovery: false, ..Sent::clone(sent) });
+        let rest =
+            Arc::new(SyncRequest { children, follows_recovery: false, ..SyncRequest::clone(sent) });
         let later = once_for_each_case(services, caller, &rest).await?;
         results.iter_mut().filter(|it| it.is_none()).zip(later).for_each(|(it, new)| *it = new);
     }
@@ -113,7 +114,7 @@ pub(super) async fn sync(
 async fn once_for_each_case(
     services: &Services,
     caller: &Caller,
-    sent: &Arc<Sent>,
+    sent: &Arc<SyncRequest>,
 ) -> Result<Vec<Option<ChildResult>>, ServiceError> {
     for _ in 0..MAX_TRIES {
         let mut children = compare(services, caller, sent).await?;
@@ -122,7 +123,7 @@ async fn once_for_each_case(
         }
         let mut cases = HashSet::new();
         let first =
-            |it: Compared| it.result.case_id.is_none_or(|id| cases.insert(id)).then_some(it);
+            |it: ComparedChild| it.result.case_id.is_none_or(|id| cases.insert(id)).then_some(it);
         let mut children: Vec<_> = children.into_iter().map(first).collect();
         match write(services, caller, sent, &mut children).await {
             Err(ServiceError::Stale | ServiceError::AlreadyExists(_)) => {}
@@ -137,7 +138,7 @@ async fn once_for_each_case(
 }
 
 /// Returns a copy of the request in which each loss that an unusual share of the children has is held back, or `None` if there is no such loss.
-fn hold_back(sent: &Sent, children: &[Compared]) -> Option<Sent> {
+fn hold_back(sent: &SyncRequest, children: &[ComparedChild]) -> Option<SyncRequest> {
     let mut shares: BTreeMap<Loss, (usize, usize)> = BTreeMap::new();
     for (loss, is_lost) in children.iter().flat_map(|child| &child.losses) {
         let (lost, had) = shares.entry(*loss).or_default();
@@ -167,14 +168,14 @@ fn hold_back(sent: &Sent, children: &[Compared]) -> Option<Sent> {
 async fn write(
     services: &Services,
     caller: &Caller,
-    sent: &Sent,
-    children: &mut [Option<Compared>],
+    sent: &SyncRequest,
+    children: &mut [Option<ComparedChild>],
 ) -> Result<(), ServiceError> {
     if sent.dry_run {
         return Ok(());
     }
     let (now, day, follows_recovery) = (services.now(), sent.day, sent.follows_recovery);
-    let unchanged = sent.changes_only.then(|| Unchanged::of(sent, children));
+    let unchanged = sent.changes_only.then(|| UnsentChildren::of(sent, children));
     let (import, issues) = import_of(children, sent, caller, now);
     let restricted =
         children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id);
@@ -213,7 +214,7 @@ async fn write(
         if let Some(unchanged) = &unchanged {
             has_moved |= unchanged.renew_in_txn(tx, &caller, now).await?;
         }
-        has_moved |= sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await?;
+        has_moved |= sync_note_in_txn(tx, &council, import.id, &system, &current, day).await?;
         // Findings depend on the day of the last sync, and only an audit event invalidates their caches.
         if has_moved {
             let subject = Subject { kind: SYNC_DAY.name, ..import.subject() };
@@ -228,7 +229,7 @@ async fn write(
 }
 
 /// A child's result, without the details of a case that the caller may not see.
-fn shown(child: Compared, given: &SentChild) -> ChildResult {
+fn shown(child: ComparedChild, given: &SentChild) -> ChildResult {
     match child.result.status {
         _ if !child.is_hidden => child.result,
         status @ (SyncStatus::Refused | SyncStatus::HeldBack) => {
@@ -239,9 +240,9 @@ fn shown(child: Compared, given: &SentChild) -> ChildResult {
             )
         }
         _ => {
-            let of_restriction = child.result.issues.iter().filter(|it| {
-                it.member.as_deref() == Some("restricted")
-                    && it.action == Action::KeptAsItStands.as_str()
+            let of_restriction = child.result.issues.iter().filter(|issue| {
+                issue.member.as_deref() == Some("restricted")
+                    && issue.action == Action::KeptAsItStands.as_str()
             });
             let issues = given.unread.iter().chain(&given.warnings).chain(of_restriction).cloned();
             ChildResult::without_change(SyncStatus::Restricted, issues.collect())

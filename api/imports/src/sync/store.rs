@@ -84,7 +84,8 @@ pub(super) async fn sync_day_set_in_txn(
 pub(super) async fn sync_note_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    (import, system): (ImportId, &str),
+    import: ImportId,
+    system: &str,
     ids: &[String],
     day: NaiveDate,
 ) -> Result<bool, StoreError> {

@@ -16,11 +16,11 @@ use permanence_service::{Caller, ServiceError};
 use permanence_store::Tx;
 use permanence_store::ids::CaseId;
 
-use super::record::{Sent, SentChild};
+use super::record::{SentChild, SyncRequest};
 use super::store::sync_day_set_in_txn;
-use crate::work::synced::Compared;
+use crate::work::synced::ComparedChild;
 
-pub(super) struct Unchanged {
+pub(super) struct UnsentChildren {
     system: String,
     day: NaiveDate,
     /// Whether any child of the request was used.
@@ -32,8 +32,8 @@ pub(super) struct Unchanged {
     lost_references: Vec<String>,
 }
 
-impl Unchanged {
-    pub(super) fn of(sent: &Sent, children: &[Option<Compared>]) -> Self {
+impl UnsentChildren {
+    pub(super) fn of(sent: &SyncRequest, children: &[Option<ComparedChild>]) -> Self {
         let (mut lost, mut lost_references) = (HashSet::new(), Vec::new());
         for (child, given) in children.iter().zip(&sent.children) {
             match child.as_ref().filter(|it| it.is_lost).map(|it| it.case_id) {
@@ -86,7 +86,7 @@ impl Unchanged {
                     days.get(&case.id).is_some_and(|own| own.values().any(|day| *day > last));
                 let id = case.id;
                 renewed.extend(
-                    self.resume_in_txn(tx, caller, case, (has_successor, now)).await?.then_some(id),
+                    self.resume_in_txn(tx, caller, case, has_successor, now).await?.then_some(id),
                 );
             }
         }
@@ -102,7 +102,8 @@ impl Unchanged {
         tx: &mut Tx,
         caller: &Caller,
         mut case: Case,
-        (has_successor, now): (bool, DateTime<Utc>),
+        has_successor: bool,
+        now: DateTime<Utc>,
     ) -> Result<bool, ServiceError> {
         let mut details = details_of(&case)?;
         let Some(last) = details.imported.synced.get_mut(&self.system) else { return Ok(false) };

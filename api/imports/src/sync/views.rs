@@ -3,7 +3,7 @@
 use permanence_api_macros::dto;
 use uuid::Uuid;
 
-use super::record::{ChildResult, Sent, SentChild, SyncIssue, SyncStatus};
+use super::record::{ChildResult, SentChild, SyncIssue, SyncRequest, SyncStatus};
 use crate::views_issues::IssueSeverity;
 
 /// Results of a sync, in the order of the request.
@@ -75,7 +75,7 @@ pub struct SyncIssueView {
 }
 
 impl SyncResults {
-    pub(super) fn of(sent: &Sent, results: Vec<ChildResult>) -> Self {
+    pub(super) fn of(sent: &SyncRequest, results: Vec<ChildResult>) -> Self {
         let is_unused = |(it, sent): &(&ChildResult, &SentChild)| {
             matches!(it.status, SyncStatus::Refused | SyncStatus::HeldBack)
                 || !sent.unread.is_empty()

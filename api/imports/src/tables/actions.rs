@@ -17,11 +17,11 @@ use permanence_store::ids::PersonId;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::Plan;
+use super::ChildChanges;
 use super::decisions::listed;
-use super::kinds::{Kind, REFERENCE};
+use super::kinds::{REFERENCE, TableKind};
 use super::mapping::key;
-use super::records::Record;
+use super::records::TableRecord;
 use super::row::Row;
 
 const TEXT: &str = "description";
@@ -31,7 +31,7 @@ const DUE: &str = "dueOn";
 const STATUS: &str = "status";
 const DONE: &str = "completedOn";
 
-pub(super) const KIND: Kind = Kind {
+pub(super) const KIND: TableKind = TableKind {
     table: Table::Actions,
     required: &[REFERENCE, TEXT],
     optional: &["id", OWNER, ROLE, DUE, STATUS, DONE],
@@ -42,7 +42,7 @@ pub(super) const KIND: Kind = Kind {
 /// The values of one row. They are also stored in the task, for comparison with the next import.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Content {
+struct TaskRowValues {
     id: Option<String>,
     description: String,
     assignee_id: Option<PersonId>,
@@ -52,7 +52,7 @@ struct Content {
     completed_on: Option<NaiveDate>,
 }
 
-impl Content {
+impl TaskRowValues {
     fn is_same_row(&self, other: &Self) -> bool {
         match (&self.id, &other.id) {
             (Some(one), Some(other)) => one == other,
@@ -77,16 +77,16 @@ impl Content {
     }
 }
 
-pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
+pub(super) fn plan(child: &mut ChildChanges<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
     let run = child.run;
-    let with_row = |action: Task| {
-        let last = Content::deserialize(action.details.marks.imported_row.as_ref()?).ok()?;
-        let is_undone = action.details.cancelled_because.as_deref() == Some(IMPORT_UNDONE);
-        (is_own(&action) && !is_undone).then_some((action, last))
+    let with_row = |task: Task| {
+        let last = TaskRowValues::deserialize(task.details.marks.imported_row.as_ref()?).ok()?;
+        let is_undone = task.details.cancelled_because.as_deref() == Some(IMPORT_UNDONE);
+        (is_own(&task) && !is_undone).then_some((task, last))
     };
     let stored = child.history.current("action")?.into_iter();
-    let mut stored: Vec<(Task, Content)> = stored.filter_map(with_row).collect();
-    let mut given: Vec<(Content, Option<&Person>, &mut Row)> = Vec::new();
+    let mut stored: Vec<(Task, TaskRowValues)> = stored.filter_map(with_row).collect();
+    let mut given: Vec<(TaskRowValues, Option<&Person>, &mut Row)> = Vec::new();
     for row in rows {
         let owner = row.person(OWNER, &run.staff);
         let Some(new) = read(child, row, owner)? else { continue };
@@ -98,14 +98,14 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
         }
     }
     // If a table has reused an id, several tasks have it, and the row belongs to the latest.
-    let mut take = |new: &Content| {
+    let mut take = |new: &TaskRowValues| {
         stored.iter().rposition(|(_, last)| last.is_same_row(new)).map(|at| stored.remove(at))
     };
     let same: Vec<_> = given.iter().map(|(new, ..)| take(new)).collect();
-    stored.sort_by_key(|(action, _)| action.status != TaskState::Open);
+    stored.sort_by_key(|(task, _)| task.status != TaskState::Open);
     for ((mut new, owner, row), same) in given.into_iter().zip(same) {
         // A row with the text of a finished task and another due date is a new task.
-        let is_moved = |(_, it): &(Task, Content)| {
+        let is_moved = |(_, it): &(Task, TaskRowValues)| {
             it.has_same_text(&new) && (it.status == TaskState::Open || new.due_on.is_none())
         };
         let found = same.or_else(|| stored.iter().position(is_moved).map(|at| stored.remove(at)));
@@ -113,36 +113,36 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
             let has_new_day = ![None, last.due_on, old.due_on].contains(&new.due_on);
             !(is_ended_by_user(child, old) && new.status == TaskState::Open && has_new_day)
         });
-        let mut action = match found {
+        let mut task = match found {
             Some((old, last)) => {
                 new.fill_from(&last, row);
-                let action = changed(child, old.clone(), (&last, &new), owner, row);
-                if action == old && last.id == new.id {
+                let task = changed(child, old.clone(), &last, &new, owner, row);
+                if task == old && last.id == new.id {
                     continue;
                 }
-                Task { version: old.version + 1, updated_at: run.now, ..action }
+                Task { version: old.version + 1, updated_at: run.now, ..task }
             }
             None => match created(child, &new, owner, row)? {
-                Some(action) => action,
+                Some(task) => task,
                 None => continue,
             },
         };
-        action.details.marks.imported_row = Some(json!(new));
-        child.records.push(Record::Action(action));
+        task.details.marks.imported_row = Some(json!(new));
+        child.records.push(TableRecord::Task(task));
     }
     Ok(())
 }
 
-fn is_ended_by_user(child: &Plan<'_>, action: &Task) -> bool {
-    action.status != TaskState::Open && child.history.is_set_by_user(action.id.untyped(), "/status")
+fn is_ended_by_user(child: &ChildChanges<'_>, task: &Task) -> bool {
+    task.status != TaskState::Open && child.history.is_set_by_user(task.id.untyped(), "/status")
 }
 
 /// Reads a row. Returns `None` if it is refused.
 fn read(
-    child: &Plan<'_>,
+    child: &ChildChanges<'_>,
     row: &mut Row,
     owner: Option<&Person>,
-) -> Result<Option<Content>, ServiceError> {
+) -> Result<Option<TaskRowValues>, ServiceError> {
     let policy = child.run.context.policy(child.run.today)?;
     let states = [TaskState::Open, TaskState::Completed, TaskState::Cancelled];
     let states = states.iter().filter_map(|it| Code::new(it.as_str()).ok());
@@ -155,7 +155,7 @@ fn read(
         row.refuse(DONE, "contradiction", "An open action cannot have a date of completion.");
     }
     let usual = completed_on.map_or(TaskState::Open, |_| TaskState::Completed);
-    let content = Content {
+    let content = TaskRowValues {
         id: row.id("id", 200),
         description: row.text(TEXT, 2_000).unwrap_or_default(),
         assignee_id: owner.map(|person| person.id),
@@ -169,8 +169,8 @@ fn read(
 
 /// Builds the task for a new row. Returns `None` if the row cannot be stored.
 fn created(
-    child: &Plan<'_>,
-    new: &Content,
+    child: &ChildChanges<'_>,
+    new: &TaskRowValues,
     owner: Option<&Person>,
     row: &mut Row,
 ) -> Result<Option<Task>, ServiceError> {
@@ -187,62 +187,63 @@ fn created(
         }
         _ => {}
     }
-    let action = OwnAction {
+    let task = OwnAction {
         about_booking: None,
         description: new.description.clone(),
         responsible_role: new.responsible_role.clone(),
-        assignee: at_work(child, new, owner, row).cloned(),
+        assignee: assignee(child, new, owner, row).cloned(),
         due_on: new.due_on,
     };
-    let mut action = action.into_task(Some(&child.case), child.run.now)?;
-    set_status(child, &mut action, new);
-    Ok(Some(action))
+    let mut task = task.into_task(Some(&child.case), child.run.now)?;
+    set_status(child, &mut task, new);
+    Ok(Some(task))
 }
 
 /// Applies the cells that differ between the `last` and the `new` row to a task, unless a user has completed or cancelled it.
 fn changed(
-    child: &Plan<'_>,
-    mut action: Task,
-    (last, new): (&Content, &Content),
+    child: &ChildChanges<'_>,
+    mut task: Task,
+    last: &TaskRowValues,
+    new: &TaskRowValues,
     owner: Option<&Person>,
     row: &mut Row,
 ) -> Task {
-    let is_ended = is_ended_by_user(child, &action);
+    let is_ended = is_ended_by_user(child, &task);
     let mut follows = |column: &str, has_changed: bool, differs: bool| {
         if has_changed && differs && is_ended {
             row.keep_correction(column);
         }
         has_changed && differs && !is_ended
     };
-    let text = action.details.description.clone().unwrap_or_default();
+    let text = task.details.description.clone().unwrap_or_default();
     let has_changed = last.description != new.description;
     if follows(TEXT, has_changed, text != new.description) {
-        action.details.description = Some(new.description.clone());
+        task.details.description = Some(new.description.clone());
     }
-    if follows(DUE, last.due_on != new.due_on, action.due_on != new.due_on) {
-        (action.due_on, action.due_key) = (new.due_on, new.due_on.unwrap_or(NO_DAY));
+    if follows(DUE, last.due_on != new.due_on, task.due_on != new.due_on) {
+        (task.due_on, task.due_key) = (new.due_on, new.due_on.unwrap_or(NO_DAY));
     }
     let has_changed = last.responsible_role != new.responsible_role;
-    if follows(ROLE, has_changed, action.responsible_role != new.responsible_role) {
-        action.responsible_role.clone_from(&new.responsible_role);
+    if follows(ROLE, has_changed, task.responsible_role != new.responsible_role) {
+        task.responsible_role.clone_from(&new.responsible_role);
     }
     let has_changed = (last.status, last.completed_on) != (new.status, new.completed_on);
-    let differs = action.status != new.status
-        || new.completed_on.is_some_and(|on| action.completed_on != Some(on));
+    let differs = task.status != new.status
+        || new.completed_on.is_some_and(|on| task.completed_on != Some(on));
     if follows(STATUS, has_changed, differs) {
-        set_status(child, &mut action, new);
+        set_status(child, &mut task, new);
     }
     let has_changed = last.assignee_id != new.assignee_id;
-    if follows(OWNER, has_changed, action.assignee_id != new.assignee_id) {
-        assign(&mut action, at_work(child, new, owner, row), Some(&child.case));
+    if follows(OWNER, has_changed, task.assignee_id != new.assignee_id) {
+        assign(&mut task, assignee(child, new, owner, row), Some(&child.case));
     }
-    action
+    task
 }
 
 /// The person to assign the task to: the row's owner, unless they have left and the task is still open.
-fn at_work<'p>(
-    child: &Plan<'_>,
-    new: &Content,
+fn assignee<'p>(
+    child: &ChildChanges<'_>,
+    new: &TaskRowValues,
     owner: Option<&'p Person>,
     row: &mut Row,
 ) -> Option<&'p Person> {
@@ -253,24 +254,24 @@ fn at_work<'p>(
     let is_other = |it: &Person| it.roles.is_empty() && it.reference != child.case.social_worker;
     if new.status == TaskState::Open && owner.is_some_and(is_other) {
         let message = "This person is not the child's social worker, and sees the action only if their role shows them the case. It is also on the list of its responsible role.";
-        row.note(OWNER, ("owner_not_worker", message), Severity::Warning, Action::KeptAsItStands);
+        row.note(OWNER, "owner_not_worker", message, Severity::Warning, Action::KeptAsItStands);
     }
     owner
 }
 
 /// Sets the status of a task from its row. A task that becomes completed without a date counts as completed today.
-fn set_status(child: &Plan<'_>, action: &mut Task, new: &Content) {
-    action.forget_completion();
-    action.details.cancelled_because = None;
-    action.status = new.status;
+fn set_status(child: &ChildChanges<'_>, task: &mut Task, new: &TaskRowValues) {
+    task.forget_completion();
+    task.details.cancelled_because = None;
+    task.status = new.status;
     match new.status {
         TaskState::Open => {}
         TaskState::Completed => {
-            action.completed_on = new.completed_on.or(Some(child.run.today));
-            action.completed_by = Some(child.run.context.caller.actor.id.clone());
+            task.completed_on = new.completed_on.or(Some(child.run.today));
+            task.completed_by = Some(child.run.context.caller.actor.id.clone());
         }
         TaskState::Cancelled => {
-            action.details.cancelled_because = Some("cancelled_in_table".to_owned());
+            task.details.cancelled_because = Some("cancelled_in_table".to_owned());
         }
     }
 }

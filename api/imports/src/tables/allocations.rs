@@ -7,9 +7,9 @@ use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule, Severity};
 use permanence_service::ServiceError;
 
-use super::kinds::{Kind, REFERENCE};
+use super::kinds::{REFERENCE, TableKind};
 use super::row::Row;
-use super::{Plan, Run};
+use super::{ChildChanges, TablesContext};
 use crate::edits::is_kept;
 use crate::handover::Handover;
 use crate::staff::UNKNOWN;
@@ -20,7 +20,7 @@ const START: &str = "startedOn";
 const END: &str = "endedOn";
 const NAMES: [&str; 2] = ["givenName", "familyName"];
 
-pub(super) const KIND: Kind = Kind {
+pub(super) const KIND: TableKind = TableKind {
     table: Table::Allocations,
     required: &[REFERENCE],
     optional: &[
@@ -54,7 +54,7 @@ pub(super) const KIND: Kind = Kind {
 };
 
 /// The values of one row. For the worker and the team, `None` is an empty cell and `Some(None)` means that the child has none.
-struct Given {
+struct AllocationRow {
     worker: Option<Option<String>>,
     team: Option<Option<String>>,
     started_on: Option<NaiveDate>,
@@ -63,17 +63,17 @@ struct Given {
     names: [Option<String>; 2],
 }
 
-pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
+pub(super) fn plan(child: &mut ChildChanges<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
     let mut details = details_of(&child.case)?;
-    let read = rows.iter_mut().filter_map(|row| Some((given(child, row)?, row)));
-    let mut rows: Vec<(Given, &mut Row)> = read.collect();
+    let read = rows.iter_mut().filter_map(|row| Some((read_row(child, row)?, row)));
+    let mut rows: Vec<(AllocationRow, &mut Row)> = read.collect();
     let (run, case, imported) = (child.run, &mut child.case, &mut details.imported);
     let (former, last) = (case.social_worker.clone(), imported.allocated(WORKER));
     follow(run, WORKER, &mut rows, &mut case.social_worker, imported);
     follow(run, TEAM, &mut rows, &mut case.team, imported);
-    let names_team = |it: &Given| {
-        let is_of_worker = it.worker.as_ref().is_none_or(|id| *id == case.social_worker);
-        it.team.is_some() && it.ended_on.is_none() && is_of_worker
+    let names_team = |allocation: &AllocationRow| {
+        let is_of_worker = allocation.worker.as_ref().is_none_or(|id| *id == case.social_worker);
+        allocation.team.is_some() && allocation.ended_on.is_none() && is_of_worker
     };
     let handover = Handover {
         former: former.as_deref(),
@@ -85,10 +85,10 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
         imported.set_allocated(TEAM, source.map(|it| Allocated { value: case.team.clone(), ..it }));
     }
     let names = NAMES.into_iter().zip([&mut case.given_name, &mut case.family_name]);
-    for (place, (member, name)) in names.enumerate() {
+    for (index, (member, name)) in names.enumerate() {
         let mut given = rows
             .iter_mut()
-            .filter_map(|(given, row)| Some((given.names.get_mut(place)?.take()?, row)));
+            .filter_map(|(given, row)| Some((given.names.get_mut(index)?.take()?, row)));
         let Some((first, row)) = given.next() else { continue };
         let differs = name.as_ref() != Some(&first);
         if differs && imported.is_synced(member) {
@@ -126,8 +126,8 @@ fn contradicted(row: &mut Row, column: &str) {
     row.warn(column, Rule::RowContradicted.id(), Rule::RowContradicted.text());
 }
 
-fn given(child: &Plan<'_>, row: &mut Row) -> Option<Given> {
-    let Plan { run, case, .. } = child;
+fn read_row(child: &ChildChanges<'_>, row: &mut Row) -> Option<AllocationRow> {
+    let ChildChanges { run, case, .. } = child;
     let (started_on, last) = (row.day(START), row.day(END));
     if started_on.zip(last).is_some_and(|(first, last)| last < first) {
         row.refuse(END, "date_invalid", "The allocation ends before it begins.");
@@ -165,11 +165,15 @@ fn given(child: &Plan<'_>, row: &mut Row) -> Option<Given> {
         row.warn(START, "allocation_ahead", message);
         (worker, team) = (None, None);
     }
-    (!row.is_refused()).then_some(Given { worker, team, started_on, ended_on, names })
+    (!row.is_refused()).then_some(AllocationRow { worker, team, started_on, ended_on, names })
 }
 
 /// Reads the worker's cell, and returns that person's user id and team.
-fn worker(run: &Run, row: &mut Row, has_ended: bool) -> Option<(Option<String>, Option<String>)> {
+fn worker(
+    run: &TablesContext,
+    row: &mut Row,
+    has_ended: bool,
+) -> Option<(Option<String>, Option<String>)> {
     let text = row.id(WORKER, 200)?;
     let is_id = !text.contains([' ', '@']);
     match run.staff.find(&text) {
@@ -187,8 +191,7 @@ fn worker(run: &Run, row: &mut Row, has_ended: bool) -> Option<(Option<String>, 
         Err(UNKNOWN) if has_ended => return Some((Some(text), None)),
         Err(UNKNOWN) if is_id => {
             let message = "No person has this user id. It was stored as it is; only a token with this id shows the case.";
-            let note = ("person_unknown", message);
-            row.note(WORKER, note, Severity::Warning, Action::KeptAsItStands);
+            row.note(WORKER, "person_unknown", message, Severity::Warning, Action::KeptAsItStands);
             return Some((Some(text), None));
         }
         Err(message) => row.refuse(WORKER, "person_unknown", message),
@@ -199,9 +202,9 @@ fn worker(run: &Run, row: &mut Row, has_ended: bool) -> Option<(Option<String>, 
 /// Sets the worker or the team of a case, as `column` says, from the latest row.
 /// A stored value that differs from the last imported one is a user's edit, and may override the row.
 fn follow(
-    run: &Run,
+    run: &TablesContext,
     column: &str,
-    rows: &mut [(Given, &mut Row)],
+    rows: &mut [(AllocationRow, &mut Row)],
     member: &mut Option<String>,
     imported: &mut Imported,
 ) {

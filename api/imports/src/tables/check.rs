@@ -12,32 +12,36 @@ use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::StoreError;
 
 use super::facts::{FACT, named};
-use super::mapping::{Entry, advice};
-use super::parts::{claims, layouts, places_of};
+use super::mapping::{MappingEntry, advice};
+use super::sheet_tables::{claims, layouts, positions_of};
 use super::translation;
-use crate::content::{Folder, unpack, unpacked};
+use crate::content::{ScratchFolder, unpack, unpacked};
 use crate::record::Import;
 
-/// Limits on the rows that are kept to suggest headings in an error: rows, cells in a row, and characters in a cell.
-const MOST: (usize, usize, usize) = (2_000, 200, 200);
+/// Maximum number of rows that are kept to suggest headings in an error.
+const MAX_ROWS: usize = 2_000;
+/// Maximum number of cells kept of such a row.
+const MAX_CELLS: usize = 200;
+/// Maximum number of characters kept of such a cell.
+const MAX_CELL_LENGTH: usize = 200;
 
 pub(crate) async fn check(
     services: &Services,
     caller: &Caller,
     import: &Import,
-    mapping: Vec<Entry>,
+    mapping: Vec<MappingEntry>,
 ) -> Result<(), ServiceError> {
     if mapping.is_empty() {
         return Ok(());
     }
     let (context, today) = (services.context(caller.clone())?, services.today());
     let dictionary = context.policy(today)?.dictionary();
-    let unknown = |(place, entry): (usize, &Entry)| {
+    let unknown = |(index, entry): (usize, &MappingEntry)| {
         let message = named(entry.fixed.get(FACT)?, dictionary).err()?;
-        Some(Fault::new(format!("/mapping/{place}/fixed/{FACT}"), "unknown_fact", message))
+        Some(Fault::new(format!("/mapping/{index}/fixed/{FACT}"), "unknown_fact", message))
     };
     let mut faults: Vec<Fault> = mapping.iter().enumerate().filter_map(unknown).collect();
-    let folder = Folder::create(services, import.id).map_err(StoreError::from)?;
+    let folder = ScratchFolder::create(services, import.id).map_err(StoreError::from)?;
     unpack(services, &caller.council, import, &folder).await?;
     let files = import.files.clone();
     let reading = tokio::task::spawn_blocking(move || {
@@ -49,7 +53,7 @@ pub(crate) async fn check(
 }
 
 fn compare(
-    mapping: &[Entry],
+    mapping: &[MappingEntry],
     files: &[SourceFile<'_>],
     context: &Context<'_>,
 ) -> std::io::Result<Vec<Fault>> {
@@ -58,8 +62,9 @@ fn compare(
         let fitting = mapping.iter().position(|it| translation::of(it, file, name, row).is_some());
         translated.borrow_mut().extend(fitting);
         let mut offered = offered.borrow_mut();
-        if offered.len() < MOST.0 {
-            let cells = row.iter().take(MOST.1).map(|cell| cell.chars().take(MOST.2).collect());
+        if offered.len() < MAX_ROWS {
+            let cells =
+                row.iter().take(MAX_CELLS).map(|cell| cell.chars().take(MAX_CELL_LENGTH).collect());
             let (file, name) = (file.to_owned(), name.map(str::to_owned));
             offered.push(Sheet { file, name, headings: cells.collect(), ..Sheet::default() });
         }
@@ -67,7 +72,7 @@ fn compare(
     };
     let mut reader = open_mapped(files, context, &[], Holds::default(), &claim)?;
     let (sheets, offered) = (reader.take_plain(), offered.take());
-    let is_found = |entry: &Entry| {
+    let is_found = |entry: &MappingEntry| {
         sheets.iter().any(|sheet| {
             let found = layouts(mapping, &sheet.file, sheet.name.as_deref(), &sheet.headings);
             found.iter().any(|layout| layout.entry == Some(entry))
@@ -82,8 +87,8 @@ fn compare(
     let issues = reader.next_batch()?.map(|batch| batch.issues).unwrap_or_default();
     let mut faults: Vec<Fault> = issues.iter().filter_map(|it| unreadable(it, files)).collect();
     if faults.is_empty() {
-        for (place, entry) in missing {
-            faults.extend(why_not(&format!("/mapping/{place}"), entry, &offered));
+        for (index, entry) in missing {
+            faults.extend(why_not(&format!("/mapping/{index}"), entry, &offered));
         }
     }
     faults.truncate(100);
@@ -96,19 +101,19 @@ fn unreadable(issue: &Issue, files: &[SourceFile<'_>]) -> Option<Fault> {
     if !is_whole || issue.severity != Severity::Error || issue.column.is_some() {
         return None;
     }
-    let place = files.iter().position(|file| issue.file.starts_with(file.name))?;
+    let index = files.iter().position(|file| issue.file.starts_with(file.name))?;
     let row = issue.row.map(|row| format!("Row {row}: ")).unwrap_or_default();
-    Some(Fault::new(format!("/files/{place}"), issue.rule.id(), row + issue.rule.text()))
+    Some(Fault::new(format!("/files/{index}"), issue.rule.id(), row + issue.rule.text()))
 }
 
 /// Explains why no sheet matches an entry of the mapping. `rows` are the first rows of all sheets.
-fn why_not(at: &str, entry: &Entry, rows: &[Sheet]) -> Vec<Fault> {
+fn why_not(at: &str, entry: &MappingEntry, rows: &[Sheet]) -> Vec<Fault> {
     let fault =
         |member: &str, message: String| Fault::new(format!("{at}/{member}"), "not_found", message);
     let score = |row: &&Sheet| {
         let headings: Vec<&str> = row.headings.iter().map(String::as_str).collect();
         let wanted = || entry.columns.values();
-        let exact = wanted().filter(|it| !places_of(it, &row.headings).is_empty()).count();
+        let exact = wanted().filter(|it| !positions_of(it, &row.headings).is_empty()).count();
         (exact, wanted().filter(|it| closest_word(it, &headings).is_some()).count())
     };
     let candidates = rows.iter().rev().filter(|row| entry.is_for(&row.file, row.name.as_deref()));
@@ -132,7 +137,7 @@ fn why_not(at: &str, entry: &Entry, rows: &[Sheet]) -> Vec<Fault> {
     // A row without any expected heading may be data about a child, so the message does not quote it.
     let is_heading = score(&best).0 > 0;
     let faults = entry.columns.iter().filter_map(|(name, heading)| {
-        let message = match places_of(heading, &best.headings).len() {
+        let message = match positions_of(heading, &best.headings).len() {
             1 => return None,
             0 if is_heading || closest_word(heading, &headings).is_some() => {
                 format!("No column has this heading. {}", advice(heading, &headings))

@@ -8,10 +8,10 @@ use permanence_cases::facts::child::children_load;
 use permanence_returns::report::{Action, Severity};
 use permanence_service::ServiceError;
 
-use super::Plan;
+use super::ChildChanges;
 use super::row::Row;
 
-impl Plan<'_> {
+impl ChildChanges<'_> {
     /// Whether a day is over nine months before the child's birth.
     /// Later days are allowed, because a council may plan for an unborn child.
     pub(super) fn is_before_pregnancy(&self, on: NaiveDate) -> bool {
@@ -32,7 +32,7 @@ impl Plan<'_> {
         let timeline = child.timeline(context.policy(today)?.dictionary(), today)?;
         if timeline.in_care().is_some_and(|time| !time.may_be_earlier && on < time.started_on) {
             let message = "This day is before the child's present time in care began. It was stored, and may meet or start a deadline. Check the date and the child.";
-            row.note(column, ("before_care", message), Severity::Warning, Action::KeptAsItStands);
+            row.note(column, "before_care", message, Severity::Warning, Action::KeptAsItStands);
         }
         Ok(())
     }

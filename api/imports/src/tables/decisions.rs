@@ -16,10 +16,10 @@ use permanence_service::ServiceError;
 use permanence_service::fact_sheet::FactSheet;
 use serde_json::{Map, json};
 
-use super::kinds::{Kind, REFERENCE};
-use super::records::Record;
+use super::kinds::{REFERENCE, TableKind};
+use super::records::TableRecord;
 use super::row::Row;
-use super::{Plan, Run};
+use super::{ChildChanges, TablesContext};
 
 const DAY: &str = "decidedOn";
 const OUTCOME: &str = "outcome";
@@ -34,7 +34,7 @@ pub(super) const ROW_ID: &str = "rowId";
 
 const NO_REASONS: &str = "The council's tracker gives no reasons.";
 
-pub(super) const KIND: Kind = Kind {
+pub(super) const KIND: TableKind = TableKind {
     table: Table::Decisions,
     required: &[REFERENCE, DAY, OUTCOME],
     optional: &["id", TYPE, FORUM, OPTION, "rationale", DECIDER, REVIEW],
@@ -42,7 +42,10 @@ pub(super) const KIND: Kind = Kind {
     ignored: &[],
 };
 
-pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
+pub(super) async fn plan(
+    child: &mut ChildChanges<'_>,
+    rows: &mut [Row],
+) -> Result<(), ServiceError> {
     let mut stored: Vec<Decision> = child.history.current("decision")?;
     stored
         .retain(|it| it.details.withdrawal.as_ref().is_none_or(|why| why.reason != IMPORT_UNDONE));
@@ -59,15 +62,15 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
     let is_imported = |it: &Decision| is_history(it) && it.details.corrects.is_none();
     let (mut imported, entered): (Vec<_>, Vec<_>) = stored.into_iter().partition(is_imported);
     let mut take = |is_it: &dyn Fn(&Decision) -> bool| {
-        imported.iter().position(is_it).map(|place| imported.remove(place))
+        imported.iter().position(is_it).map(|index| imported.remove(index))
     };
     let same: Vec<_> = given.iter().map(|(new, _)| take(&|it| is_same_row(it, new))).collect();
     for ((new, row), same) in given.into_iter().zip(same) {
         // The earlier table or this one may lack the type of request, and then the day alone identifies the decision.
-        let of_that_day = |it: &Decision| {
-            it.decided_on == new.decided_on
-                && (it.details.request_type.is_none() || !row.has(TYPE))
-                && (row_id(it).is_none() || row_id(&new).is_none())
+        let of_that_day = |decision: &Decision| {
+            decision.decided_on == new.decided_on
+                && (decision.details.request_type.is_none() || !row.has(TYPE))
+                && (row_id(decision).is_none() || row_id(&new).is_none())
         };
         match same.or_else(|| take(&of_that_day)) {
             Some(old) if old.withdrawn_on.is_some() => row.keep_correction(OUTCOME),
@@ -77,7 +80,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
                     child.note_before_care(new.decided_on, row, DAY).await?;
                 }
                 if content(&old) != content(&new) {
-                    child.records.push(Record::Decision(new));
+                    child.records.push(TableRecord::Decision(new));
                 }
             }
             None if entered.iter().any(|it| covers(it, &new)) => {
@@ -86,7 +89,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
             }
             None => {
                 child.note_before_care(new.decided_on, row, DAY).await?;
-                child.records.push(Record::Decision(new));
+                child.records.push(TableRecord::Decision(new));
             }
         }
     }
@@ -146,8 +149,8 @@ fn covers(entered: &Decision, new: &Decision) -> bool {
 }
 
 /// The decision in a row; `None` if the row is refused.
-fn read(child: &Plan<'_>, row: &mut Row) -> Result<Option<Decision>, ServiceError> {
-    let Run { context, today, now, .. } = child.run;
+fn read(child: &ChildChanges<'_>, row: &mut Row) -> Result<Option<Decision>, ServiceError> {
+    let TablesContext { context, today, now, .. } = child.run;
     let policy = context.policy(*today)?;
     let outcomes = child.run.outcomes.get_or_init(|| {
         // A panel's own outcomes are allowed only in a question that names the panel.

@@ -22,16 +22,16 @@ use permanence_service::{Audited as _, ServiceError};
 use permanence_store::Conn;
 use serde_json::{Map, Value, json};
 
-use super::Plan;
-use super::kinds::{Kind, REFERENCE};
+use super::ChildChanges;
+use super::kinds::{REFERENCE, TableKind};
 use super::mapping::folded;
-use super::records::Record;
+use super::records::TableRecord;
 use super::row::{INVALID, Row, code, flag, no_day};
 
 pub(super) const FACT: &str = "fact";
 const VALUE: &str = "value";
 
-pub(super) const KIND: Kind = Kind {
+pub(super) const KIND: TableKind = TableKind {
     table: Table::Facts,
     required: &[REFERENCE, FACT, VALUE],
     optional: &["note"],
@@ -62,13 +62,16 @@ pub(super) fn named<'d>(
     }
 }
 
-pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), ServiceError> {
+pub(super) async fn plan(
+    child: &mut ChildChanges<'_>,
+    rows: &mut [Row],
+) -> Result<(), ServiceError> {
     let (run, history) = (child.run, child.history);
     let dictionary = run.context.policy(run.today)?.dictionary();
     let mut seen: BTreeMap<FactName, Value> = BTreeMap::new();
     for row in rows {
         let note = row.text("note", 2_000);
-        let Some((name, value)) = given(row, dictionary, run.today) else { continue };
+        let Some((name, value)) = read_row(row, dictionary, run.today) else { continue };
         if let Some(earlier) = seen.get(&name) {
             if *earlier != value {
                 row.refuse(VALUE, Rule::RowContradicted.id(), Rule::RowContradicted.text());
@@ -124,7 +127,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
         if let Some(on) = first.filter(|_| is_bound) {
             child.note_before_care(on, row, VALUE).await?;
         }
-        child.records.push(Record::Fact(CaseFact {
+        child.records.push(TableRecord::Fact(CaseFact {
             case_id,
             name,
             value,
@@ -141,7 +144,7 @@ pub(super) async fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), S
 
 /// Stores the table's value of a fact that a user has overridden, for the list of conflicts. `None` removes it.
 fn note_overridden(
-    child: &mut Plan<'_>,
+    child: &mut ChildChanges<'_>,
     name: &FactName,
     value: Option<Value>,
 ) -> Result<(), ServiceError> {
@@ -154,14 +157,14 @@ fn note_overridden(
     Ok(())
 }
 
-fn given(row: &mut Row, dictionary: &Dictionary, today: NaiveDate) -> Option<(FactName, Value)> {
+fn read_row(row: &mut Row, dictionary: &Dictionary, today: NaiveDate) -> Option<(FactName, Value)> {
     let found = named(&row.text(FACT, 200)?, dictionary);
     let (name, fact) = found.map_err(|why| row.refuse(FACT, "fact_unknown", &why)).ok()?;
     if row.says_none(VALUE) {
         return (!row.is_refused()).then(|| (name.clone(), Value::Null));
     }
     let text = row.text(VALUE, 4_000)?;
-    let cell = Cell { dictionary, dates: row.part.dates };
+    let cell = Cell { dictionary, dates: row.sheet_table.dates };
     let is_valid = |value: &Value| {
         Facts::read(&Map::from_iter([(name.camel(), value.clone())]), dictionary).is_ok()
     };

@@ -21,7 +21,7 @@ pub(crate) struct RowIds(HashMap<(Table, String), Vec<(CaseId, AnyId)>>);
 
 impl RowIds {
     pub(crate) async fn load(conn: &mut Conn, council: &CouncilCode) -> Result<Self, StoreError> {
-        let (decided, actions) = unbooked_details(conn, council).await?;
+        let (decided, tasks) = unbooked_details(conn, council).await?;
         let mut ids = Self::default();
         let mut add = |table, id: Option<&Value>, case: Option<CaseId>, record| {
             if let Some((id, case)) = id.and_then(Value::as_str).zip(case) {
@@ -31,7 +31,7 @@ impl RowIds {
         for (case, record, Document(details)) in decided {
             add(Table::Decisions, details.get(ROW_ID), Some(case), record);
         }
-        for (case, record, Document(details)) in actions {
+        for (case, record, Document(details)) in tasks {
             let id = details.get(IMPORTED_ROW).and_then(|it| it.get("id"));
             add(Table::Actions, id, case, record);
         }
@@ -42,7 +42,7 @@ impl RowIds {
     /// Children who all have a row with one id, such as siblings, may share it.
     pub(crate) fn refuse_moved(&self, rows: Vec<(CaseId, &mut Row)>) {
         let with_id = rows.into_iter().filter_map(|(case, row)| {
-            Some(((row.part.kind.table, row.id("id", 200)?), (case, row)))
+            Some(((row.sheet_table.kind.table, row.id("id", 200)?), (case, row)))
         });
         for (id, mut rows) in with_id.into_group_map() {
             let Some(stored) = self.0.get(&id) else { continue };

@@ -4,7 +4,7 @@ use permanence_returns::format::Table;
 use permanence_service::ServiceError;
 
 use super::row::Row;
-use super::{Plan, actions, allocations, decisions, facts, staff};
+use super::{ChildChanges, actions, allocations, decisions, facts, staff};
 
 /// The column with the child's reference.
 pub(crate) const REFERENCE: &str = "reference";
@@ -12,11 +12,11 @@ pub(crate) const REFERENCE: &str = "reference";
 pub(crate) const BORN: &str = "dateOfBirth";
 
 /// Every kind of table, in the order in which they are imported.
-pub(crate) const KINDS: &[&Kind] =
+pub(crate) const KINDS: &[&TableKind] =
     &[&staff::KIND, &allocations::KIND, &facts::KIND, &decisions::KIND, &actions::KIND];
 
 #[derive(Debug)]
-pub(crate) struct Kind {
+pub(crate) struct TableKind {
     pub(crate) table: Table,
     pub(crate) required: &'static [&'static str],
     pub(crate) optional: &'static [&'static str],
@@ -26,7 +26,7 @@ pub(crate) struct Kind {
     pub(crate) ignored: &'static [&'static str],
 }
 
-impl Kind {
+impl TableKind {
     pub(crate) fn named(name: &str) -> Option<&'static Self> {
         KINDS.iter().copied().find(|kind| kind.table.name() == name)
     }
@@ -45,7 +45,7 @@ impl Kind {
 /// Compares a child's rows in one kind of table with the stored records, and adds the changes to `child`.
 pub(crate) async fn plan(
     table: Table,
-    child: &mut Plan<'_>,
+    child: &mut ChildChanges<'_>,
     rows: &mut [Row],
 ) -> Result<(), ServiceError> {
     match table {

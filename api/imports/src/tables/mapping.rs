@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use itertools::Itertools as _;
 use permanence_core::facts::closest_word;
 use permanence_returns::format::{Format, Table};
@@ -11,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::kinds::{KINDS, Kind};
+use super::kinds::{KINDS, TableKind};
 use super::translation;
 
 /// Maximum size of a mapping as JSON.
@@ -20,12 +21,12 @@ const MAX_ENTRIES: usize = 100;
 const MAX_FAULTS: usize = 100;
 const MEMBERS: [&str; 6] = ["table", "file", "sheet", "columns", "fixed", "values"];
 
-pub(crate) type Mapping = Vec<Entry>;
+pub(crate) type Mapping = Vec<MappingEntry>;
 
 /// How one kind of table is read from a sheet.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Entry {
+pub(crate) struct MappingEntry {
     pub(crate) table: String,
     pub(crate) file: Option<String>,
     pub(crate) sheet: Option<String>,
@@ -47,7 +48,7 @@ pub(crate) fn key(heading: &str) -> String {
     if letters.is_empty() { heading.trim().to_owned() } else { letters }
 }
 
-impl Entry {
+impl MappingEntry {
     pub(crate) fn is_for_file(&self, file: &str) -> bool {
         let path = format!("/{}", folded(file));
         self.file.as_ref().is_none_or(|name| path.ends_with(&format!("/{}", folded(name))))
@@ -59,19 +60,27 @@ impl Entry {
     }
 }
 
+/// Parses a file of JSON in UTF-8, which editors on Windows begin with a byte order mark.
+pub(crate) fn parse_json(bytes: &[u8]) -> serde_json::Result<Value> {
+    let mut decoder = DecodeReaderBytesBuilder::new();
+    serde_json::from_reader(
+        decoder.bom_sniffing(false).utf8_passthru(true).strip_bom(true).build(bytes),
+    )
+}
+
 /// Parses the field `mapping` of a request.
 pub(crate) fn read(mapping: &Value) -> Result<Mapping, Vec<Fault>> {
-    let mut reader = Reader(Vec::new());
+    let mut parser = MappingParser(Vec::new());
     if !mapping.is_null() && !mapping.is_array() {
-        reader.fault("/mapping", "wrong_type", "Expected a list with an entry for each table.");
+        parser.fault("/mapping", "wrong_type", "Expected a list with an entry for each table.");
     }
     let entries = mapping.as_array().map(Vec::as_slice).unwrap_or_default();
     if entries.len() > MAX_ENTRIES || mapping.to_string().len() > MAX_BYTES {
         return Err(vec![too_large()]);
     }
-    let read = |(place, entry)| reader.entry(&format!("/mapping/{place}"), entry);
+    let read = |(index, entry)| parser.entry(&format!("/mapping/{index}"), entry);
     let entries = entries.iter().enumerate().filter_map(read).collect();
-    if reader.0.is_empty() { Ok(entries) } else { Err(reader.0) }
+    if parser.0.is_empty() { Ok(entries) } else { Err(parser.0) }
 }
 
 pub(crate) fn too_large() -> Fault {
@@ -93,16 +102,16 @@ fn below(pointer: &str, name: &str) -> String {
     format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1"))
 }
 
-struct Reader(Vec<Fault>);
+struct MappingParser(Vec<Fault>);
 
-impl Reader {
+impl MappingParser {
     fn fault(&mut self, pointer: &str, code: &str, message: &str) {
         if self.0.len() < MAX_FAULTS {
             self.0.push(Fault::new(pointer, code, message));
         }
     }
 
-    fn entry(&mut self, at: &str, entry: &Value) -> Option<Entry> {
+    fn entry(&mut self, at: &str, entry: &Value) -> Option<MappingEntry> {
         let members = self.object(at, entry)?;
         for name in members.keys().filter(|name| !MEMBERS.contains(&name.as_str())) {
             let message = format!("An entry has no such field. {}", advice(name, &MEMBERS));
@@ -121,24 +130,24 @@ impl Reader {
         let [columns, fixed] = ["columns", "fixed"]
             .map(|name| self.by_column(&below(at, name), given(name), kind, Self::text));
         let values = self.by_column(&below(at, "values"), given("values"), kind, Self::words);
-        let entry = Entry { table: table.to_owned(), file, sheet, columns, fixed, values };
+        let entry = MappingEntry { table: table.to_owned(), file, sheet, columns, fixed, values };
         self.complete(at, &entry);
         Some(entry)
     }
 
     /// Checks that an entry has what its kind of table needs, and nothing twice.
-    fn complete(&mut self, at: &str, entry: &Entry) {
+    fn complete(&mut self, at: &str, entry: &MappingEntry) {
         let has =
             |name: &&str| entry.columns.contains_key(*name) || entry.fixed.contains_key(*name);
         let mut fault = |member: &str, name: &str, code: &str, message: &str| {
             self.fault(&below(&below(at, member), name), code, message);
         };
         // A return or list needs only the columns that have other headings.
-        let kind = Kind::named(&entry.table);
+        let kind = TableKind::named(&entry.table);
         let (required, content) = kind.map(|it| (it.required, it.content)).unwrap_or_default();
-        for (name, place) in required.iter().zip(0..) {
+        for (name, index) in required.iter().zip(0..) {
             // The first required column identifies the child or person of a row, so it cannot have a fixed value.
-            if !has(name) || (place == 0 && !entry.columns.contains_key(*name)) {
+            if !has(name) || (index == 0 && !entry.columns.contains_key(*name)) {
                 fault("columns", name, "missing_member", "The table needs this column.");
             }
         }
@@ -169,8 +178,8 @@ impl Reader {
         table: Table,
         read: fn(&mut Self, &str, &Value) -> Option<T>,
     ) -> BTreeMap<String, T> {
-        let (kind, mut found) = (Kind::named(table.name()), BTreeMap::new());
-        let known = kind.map_or_else(|| Format::get().columns(table).collect(), Kind::columns);
+        let (kind, mut found) = (TableKind::named(table.name()), BTreeMap::new());
+        let known = kind.map_or_else(|| Format::get().columns(table).collect(), TableKind::columns);
         for (name, value) in members.and_then(|it| self.object(at, it)).into_iter().flatten() {
             let at = below(at, name);
             let column = kind.map_or_else(|| translation::column(name), |_| name.clone());

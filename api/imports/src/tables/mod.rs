@@ -18,10 +18,10 @@ pub(crate) mod kinds;
 pub(crate) mod mapping;
 pub(crate) mod numbers;
 mod own_workbook;
-pub(crate) mod parts;
 mod people;
 pub(crate) mod records;
 pub(crate) mod row;
+pub(crate) mod sheet_tables;
 pub(crate) mod staff;
 mod store;
 pub mod translation;
@@ -40,13 +40,13 @@ use serde::{Deserialize, Serialize};
 use self::history::History;
 use self::mapping::Mapping;
 use self::numbers::Numbers;
-use self::records::Record;
+use self::records::TableRecord;
 use crate::staff::Staff;
 
 /// The options of an import that its plain tables need. They are stored with the progress until the import ends.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Request {
+pub(crate) struct TableOptions {
     pub(crate) mapping: Mapping,
     /// The rights of the caller who sent the files. `None` if the server reads them itself, as from a watched folder.
     pub(crate) sender: Option<Sender>,
@@ -62,7 +62,7 @@ pub(crate) struct Sender {
 }
 
 /// The state that all rows of plain tables share during one import.
-pub(crate) struct Run {
+pub(crate) struct TablesContext {
     pub(crate) context: CouncilContext,
     pub(crate) import: ImportId,
     pub(crate) now: DateTime<Utc>,
@@ -76,10 +76,10 @@ pub(crate) struct Run {
 }
 
 /// One child's case and records, while the rows about that child are applied to them.
-pub(crate) struct Plan<'a> {
-    pub(crate) run: &'a Run,
+pub(crate) struct ChildChanges<'a> {
+    pub(crate) run: &'a TablesContext,
     pub(crate) case: Case,
     pub(crate) history: &'a History,
     /// The new and changed records other than the case, each with its next version.
-    pub(crate) records: Vec<Record>,
+    pub(crate) records: Vec<TableRecord>,
 }

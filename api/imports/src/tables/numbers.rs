@@ -10,10 +10,10 @@ use itertools::Itertools as _;
 use permanence_panel::people::record::Person;
 use permanence_store::ids::PersonId;
 
-use super::Run;
+use super::TablesContext;
 use super::row::Row;
-use super::staff::{LEFT, REGISTER, REGISTRATION};
-use crate::staff::name_key;
+use super::staff::{LEFT, REGISTRATION};
+use crate::staff::{REGISTER, name_key};
 
 /// What a person's first row in the table says about their registration numbers.
 struct Claim {
@@ -45,7 +45,10 @@ pub(crate) struct Numbers {
 }
 
 impl Numbers {
-    pub(crate) fn of<'r>(run: &Run, rows: impl Iterator<Item = (&'r String, &'r Row)>) -> Self {
+    pub(crate) fn of<'r>(
+        run: &TablesContext,
+        rows: impl Iterator<Item = (&'r String, &'r Row)>,
+    ) -> Self {
         let claims: BTreeMap<&str, Claim> =
             rows.map(|(user, row)| (user.as_str(), claim(run, row.clone()))).collect();
         let wanted: BTreeSet<&String> = claims.values().flat_map(|it| &it.numbers).collect();
@@ -54,7 +57,7 @@ impl Numbers {
         numbers
     }
 
-    fn settle(&mut self, run: &Run, claims: &BTreeMap<&str, Claim>, number: &String) {
+    fn settle(&mut self, run: &TablesContext, claims: &BTreeMap<&str, Claim>, number: &String) {
         let has_left = |user: &str| {
             let stored = || run.staff.with_user_id(user).is_some_and(|it| run.staff.has_left(it));
             claims.get(user).and_then(|it| it.has_left).unwrap_or_else(stored)
@@ -67,10 +70,10 @@ impl Numbers {
         let Some((&first, rest)) = claimants.split_first() else { return };
         let is_gone =
             |it: &Person| it.reference.as_deref().map_or(run.staff.has_left(it), has_left);
-        let lets_go = |it: &Person| {
-            let own = it.reference.as_deref().and_then(|user| claims.get(user));
+        let lets_go = |person: &Person| {
+            let own = person.reference.as_deref().and_then(|user| claims.get(user));
             let says_other = own.is_some_and(|own| own.has_column && !own.numbers.contains(number));
-            is_gone(it) || (says_other && has_number(it, number))
+            is_gone(person) || (says_other && has_number(person, number))
         };
         let others = || holders.iter().filter(|it| it.reference.as_deref() != Some(first));
         let is_contested = rest.iter().any(|user| !has_left(user));
@@ -105,8 +108,9 @@ impl Numbers {
     /// Removes the numbers that have gone to other people, and returns whether there was one.
     pub(crate) fn take_from(&self, person: &mut Person) -> bool {
         let (taken, before) = (self.taken.get(&person.id), person.external_refs.len());
-        person.external_refs.retain(|it| {
-            it.system != REGISTER || taken.is_none_or(|keys| !keys.contains(&name_key(&it.id)))
+        person.external_refs.retain(|external| {
+            external.system != REGISTER
+                || taken.is_none_or(|keys| !keys.contains(&name_key(&external.id)))
         });
         person.external_refs.len() < before
     }
@@ -123,7 +127,7 @@ fn has_number(person: &Person, number: &str) -> bool {
     person.external_refs.iter().any(|it| it.system == REGISTER && name_key(&it.id) == number)
 }
 
-fn claim(run: &Run, mut row: Row) -> Claim {
+fn claim(run: &TablesContext, mut row: Row) -> Claim {
     Claim {
         numbers: in_row(&mut row).iter().map(|it| name_key(it)).collect(),
         has_column: row.has_column(REGISTRATION),

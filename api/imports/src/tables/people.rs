@@ -7,7 +7,7 @@ use permanence_cases::last_sent::Sender;
 use permanence_cases::record::Case;
 use permanence_service::case_people::{COLUMNS, SEPARATOR, set_text, text_of, tidy};
 
-use super::Run;
+use super::TablesContext;
 use super::allocations::synced;
 use super::row::Row;
 use crate::carers::CARERS;
@@ -15,7 +15,7 @@ use crate::edits::is_kept;
 
 /// Sets the other people of a case from the rows of its current allocations. Each row comes with its first day, the latest first.
 pub(super) fn follow(
-    run: &Run,
+    run: &TablesContext,
     rows: &mut [(Option<NaiveDate>, &mut Row)],
     case: &mut Case,
     imported: &mut Imported,
@@ -50,7 +50,7 @@ pub(super) fn follow(
 
 /// Reads the people in a cell: staff as user ids, and carers as references.
 /// Returns `None` if the cell cannot be used, and `Some(None)` if it says `none`.
-fn named(run: &Run, row: &mut Row, column: &str) -> Option<Option<String>> {
+fn named(run: &TablesContext, row: &mut Row, column: &str) -> Option<Option<String>> {
     if row.says_none(column) {
         return Some(None);
     }

@@ -24,24 +24,24 @@ use permanence_store::{StoreError, Tx};
 use serde_json::json;
 
 use super::history::document;
-use crate::work::changes::for_history_as;
+use crate::work::changes::audit_entry_with_document;
 
 /// A record to store, with its next version. Version 1 means that it is new.
 #[derive(Debug, Clone)]
 #[allow(clippy::large_enum_variant, reason = "only those of one transaction are in memory")]
-pub(crate) enum Record {
+pub(crate) enum TableRecord {
     Fact(CaseFact),
     Decision(Decision),
-    Action(Task),
+    Task(Task),
 }
 
-impl Record {
+impl TableRecord {
     /// The record in the form that the audit log stores.
     pub(crate) fn audited(&self) -> Result<ChangedRecord, StoreError> {
         match self {
             Self::Fact(fact) => audited(fact),
             Self::Decision(decision) => audited(decision),
-            Self::Action(action) => audited(action),
+            Self::Task(task) => audited(task),
         }
     }
 
@@ -49,7 +49,7 @@ impl Record {
         match self {
             Self::Fact(_) => "case_fact",
             Self::Decision(_) => "decision",
-            Self::Action(_) => "action",
+            Self::Task(_) => "action",
         }
     }
 
@@ -59,7 +59,7 @@ impl Record {
             _ if !redacted.has_any(case) => return false,
             Self::Fact(it) => json!(it),
             Self::Decision(it) => json!(it),
-            Self::Action(it) => json!(it),
+            Self::Task(it) => json!(it),
         };
         // A cell that consisted only of redacted text has been replaced by the placeholder.
         let is_empty = ["/details/description", "/value"]
@@ -87,12 +87,12 @@ impl Record {
                 let decision = Decision { version: decision.version - 1, ..decision };
                 decision_update_in_txn(tx, council, decision).await?.is_some()
             }
-            Self::Action(new) if new.version == 1 => {
+            Self::Task(new) if new.version == 1 => {
                 task_create_in_txn(tx, council, &[new]).await.map(|()| true)?
             }
-            Self::Action(action) => {
-                let action = Task { version: action.version - 1, ..action };
-                task_update_in_txn(tx, council, action).await?.is_some()
+            Self::Task(task) => {
+                let task = Task { version: task.version - 1, ..task };
+                task_update_in_txn(tx, council, task).await?.is_some()
             }
         };
         is_stored.then_some(()).ok_or(ServiceError::Stale)
@@ -103,7 +103,8 @@ impl Record {
     pub(crate) fn undone(
         before: Option<&AuditEvent>,
         now: &AuditEvent,
-        (at, today): (DateTime<Utc>, NaiveDate),
+        at: DateTime<Utc>,
+        today: NaiveDate,
     ) -> Result<Option<Self>, StoreError> {
         let (state, version) = (before.unwrap_or(now), now.subject_version.unwrap_or_default() + 1);
         Ok(Some(match now.subject_kind.as_str() {
@@ -126,13 +127,13 @@ impl Record {
                 Self::Decision(Decision { version, updated_at: at, ..decision })
             }
             "action" => {
-                let mut action: Task = document(state)?;
-                if before.is_none() && action.details.cancelled_by.is_none() {
-                    action.forget_completion();
-                    action.status = TaskState::Cancelled;
-                    action.details.cancelled_because = Some(IMPORT_UNDONE.to_owned());
+                let mut task: Task = document(state)?;
+                if before.is_none() && task.details.cancelled_by.is_none() {
+                    task.forget_completion();
+                    task.status = TaskState::Cancelled;
+                    task.details.cancelled_because = Some(IMPORT_UNDONE.to_owned());
                 }
-                Self::Action(Task { version, updated_at: at, ..action })
+                Self::Task(Task { version, updated_at: at, ..task })
             }
             _ => return Ok(None),
         }))
@@ -145,7 +146,7 @@ fn audited(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
     if let Some(members) = document.as_object_mut() {
         members.entry("id").or_insert_with(|| json!(record.subject().id));
     }
-    for_history_as(record, &document)
+    audit_entry_with_document(record, &document)
 }
 
 /// The reason that the audit log gives for an import's change to a person.
@@ -157,7 +158,7 @@ pub(crate) fn reason(import: ImportId) -> String {
 /// The records of one transaction. Those of cases are logged with their case.
 #[derive(Debug, Default)]
 pub(crate) struct Writes {
-    pub(crate) records: Vec<Record>,
+    pub(crate) records: Vec<TableRecord>,
     /// The people to store with their next versions, the caller who changes them, and the reason.
     pub(crate) people: Option<(Vec<Person>, Caller, String)>,
 }

@@ -15,7 +15,7 @@ use permanence_returns::plain::{self, NoDay};
 use permanence_returns::report::{Action, Issue, Rule, Severity};
 
 use super::mapping::key;
-use super::parts::Part;
+use super::sheet_tables::SheetTable;
 use crate::report::Line;
 use crate::staff::Staff;
 
@@ -26,7 +26,7 @@ const MAX_LISTED: usize = 400;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Row {
-    pub(crate) part: Arc<Part>,
+    pub(crate) sheet_table: Arc<SheetTable>,
     number: u32,
     cells: BTreeMap<&'static str, String>,
     pub(crate) lines: Vec<Line>,
@@ -75,17 +75,24 @@ pub(super) const fn no_day(cause: NoDay) -> &'static str {
 }
 
 /// The text of a cell unless it is empty, or the rule that it breaks with a message.
-fn checked_text(cell: &str, most: usize) -> Result<Option<String>, (&'static str, String)> {
+fn checked_text(cell: &str, max_length: usize) -> Result<Option<String>, (&'static str, String)> {
     let text = plain::text(cell).map_err(|rule| (rule.id(), rule.text().to_owned()))?;
-    if text.chars().count() > most {
-        return Err(("value_too_long", format!("The text is longer than {most} characters.")));
+    if text.chars().count() > max_length {
+        return Err((
+            "value_too_long",
+            format!("The text is longer than {max_length} characters."),
+        ));
     }
     Ok((!text.is_empty()).then(|| text.into_owned()))
 }
 
 impl Row {
-    pub(super) fn new(part: Arc<Part>, number: u32, cells: BTreeMap<&'static str, String>) -> Self {
-        Self { part, number, cells, lines: Vec::new(), is_refused: false }
+    pub(super) fn new(
+        sheet_table: Arc<SheetTable>,
+        number: u32,
+        cells: BTreeMap<&'static str, String>,
+    ) -> Self {
+        Self { sheet_table, number, cells, lines: Vec::new(), is_refused: false }
     }
 
     /// Whether the table has the column at all.
@@ -101,7 +108,7 @@ impl Row {
 
     /// Whether the cell says `none` in a kind of table where that clears the stored value.
     pub(crate) fn says_none(&self, column: &str) -> bool {
-        self.part.kind.knows_none() && self.is_none(column)
+        self.sheet_table.kind.knows_none() && self.is_none(column)
     }
 
     /// Whether the cell has the word `none`.
@@ -110,8 +117,8 @@ impl Row {
     }
 
     /// The text of a cell that is not empty. Like the other readers, it refuses the row if the cell cannot be used.
-    pub(crate) fn text(&mut self, column: &str, most: usize) -> Option<String> {
-        let text = checked_text(self.cells.get(column)?, most);
+    pub(crate) fn text(&mut self, column: &str, max_length: usize) -> Option<String> {
+        let text = checked_text(self.cells.get(column)?, max_length);
         text.map_err(|(rule, message)| self.refuse(column, rule, &message)).ok()?
     }
 
@@ -122,8 +129,8 @@ impl Row {
     }
 
     /// A reference or an id, without the decimals that spreadsheets add to numbers.
-    pub(crate) fn id(&mut self, column: &str, most: usize) -> Option<String> {
-        let id = plain::reference(&self.text(column, most)?).map(str::to_owned);
+    pub(crate) fn id(&mut self, column: &str, max_length: usize) -> Option<String> {
+        let id = plain::reference(&self.text(column, max_length)?).map(str::to_owned);
         if id.is_none() {
             let message =
                 "A spreadsheet shortened the number (as in 1.2E+11). Format the column as text.";
@@ -134,9 +141,9 @@ impl Row {
 
     pub(crate) fn day(&mut self, column: &str) -> Option<NaiveDate> {
         let text = self.text(column, 4_000)?;
-        match self.part.dates.day(&text) {
+        match self.sheet_table.dates.day(&text) {
             Ok(day) => return Some(day),
-            Err(NoDay::Placeholder) if !self.part.kind.required.contains(&column) => {}
+            Err(NoDay::Placeholder) if !self.sheet_table.kind.required.contains(&column) => {}
             Err(cause) => self.refuse(column, "date_invalid", no_day(cause)),
         }
         None
@@ -178,12 +185,12 @@ impl Row {
             self.lines.clear();
             action = Action::RowNotUsed;
         }
-        self.note(column, (rule, message), Severity::Error, action);
+        self.note(column, rule, message, Severity::Error, action);
     }
 
     /// Reports that a cell is ignored. The rest of the row is used.
     pub(crate) fn warn(&mut self, column: &str, rule: &str, message: &str) {
-        self.note(column, (rule, message), Severity::Warning, Action::ValueNotUsed);
+        self.note(column, rule, message, Severity::Warning, Action::ValueNotUsed);
     }
 
     pub(crate) fn keep_correction(&mut self, column: &str) {
@@ -195,11 +202,12 @@ impl Row {
     pub(crate) fn note(
         &mut self,
         column: &str,
-        (rule, message): (&str, &str),
+        rule: &str,
+        message: &str,
         severity: Severity,
         action: Action,
     ) {
-        let Part { title, kind, headings, .. } = &*self.part;
+        let SheetTable { title, kind, headings, .. } = &*self.sheet_table;
         let column = headings.get(column).map_or(column, String::as_str);
         let issue = Issue {
             severity,

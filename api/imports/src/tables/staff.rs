@@ -16,22 +16,20 @@ use permanence_store::ids::PersonId;
 use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
-use super::Run;
+use super::TablesContext;
 use super::history::History;
-use super::kinds::Kind;
+use super::kinds::TableKind;
 use super::mapping::folded;
 use super::numbers::{self, Grant};
 use super::row::{INVALID, Row};
-use crate::staff::name_key;
+use crate::staff::{REGISTER, name_key};
 
 pub(crate) const USER: &str = "userId";
 pub(super) const LEFT: &str = "leftOn";
 const ROLES: &str = "roles";
 pub(super) const REGISTRATION: &str = "registrationNumber";
-/// The `system` under which a person's `externalRefs` hold their registration number.
-pub(crate) const REGISTER: &str = "social_work_england";
 
-pub(super) const KIND: Kind = Kind {
+pub(super) const KIND: TableKind = TableKind {
     table: Table::Staff,
     required: &[USER, "name"],
     optional: &["email", "phone", "team", LEFT, ROLES, REGISTRATION],
@@ -55,7 +53,7 @@ pub(super) async fn changes_of(
 
 /// Compares the rows of one user id with the stored person. Returns the person if they are new or changed.
 pub(crate) async fn plan(
-    run: &Run,
+    run: &TablesContext,
     user: &str,
     rows: &mut [Row],
 ) -> Result<Option<Person>, ServiceError> {
@@ -65,7 +63,7 @@ pub(crate) async fn plan(
     let stored = services.store.read(read).await?.pop();
     let mut first: Option<(Person, &mut Row)> = None;
     for row in rows {
-        let given = given(run, user, row);
+        let given = read_row(run, user, row);
         let is_alike = |it: &Person| it.reference.as_deref().map(name_key) == Some(name_key(user));
         match &stored {
             Some(person) if person.kind == PersonKind::Carer => {
@@ -155,7 +153,7 @@ pub(crate) async fn plan(
 }
 
 /// Reads the roles in a row, as codes or labels between semicolons or commas. If any role is unknown, the whole cell is ignored.
-fn roles(run: &Run, row: &mut Row) -> Option<Vec<Code>> {
+fn roles(run: &TablesContext, row: &mut Row) -> Option<Vec<Code>> {
     let text = row.optional_text(ROLES)?;
     let vocabulary = run.context.policy(run.today).ok()?.dictionary().vocabulary();
     let codes = &vocabulary.list(&Code::new(ROLES).ok()?)?.codes;
@@ -178,7 +176,7 @@ fn roles(run: &Run, row: &mut Row) -> Option<Vec<Code>> {
 }
 
 /// The person as a row describes them.
-fn given(run: &Run, user: &str, row: &mut Row) -> Person {
+fn read_row(run: &TablesContext, user: &str, row: &mut Row) -> Person {
     let email = row.text("email", 200);
     if email.as_ref().is_some_and(|it| it.len() < 3 || !it.contains('@')) {
         row.refuse("email", INVALID, "This is not an email address.");

@@ -21,10 +21,10 @@ pub(super) async fn unbooked_details(
         .filter(decisions::booking_id.is_null())
         .filter(decisions::withdrawn_on.is_null())
         .select((decisions::case_id, decisions::id, decisions::details));
-    let actions = follow_ups::table
+    let tasks = follow_ups::table
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::code.eq(OTHER_ACTION))
         .filter(follow_ups::status.ne(TaskState::Cancelled.as_str()))
         .select((follow_ups::case_id, follow_ups::id, follow_ups::details));
-    Ok((load!(conn, decided)?, load!(conn, actions)?))
+    Ok((load!(conn, decided)?, load!(conn, tasks)?))
 }

@@ -5,8 +5,8 @@ use permanence_core::care::Teller;
 use permanence_returns::format::{Format, Table};
 use permanence_returns::plain::Translation;
 
-use super::mapping::{Entry, folded};
-use super::parts::places_of;
+use super::mapping::{MappingEntry, folded};
+use super::sheet_tables::positions_of;
 
 /// The tables of returns and lists that come as sheets.
 pub fn tables() -> impl Iterator<Item = Table> {
@@ -22,7 +22,7 @@ pub(super) fn column(heading: &str) -> String {
 
 /// Builds the function that rewrites the rows of a sheet. Returns `None` if the entry does not describe this sheet.
 pub(super) fn of(
-    entry: &Entry,
+    entry: &MappingEntry,
     file: &str,
     sheet: Option<&str>,
     headings: &[String],
@@ -39,9 +39,9 @@ pub(super) fn of(
     // The given columns come first, so that rows of any length keep their positions.
     let mut given = Vec::new();
     for (name, heading) in &entry.columns {
-        let &[place] = places_of(heading, headings).as_slice() else { return None };
-        standard.get_mut(place)?.clear();
-        given.push((place, entry.values.get(name).cloned().unwrap_or_default()));
+        let &[index] = positions_of(heading, headings).as_slice() else { return None };
+        standard.get_mut(index)?.clear();
+        given.push((index, entry.values.get(name).cloned().unwrap_or_default()));
     }
     standard.splice(..0, entry.columns.keys().chain(entry.fixed.keys()).cloned());
     let names = standard.iter().map(|heading| column(heading)).collect();
@@ -54,8 +54,8 @@ pub(super) fn of(
         if permanence_returns::plain::headings(row.iter().copied()) == headings {
             return standard.clone();
         }
-        let given = given.iter().map(|(place, words)| {
-            let cell = row.get(*place).copied().unwrap_or_default();
+        let given = given.iter().map(|(index, words)| {
+            let cell = row.get(*index).copied().unwrap_or_default();
             words.get(&folded(cell)).map_or(cell, String::as_str)
         });
         let cells = given.chain(fixed.values().map(String::as_str)).chain(row.iter().copied());

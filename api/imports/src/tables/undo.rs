@@ -27,8 +27,8 @@ pub(crate) async fn people(
     for now in everyone(services, &caller.council).await? {
         let events = changes_of(services, &caller.council, now.id).await?;
         let is_own = |event: &AuditEvent| event.operation == IMPORTED && event.why == mark;
-        let Some(place) = events.iter().position(is_own) else { continue };
-        let person = match place.checked_sub(1).and_then(|before| events.get(before..=place)) {
+        let Some(index) = events.iter().position(is_own) else { continue };
+        let person = match index.checked_sub(1).and_then(|before| events.get(before..=index)) {
             Some([before, left]) => reverted(&now, before, left)?,
             _ if events.iter().any(is_of_user) => continue,
             _ => {
@@ -36,11 +36,11 @@ pub(crate) async fn people(
                 Person { left_on: last, ..now.clone() }
             }
         };
-        if person == now && (place > 0 || events.last().is_some_and(|it| !is_own(it))) {
+        if person == now && (index > 0 || events.last().is_some_and(|it| !is_own(it))) {
             continue;
         }
         let person = Person { version: now.version + 1, updated_at: services.now(), ..person };
-        if place == 0 { &mut ended } else { &mut restored }.push(person);
+        if index == 0 { &mut ended } else { &mut restored }.push(person);
     }
     // All are written together, because the import may have swapped their numbers or passed them on.
     for person in &mut ended {

@@ -4,4 +4,5 @@ pub mod record;
 pub mod routes;
 pub(crate) mod service;
 pub mod store;
+pub(crate) mod views;
 pub(crate) mod work;

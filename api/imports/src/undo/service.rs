@@ -26,49 +26,20 @@ use permanence_store::audit::record::{AuditEvent, CaseEvent};
 use permanence_store::audit::redaction::REDACTION;
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::{Conn, StoreError};
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::record::ImportUndo;
+use super::record::{ImportUndo, UndoProgress};
 use super::store::{import_undo_create_in_txn, import_undo_get, import_undo_update_in_txn};
 use crate::record::{Import, ImportStatus};
-use crate::service::{Followed, with_undo};
+use crate::service::{ImportWithUndo, with_undo};
 use crate::store::import_list;
 use crate::sync::record::SYNC;
 use crate::tables::history::UNDONE;
 
 /// Number of audit events read at a time.
-const STRIDE: i64 = 1_000;
+const EVENTS_AT_ONCE: i64 = 1_000;
 /// Maximum number of blocking records listed in the error.
-const NAMED: usize = 20;
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", default)]
-pub struct UndoProgress {
-    /// Number of cases changed by the import; 0 until they are counted.
-    pub cases: u32,
-    pub cases_done: u32,
-    /// Position in the audit trail of the last processed case.
-    pub(crate) after: i64,
-    pub(crate) restored: UndoResult,
-}
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", default)]
-pub struct UndoResult {
-    /// Cases created by the import and now closed.
-    pub cases_closed: u32,
-    /// Cases that the import changed, closed or reopened, now restored to their earlier state.
-    pub cases_restored: u32,
-    /// Care events created by the import and now withdrawn.
-    pub events_withdrawn: u32,
-    /// Care events that the import changed or withdrew, now restored to their earlier state.
-    pub events_restored: u32,
-    /// Records that plain tables created and the undo has withdrawn. People count here when they are marked as having left.
-    pub records_withdrawn: u32,
-    /// Records that plain tables changed, now restored to their earlier state.
-    pub records_restored: u32,
-}
+const MAX_OBSTACLES: usize = 20;
 
 /// Accepts a request to undo an import; the worker processes it.
 ///
@@ -83,10 +54,10 @@ pub async fn undo(
     caller: &Caller,
     id: ImportId,
     reason: String,
-) -> Result<Followed, ServiceError> {
+) -> Result<ImportWithUndo, ServiceError> {
     let now = services.now();
     let found = services.work(caller).list(async move |conn, caller| {
-        let Followed { import, undo: known } = with_undo(conn, caller, id).await?;
+        let ImportWithUndo { import, undo: known } = with_undo(conn, caller, id).await?;
         if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
             may_be_undone(conn, caller, &import, now).await?;
         }
@@ -96,7 +67,7 @@ pub async fn undo(
     let work = services.work(caller);
     let undo = match known {
         Some(undo) if undo.status != ImportStatus::Failed => {
-            return Ok(Followed { import, undo: Some(undo) });
+            return Ok(ImportWithUndo { import, undo: Some(undo) });
         }
         Some(failed) => {
             ImportUndo { status: ImportStatus::Queued, problem: None, finished_at: None, ..failed }
@@ -139,7 +110,7 @@ pub async fn undo(
         Err(cause) => return Err(cause),
     };
     services.imports.notify_one();
-    Ok(Followed { import, undo: Some(undo) })
+    Ok(ImportWithUndo { import, undo: Some(undo) })
 }
 
 async fn may_be_undone(
@@ -183,20 +154,20 @@ async fn may_be_undone(
     let mut faults = Vec::new();
     loop {
         let (cases, next) =
-            audit_cases_changed_after(conn, council, import.id, after, STRIDE).await?;
+            audit_cases_changed_after(conn, council, import.id, after, EVENTS_AT_ONCE).await?;
         for some in cases.chunks(100) {
             let events = audit_changes_of_cases(conn, council, some).await?;
             for (case_id, events) in by_case(events) {
                 let named = Some(case_id).filter(|id| !caller.scope.hidden.contains(id));
-                faults.extend(Undoing::of(import.id, &events).in_the_way(named));
+                faults.extend(CaseUndo::of(import.id, &events).obstacles(named));
             }
         }
         match next {
-            Some(next) if faults.len() < NAMED => after = next,
+            Some(next) if faults.len() < MAX_OBSTACLES => after = next,
             _ => break,
         }
     }
-    faults.truncate(NAMED);
+    faults.truncate(MAX_OBSTACLES);
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::BuiltOn(faults)) }
 }
 
@@ -213,7 +184,7 @@ async fn changed_hidden_case(
     let is_hidden = |id: &CaseId| caller.scope.hidden.contains(id) && !by_server.contains(id);
     let mut after = 0;
     loop {
-        let cases = audit_cases_of_import(conn, &caller.council, id, after, STRIDE).await?;
+        let cases = audit_cases_of_import(conn, &caller.council, id, after, EVENTS_AT_ONCE).await?;
         if cases.iter().any(|(_, case_id)| is_hidden(case_id)) {
             return Ok(true);
         }
@@ -254,7 +225,7 @@ pub(crate) fn by_case(events: Vec<CaseEvent>) -> BTreeMap<CaseId, Vec<CaseEvent>
 }
 
 /// A record that an import changed.
-pub(crate) struct Touched<'a> {
+pub(crate) struct ImportedChange<'a> {
     /// State before the import; `None` if the import created it.
     pub(crate) before: Option<&'a AuditEvent>,
     /// State after the import.
@@ -263,7 +234,7 @@ pub(crate) struct Touched<'a> {
     pub(crate) now: &'a AuditEvent,
 }
 
-impl Touched<'_> {
+impl ImportedChange<'_> {
     /// Whether a user has withdrawn a decision or cancelled a task that the import created, so that nothing is left to undo.
     fn is_gone(&self) -> bool {
         self.before.is_none()
@@ -273,16 +244,16 @@ impl Touched<'_> {
 }
 
 /// The changes needed to undo an import in one case.
-pub(crate) struct Undoing<'a> {
+pub(crate) struct CaseUndo<'a> {
     /// Whether the import has already been undone in this case.
     pub(crate) is_done: bool,
     /// Records that the import changed, in the order of the changes.
-    pub(crate) touched: Vec<Touched<'a>>,
+    pub(crate) touched: Vec<ImportedChange<'a>>,
     /// Current state of the case's other records.
     others: Vec<&'a AuditEvent>,
 }
 
-impl<'a> Undoing<'a> {
+impl<'a> CaseUndo<'a> {
     /// Builds the changes from all audit events of the case.
     pub(crate) fn of(import: ImportId, events: &'a [CaseEvent]) -> Self {
         let is_own = |event: &&CaseEvent| event.import_id == Some(import);
@@ -296,7 +267,7 @@ impl<'a> Undoing<'a> {
             let Some(now) = changes.last().map(|it| &it.event) else { continue };
             let before = changes.iter().take_while(|it| !is_own(it)).last().map(|it| &it.event);
             match changes.into_iter().rfind(is_own) {
-                Some(left) => touched.push(Touched { before, left: &left.event, now }),
+                Some(left) => touched.push(ImportedChange { before, left: &left.event, now }),
                 None => others.push(now),
             }
         }
@@ -304,7 +275,7 @@ impl<'a> Undoing<'a> {
     }
 
     /// Returns an error for each later change in this case that blocks the undo. The errors name the case only if `case_id` is given.
-    pub(crate) fn in_the_way(&self, case_id: Option<CaseId>) -> Vec<Fault> {
+    pub(crate) fn obstacles(&self, case_id: Option<CaseId>) -> Vec<Fault> {
         if self.is_done {
             return Vec::new();
         }

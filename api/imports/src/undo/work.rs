@@ -19,17 +19,17 @@ use permanence_store::first_day::first_day_undo_in_txn;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError, Tx};
 
-use super::record::ImportUndo;
-use super::service::{Touched, UndoProgress, UndoResult, Undoing, by_case};
+use super::record::{ImportUndo, UndoProgress, UndoResult};
+use super::service::{CaseUndo, ImportedChange, by_case};
 use super::store::import_undo_update_in_txn;
 use crate::record::ImportStatus;
 use crate::store::import_get;
 use crate::tables::history::{UNDONE, document};
-use crate::tables::records::Record;
+use crate::tables::records::TableRecord;
 use crate::tables::undo::people;
-use crate::work::changes::{Changes, for_history};
+use crate::work::changes::{Changes, audit_entry};
 use crate::work::pace::Pace;
-use crate::work::sources::list_for_history;
+use crate::work::sources::audit_entry_of_list;
 
 const LOG_TARGET: &str = "permanence_api::imports::undo::work";
 
@@ -44,7 +44,7 @@ pub(super) const FAILED: &str = "Undoing the import failed. Cases restored so fa
 pub(crate) async fn undo(services: &Services, council: CouncilCode, request: ImportUndo) {
     let id = request.import_id;
     let progress = serde_json::from_value(request.progress.clone()).unwrap_or_default();
-    let mut work = Work { services, council, request, progress, pace: Pace::new(MAX_CASES) };
+    let mut work = UndoWorker { services, council, request, progress, pace: Pace::new(MAX_CASES) };
     match work.run().await {
         Ok(true) => {
             tracing::info!(target: LOG_TARGET, import = %id, council = %work.council, "import undone")
@@ -66,7 +66,7 @@ pub(crate) async fn undo(services: &Services, council: CouncilCode, request: Imp
     }
 }
 
-struct Work<'a> {
+struct UndoWorker<'a> {
     services: &'a Services,
     council: CouncilCode,
     request: ImportUndo,
@@ -81,7 +81,7 @@ struct Restored {
     result: UndoResult,
 }
 
-impl Work<'_> {
+impl UndoWorker<'_> {
     /// Returns whether the work is complete; `false` if another worker has resumed it.
     async fn run(&mut self) -> Result<bool, ServiceError> {
         if self.progress.cases == 0 {
@@ -145,12 +145,12 @@ impl Work<'_> {
         let (now, today) = (self.services.now(), self.services.today());
         let mut restored = Restored { changes: Changes::default(), result: self.progress.restored };
         for (case_id, events) in by_case(events) {
-            let undoing = Undoing::of(self.request.import_id, &events);
+            let undoing = CaseUndo::of(self.request.import_id, &events);
             if undoing.is_done {
                 continue;
             }
             // Everyone who may read imports sees this error, so it does not name the case. Repeating the request does.
-            let faults = undoing.in_the_way(None);
+            let faults = undoing.obstacles(None);
             if !faults.is_empty() {
                 return Err(ServiceError::BuiltOn(faults));
             }
@@ -247,14 +247,14 @@ impl Restored {
     /// Adds a record in its state before the import, and returns it for the history.
     fn add(
         &mut self,
-        &Touched { before, now, .. }: &Touched<'_>,
+        &ImportedChange { before, now, .. }: &ImportedChange<'_>,
         at: DateTime<Utc>,
         today: NaiveDate,
     ) -> Result<ChangedRecord, StoreError> {
         let Self { changes, result } = self;
         let (created, changed) = (u32::from(before.is_none()), u32::from(before.is_some()));
         let logged;
-        if let Some(record) = Record::undone(before, now, (at, today))? {
+        if let Some(record) = TableRecord::undone(before, now, at, today)? {
             result.records_withdrawn += created;
             result.records_restored += changed;
             logged = record.audited()?;
@@ -276,7 +276,7 @@ impl Restored {
                 restrictions: closed.restrictions.clone(),
                 ..before.map_or(Ok(closed), document)?
             };
-            logged = for_history(&case)?;
+            logged = audit_entry(&case)?;
             changes.changed_cases.push(case);
         } else if now.subject_kind == SOURCE_FACTS {
             // A list that the import added is emptied and given the earliest date, so that any other version of it takes precedence.
@@ -285,7 +285,7 @@ impl Restored {
             let version = emptied.version + 1;
             let list =
                 ListedFacts { version, recorded_at: at, ..before.map_or(Ok(emptied), document)? };
-            logged = list_for_history(&list)?;
+            logged = audit_entry_of_list(&list)?;
             changes.listed.push(list);
         } else {
             result.events_withdrawn += created;
@@ -295,7 +295,7 @@ impl Restored {
             let version = withdrawn.version + 1;
             let event =
                 CareEvent { version, updated_at: at, ..before.map_or(Ok(withdrawn), document)? };
-            logged = for_history(&event)?;
+            logged = audit_entry(&event)?;
             changes.changed_events.push(event);
         }
         Ok(logged)

@@ -12,7 +12,7 @@ use permanence_returns::report::{Action, Issue, Rule};
 use permanence_returns::{Merging, Refresh, is_unusual};
 use permanence_store::ids::CaseId;
 
-use super::changes::Update;
+use super::changes::CaseUpdate;
 use super::standing::{is_in_care, known_to};
 use crate::report::Line;
 
@@ -30,17 +30,17 @@ pub(crate) enum Presence {
     Gone,
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Records in the case since when its child is missing from files that should have every child in care.
     /// Call it once the case has its status.
     pub(super) fn note_absence(
         &mut self,
         imported: &mut Imported,
-        standings: &[SourceState],
+        source_states: &[SourceState],
         issues: &[Issue],
     ) {
-        imported.absence = self.absence(imported.absence, standings);
-        if self.case.status != CaseStatus::Open || !is_in_care(standings) {
+        imported.absence = self.absence(imported.absence, source_states);
+        if self.case.status != CaseStatus::Open || !is_in_care(source_states) {
             return;
         }
         let accepted_to = self.context.refresh.earlier.tables.get(IN_CARE).map(|it| it.to);
@@ -54,9 +54,9 @@ impl Update<'_> {
         self.changes.presence.push((self.case.id, presence));
     }
 
-    fn absence(&self, before: Option<Absence>, standings: &[SourceState]) -> Option<Absence> {
+    fn absence(&self, before: Option<Absence>, source_states: &[SourceState]) -> Option<Absence> {
         let refresh = &self.context.refresh;
-        let last_seen = known_to(standings).filter(|_| is_in_care(standings))?;
+        let last_seen = known_to(source_states).filter(|_| is_in_care(source_states))?;
         if refresh.lists_in_care(self.child) {
             return None;
         }

@@ -40,18 +40,18 @@ use super::absence::{Presence, note_contradictions};
 use super::counts::Counts;
 use super::disposed;
 use super::extract::Unmatched;
-use super::matching::Matched;
+use super::matching::MatchedChild;
 use super::officer::{OFFICER, officer_of};
 use super::particulars::{WORKER, deleted_involvement};
-use super::restrictions::{Judged, Ruling};
+use super::restrictions::{JudgedList, Ruling};
 use super::standing::{is_in_care, known_to};
-use super::stored::{SOURCES, Stored};
+use super::stored::{SOURCES, StoredRecords};
 use crate::report::{Line, of_rule, outdated};
 use crate::staff::Staff;
 
 /// Context shared by all children of an import.
 #[derive(Debug, Clone)]
-pub(crate) struct Context {
+pub(crate) struct ImportContext {
     pub(crate) caller: Caller,
     /// The import that is running; `None` for a sync.
     pub(crate) import: Option<ImportId>,
@@ -63,7 +63,7 @@ pub(crate) struct Context {
     pub(crate) disposed: Disposed,
     pub(crate) staff: Arc<Staff>,
     /// The import's list of restricted records; `None` unless the council sends such lists.
-    pub(crate) restricted: Option<Arc<Judged>>,
+    pub(crate) restricted: Option<Arc<JudgedList>>,
 }
 
 #[derive(Debug, Default)]
@@ -89,10 +89,10 @@ pub(crate) struct Changes {
 }
 
 /// The comparison of one child with its case.
-pub(super) struct Update<'a> {
-    pub(super) context: &'a Context,
+pub(super) struct CaseUpdate<'a> {
+    pub(super) context: &'a ImportContext,
     pub(super) child: &'a Child,
-    pub(super) stored: &'a Stored,
+    pub(super) stored: &'a StoredRecords,
     pub(super) case: Case,
     pub(super) is_new: bool,
     /// Whether the source has overwritten the code of the present placement with a long-term one.
@@ -116,8 +116,8 @@ impl Changes {
     /// Compares a child with the stored records.
     pub(super) fn child(
         &mut self,
-        context: &Context,
-        matched: &Matched,
+        context: &ImportContext,
+        matched: &MatchedChild,
     ) -> Result<(), ServiceError> {
         let why = matched.case.as_ref().and_then(|it| sent_under(it, &matched.child.reference));
         self.of_case(context, matched, why, |update| {
@@ -141,15 +141,15 @@ impl Changes {
     /// Runs `compare` on the child's case, or on a new one, and adds the resulting changes and their audit events.
     pub(super) fn of_case(
         &mut self,
-        context: &Context,
-        Matched { child, case, stored, .. }: &Matched,
+        context: &ImportContext,
+        MatchedChild { child, case, stored, .. }: &MatchedChild,
         why: Option<String>,
-        compare: impl FnOnce(&mut Update<'_>) -> Result<(), ServiceError>,
+        compare: impl FnOnce(&mut CaseUpdate<'_>) -> Result<(), ServiceError>,
     ) -> Result<(), ServiceError> {
         let is_new = case.is_none();
         let before = case.clone().unwrap_or_else(|| new_case(context, child));
         let (counts, lines) = (self.counts, self.lines.len());
-        let mut update = Update {
+        let mut update = CaseUpdate {
             context,
             child,
             stored,
@@ -162,7 +162,7 @@ impl Changes {
         compare(&mut update)?;
         update.note_recoding()?;
         update.keep_child_listed();
-        let Update { mut case, mut records, .. } = update;
+        let CaseUpdate { mut case, mut records, .. } = update;
         if is_new && let Some((line, is_left_out)) = disposed::check(context, &case) {
             self.lines.insert(lines, line);
             if is_left_out {
@@ -190,10 +190,10 @@ impl Changes {
         if case != before {
             case.version += 1;
             case.updated_at = context.now;
-            records.insert(0, for_history(&case)?);
+            records.insert(0, audit_entry(&case)?);
         }
         if is_new {
-            records.insert(0, for_history(&before)?);
+            records.insert(0, audit_entry(&before)?);
             self.counts.cases_created += 1;
             self.new_cases.push(case);
         } else if case.version != before.version {
@@ -242,7 +242,7 @@ impl Changes {
     }
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     fn compare(&mut self) -> Result<(), ServiceError> {
         let mut details = details_of(&self.case)?;
         let behind = std::mem::take(&mut details.imported.known_to);
@@ -280,18 +280,18 @@ impl Update<'_> {
             .iter()
             .filter_map(|(by, all)| Some((*by, self.by_episodes(*by, all, &behind)?)));
         let by_lists = lists.iter().filter_map(|it| Some((it.source, self.by_list(it, &behind)?)));
-        let mut standings = Vec::new();
+        let mut source_states = Vec::new();
         for (source, standing) in by_episodes.chain(by_lists) {
             if standing.state == CareState::InCare && !self.is_new {
                 merging.report_absence(source);
             }
-            standings.push(standing);
+            source_states.push(standing);
         }
         let mut issues = merging.finish();
         details.imported.known_to = behind;
         let latest =
             episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
-        let (imported, known_to) = (&mut details.imported, known_to(&standings));
+        let (imported, known_to) = (&mut details.imported, known_to(&source_states));
         let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
         // A sync counts as stopped for a child only if the files have that child and are clearly newer.
         for (system, sent) in imported.synced.iter_mut().filter(|_| is_named) {
@@ -299,17 +299,17 @@ impl Update<'_> {
             sent.has_stopped |=
                 days.is_some_and(|(to, on)| (to - *on).num_days() > SourceState::MARGIN);
         }
-        self.person(latest, is_in_care(&standings), corrects_birth, imported);
+        self.person(latest, is_in_care(&source_states), corrects_birth, imported);
         self.allocate(&allocations, latest, imported);
         let officer = officer.and_then(|it| self.officer(it, imported));
         let is_newest = known_to.as_ref() >= self.stored.sync_days.values().max();
         let follows_files =
             is_imported(&self.case) || imported.synced.values().any(|it| it.has_stopped);
         let settles = (follows_files && !imported.has_synced_episodes())
-            || (is_newest && self.is_back(&standings, imported));
+            || (is_newest && self.is_back(&source_states, imported));
         let refused_before = imported.refused_to();
-        self.note_refused_rows(&episodes, &standings, imported);
-        let mut evidence = self.evidence(standings.clone(), self.imported_events(), &lists);
+        self.note_refused_rows(&episodes, &source_states, imported);
+        let mut evidence = self.evidence(source_states.clone(), self.imported_events(), &lists);
         // Rows under the reference of a merged duplicate are not used, but may show that the child is still in care.
         let has_unused_rows =
             !self.stored.of_duplicates.is_empty() && self.case.status == CaseStatus::Open;
@@ -328,12 +328,12 @@ impl Update<'_> {
         if is_named && !imported.has_synced_episodes() {
             self.report_doubt(&evidence);
         }
-        self.note_absence(imported, &standings, &issues);
+        self.note_absence(imported, &source_states, &issues);
         details.write(&mut self.case.details);
         if let Some(officer) = officer {
             officer.store(&mut self.case);
         }
-        if settles && standings.is_empty() {
+        if settles && source_states.is_empty() {
             self.settle_care_leaver();
         }
         // A missing child is usually not reported if the case is closed: lists drop children who have left, and a user who closed a case knows why.
@@ -368,7 +368,7 @@ fn is_updated(old: &Case, new: &Case) -> bool {
         || (old.closed_reason == new.closed_reason && old.closed_on != new.closed_on)
 }
 
-impl Context {
+impl ImportContext {
     /// Wraps the changed records of one case as an entry for the audit log.
     pub(super) fn changes(
         &self,
@@ -390,7 +390,7 @@ impl Context {
     }
 }
 
-pub(super) fn new_case(context: &Context, child: &Child) -> Case {
+pub(super) fn new_case(context: &ImportContext, child: &Child) -> Case {
     Case {
         id: CaseId::generate(),
         reference: child.reference.clone(),
@@ -416,12 +416,12 @@ pub(super) fn new_case(context: &Context, child: &Child) -> Case {
 }
 
 /// A record in the form that the audit log stores.
-pub(crate) fn for_history(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
-    for_history_as(record, record)
+pub(crate) fn audit_entry(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
+    audit_entry_with_document(record, record)
 }
 
-/// Like [`for_history`], but the audit log stores `document` in place of the record's own JSON.
-pub(crate) fn for_history_as(
+/// Like [`audit_entry`], but the audit log stores `document` in place of the record's own JSON.
+pub(crate) fn audit_entry_with_document(
     record: &impl Audited,
     document: &impl Serialize,
 ) -> Result<ChangedRecord, StoreError> {

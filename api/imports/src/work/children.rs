@@ -13,46 +13,46 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
 use super::absence::Presence;
-use super::changes::{Changes, Context};
-use super::ended::Ended;
+use super::changes::{Changes, ImportContext};
+use super::ended::EarlyEnd;
 use super::extract::Unmatched;
 use super::matching::Matcher;
 use crate::folders;
-use crate::progress::{Checkpoint, Place};
+use crate::progress::{Checkpoint, ChildPosition};
 use crate::report::Line;
 
 /// Maximum number of issues written in one transaction.
 const MAX_LINES: usize = 2_000;
 
-pub(crate) enum Step {
+pub(crate) enum NextWrite {
     /// Issues that are not about a child, and the position after them.
-    Lines(Vec<Line>, Place),
+    Lines(Vec<Line>, ChildPosition),
     /// The changes for some children.
-    Children(Box<Compared>),
+    Children(Box<ComparedBatch>),
     /// Nothing to write: an earlier worker has already stored this part of the import.
-    Passed,
+    AlreadyWritten,
 }
 
 /// A batch of children, with the changes that their comparison found.
-pub(crate) struct Compared {
+pub(crate) struct ComparedBatch {
     children: Vec<Child>,
     about: Vec<Line>,
     cases: Vec<CaseId>,
     pub(crate) count: usize,
     pub(crate) changes: Changes,
-    pub(crate) place: Place,
+    pub(crate) position: ChildPosition,
 }
 
 /// Iterates over the children of one import in batches, and skips those that an earlier worker has stored.
 pub(crate) struct Children<'a> {
     matcher: Matcher<'a>,
-    context: Arc<Context>,
+    context: Arc<ImportContext>,
     reader: Option<ImportReader>,
     waiting: Vec<Child>,
     /// Issues about the waiting children.
     lines: BTreeMap<String, Vec<Line>>,
     loose: Vec<Line>,
-    place: Place,
+    position: ChildPosition,
     /// The progress of an earlier worker.
     done: Checkpoint,
     /// For each open case of a child in care, whether the files have lost that child.
@@ -63,7 +63,7 @@ pub(crate) struct Children<'a> {
 impl<'a> Children<'a> {
     pub(super) fn new(
         matcher: Matcher<'a>,
-        context: Context,
+        context: ImportContext,
         reader: ImportReader,
         done: Checkpoint,
     ) -> Self {
@@ -74,7 +74,7 @@ impl<'a> Children<'a> {
             waiting: Vec::new(),
             lines: BTreeMap::new(),
             loose: Vec::new(),
-            place: Place::default(),
+            position: ChildPosition::default(),
             done,
             presence: HashMap::new(),
             unmatched: HashSet::new(),
@@ -82,8 +82,8 @@ impl<'a> Children<'a> {
     }
 
     /// The reader of the files. Its totals are complete only after the last child.
-    pub(crate) fn reader(&self) -> Result<&ImportReader, Ended> {
-        Ok(self.reader.as_ref().ok_or(READING)?)
+    pub(crate) fn reader(&self) -> Result<&ImportReader, EarlyEnd> {
+        Ok(self.reader.as_ref().ok_or(READER_PANICKED)?)
     }
 
     /// Whether this import has processed the case.
@@ -92,10 +92,10 @@ impl<'a> Children<'a> {
     }
 
     /// The next batch to write, with about `size` children; `None` after the last one.
-    pub(crate) async fn next(&mut self, size: usize) -> Result<Option<Step>, Ended> {
+    pub(crate) async fn next(&mut self, size: usize) -> Result<Option<NextWrite>, EarlyEnd> {
         loop {
             if !self.loose.is_empty() {
-                return Ok(Some(self.loose_lines()));
+                return Ok(Some(self.general_issues()));
             }
             if !self.waiting.is_empty() {
                 return self.next_children(size).await.map(Some);
@@ -105,7 +105,7 @@ impl<'a> Children<'a> {
                 self.loose = std::mem::take(&mut self.lines).into_values().flatten().collect();
                 continue;
             }
-            let (reader, batch) = next_batch(self.reader.take().ok_or(READING)?).await?;
+            let (reader, batch) = next_batch(self.reader.take().ok_or(READER_PANICKED)?).await?;
             let has_children = self.reader.insert(reader).children() > 0;
             let Some(batch) = batch else {
                 return Ok(None);
@@ -128,39 +128,43 @@ impl<'a> Children<'a> {
         }
     }
 
-    fn loose_lines(&mut self) -> Step {
+    fn general_issues(&mut self) -> NextWrite {
         let rest = self.loose.split_off(self.loose.len().min(MAX_LINES));
         let mut now = std::mem::replace(&mut self.loose, rest);
-        let written = self.done.loose.saturating_sub(self.place.loose);
-        self.place.loose += now.len();
+        let written = self.done.loose.saturating_sub(self.position.loose);
+        self.position.loose += now.len();
         now.drain(..written.min(now.len()));
-        if now.is_empty() { Step::Passed } else { Step::Lines(now, self.place.clone()) }
+        if now.is_empty() {
+            NextWrite::AlreadyWritten
+        } else {
+            NextWrite::Lines(now, self.position.clone())
+        }
     }
 
-    async fn next_children(&mut self, size: usize) -> Result<Step, Ended> {
-        let before = self.place.before(&self.done);
+    async fn next_children(&mut self, size: usize) -> Result<NextWrite, EarlyEnd> {
+        let before = self.position.before(&self.done);
         let size = if before > 0 { before } else { size };
         let mut now = self.waiting.split_off(self.waiting.len().saturating_sub(size.max(1)));
         now.reverse();
-        self.place.pass(&now);
+        self.position.pass(&now);
         let about: Vec<Line> =
             now.iter().flat_map(|child| self.lines.remove(&child.reference)).flatten().collect();
         if before == 0 {
             let compared = self.compare(now, about).await?;
-            return Ok(Step::Children(Box::new(compared)));
+            return Ok(NextWrite::Children(Box::new(compared)));
         }
         // An earlier worker has processed these children.
-        let reader = self.reader.as_mut().ok_or(READING)?;
+        let reader = self.reader.as_mut().ok_or(READER_PANICKED)?;
         for some in now.chunks(500) {
             let matched = self.matcher.matches(some.to_vec(), reader, &mut Vec::new()).await?;
             let open = matched.iter().filter_map(|it| it.case.as_ref());
             let open = open.filter(|it| it.closed_on.is_none());
             self.presence.extend(open.map(|it| (it.id, Presence::NoNews)));
         }
-        if self.place.before(&self.done) == 0 && !self.place.is_at(&self.done) {
-            return Err(Ended::Reordered);
+        if self.position.before(&self.done) == 0 && !self.position.is_at(&self.done) {
+            return Err(EarlyEnd::Reordered);
         }
-        Ok(Step::Passed)
+        Ok(NextWrite::AlreadyWritten)
     }
 
     /// Compares children with the stored records; `about` contains their issues.
@@ -168,9 +172,9 @@ impl<'a> Children<'a> {
         &mut self,
         children: Vec<Child>,
         mut about: Vec<Line>,
-    ) -> Result<Compared, Ended> {
+    ) -> Result<ComparedBatch, EarlyEnd> {
         let count = children.len();
-        let reader = self.reader.as_mut().ok_or(READING)?;
+        let reader = self.reader.as_mut().ok_or(READER_PANICKED)?;
         let matched = self.matcher.matches(children, reader, &mut about).await?;
         let context = Arc::clone(&self.context);
         let mut changes = Changes { lines: about.clone(), ..Changes::default() };
@@ -179,34 +183,44 @@ impl<'a> Children<'a> {
             let children: Vec<Child> = matched.into_iter().map(|matched| matched.child).collect();
             Ok::<_, ServiceError>((children, changes))
         });
-        let (children, changes) = compared.await.map_err(|_| READING)??;
+        let (children, changes) = compared.await.map_err(|_| READER_PANICKED)??;
         self.presence.extend(changes.presence.iter().copied());
         self.unmatched.extend(changes.unmatched.iter().cloned());
         let cases: Vec<CaseId> = changes.case_of.values().copied().collect();
         self.matcher.seen.extend(&cases);
-        Ok(Compared { children, about, cases, count, changes, place: self.place.clone() })
+        Ok(ComparedBatch {
+            children,
+            about,
+            cases,
+            count,
+            changes,
+            position: self.position.clone(),
+        })
     }
 
     /// Compares the same children again, because one of their records was changed in the meantime.
-    pub(crate) async fn again(&mut self, compared: Compared) -> Result<Compared, Ended> {
+    pub(crate) async fn again(
+        &mut self,
+        compared: ComparedBatch,
+    ) -> Result<ComparedBatch, EarlyEnd> {
         for case in &compared.cases {
             self.matcher.seen.remove(case);
         }
-        let place = compared.place;
+        let position = compared.position;
         let again = self.compare(compared.children, compared.about).await?;
-        Ok(Compared { place, ..again })
+        Ok(ComparedBatch { position, ..again })
     }
 }
 
 /// The error for a panic in the thread that reads or compares.
-pub(super) const READING: StoreError =
+pub(super) const READER_PANICKED: StoreError =
     StoreError::Corrupt("reading the files of an import stopped unexpectedly");
 
 /// Reads the next children on a separate thread.
 pub(super) async fn next_batch(
     mut reader: ImportReader,
-) -> Result<(ImportReader, Option<Batch>), Ended> {
+) -> Result<(ImportReader, Option<Batch>), EarlyEnd> {
     let read =
         tokio::task::spawn_blocking(move || reader.next_batch().map(|batch| (reader, batch)));
-    Ok(read.await.map_err(|_| READING)??)
+    Ok(read.await.map_err(|_| READER_PANICKED)??)
 }

@@ -4,13 +4,13 @@ use permanence_cases::disposed::Likeness;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_returns::report::{Action, Severity};
 
-use super::changes::Context;
+use super::changes::ImportContext;
 use crate::report::Line;
 
 /// The issue about a new case that has the reference of a disposed one, and whether the case is left out.
 ///
 /// An open case is always created, because a child in care must be on the lists.
-pub(super) fn check(context: &Context, new: &Case) -> Option<(Line, bool)> {
+pub(super) fn check(context: &ImportContext, new: &Case) -> Option<(Line, bool)> {
     let likeness = context.disposed.likeness(&new.reference, new.date_of_birth)?;
     let is_left_out = likeness == Likeness::SameChild && new.status == CaseStatus::Closed;
     let (action, message) = match is_left_out {

@@ -4,19 +4,19 @@ use permanence_service::ServiceError;
 use permanence_store::StoreError;
 
 /// Reason why processing an import ended early.
-pub(crate) enum Ended {
+pub(crate) enum EarlyEnd {
     /// Another worker has resumed the import.
-    Lost,
+    TakenOver,
     /// The order of the children differs from the one seen by the previous worker: the import must be restarted.
     Reordered,
     /// The process stopped during every allowed attempt, so the import is given up.
-    Repeatedly,
+    CrashedRepeatedly,
     Failed(ServiceError),
 }
 
-impl Ended {
+impl EarlyEnd {
     /// Whether a retry can succeed: another writer changed a record or held a lock for too long.
-    pub(crate) fn is_passing(&self) -> bool {
+    pub(crate) fn is_transient(&self) -> bool {
         matches!(
             self,
             Self::Failed(
@@ -30,19 +30,19 @@ impl Ended {
     }
 }
 
-impl From<ServiceError> for Ended {
+impl From<ServiceError> for EarlyEnd {
     fn from(error: ServiceError) -> Self {
         Self::Failed(error)
     }
 }
 
-impl From<StoreError> for Ended {
+impl From<StoreError> for EarlyEnd {
     fn from(error: StoreError) -> Self {
         Self::Failed(error.into())
     }
 }
 
-impl From<std::io::Error> for Ended {
+impl From<std::io::Error> for EarlyEnd {
     fn from(error: std::io::Error) -> Self {
         StoreError::from(error).into()
     }

@@ -4,9 +4,9 @@ use permanence_cases::facts::kind::{began_as_minor, is_of_care};
 use permanence_cases::record::CaseKind;
 use permanence_returns::report::{Action, Rule};
 
-use super::changes::Update;
+use super::changes::CaseUpdate;
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     pub(super) fn keep_child_listed(&mut self) {
         if self.case.kind != Some(CaseKind::Carer) {
             return;

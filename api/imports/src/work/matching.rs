@@ -20,7 +20,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use super::other_ids::OtherIds;
-use super::stored::{Stored, next_cases, stored_of};
+use super::stored::{StoredRecords, next_cases, stored_of};
 use crate::report::{Line, padded_twin, several_cases};
 
 /// Finds the cases of one import.
@@ -43,18 +43,18 @@ pub(super) struct Matcher<'a> {
 
 /// A child whose rows are used, with its case if it has one.
 #[derive(Default)]
-pub(super) struct Matched {
+pub(super) struct MatchedChild {
     pub(super) child: Child,
     pub(super) case: Option<Case>,
-    pub(super) stored: Stored,
+    pub(super) stored: StoredRecords,
     /// Whether the case was found by the child's second SSD id, and no case has the reference in the files.
     pub(super) may_rename: bool,
 }
 
-type Candidates = (Vec<[Found; 2]>, Vec<CaseId>);
+type Candidates = (Vec<[CaseMatch; 2]>, Vec<CaseId>);
 
 /// The result of looking for the case with a reference.
-pub(super) enum Found {
+pub(super) enum CaseMatch {
     Case(Box<Case>),
     None,
     Several,
@@ -92,21 +92,21 @@ impl<'a> Matcher<'a> {
         children: Vec<Child>,
         reader: &mut ImportReader,
         lines: &mut Vec<Line>,
-    ) -> Result<Vec<Matched>, StoreError> {
+    ) -> Result<Vec<MatchedChild>, StoreError> {
         let (found, mut records) = self.load(&children, |it| reader.names(it)).await?;
         let mut matched = Vec::with_capacity(children.len());
         for (mut child, cases) in children.into_iter().zip(found) {
-            let is_unknown = matches!(cases, [Found::None, _]);
+            let is_unknown = matches!(cases, [CaseMatch::None, _]);
             let (mut found, has_other_id) = preferred(&child, cases, &mut records);
             if child.is_unidentified && !agrees(&child, &found, &mut records) {
-                found = Found::None;
+                found = CaseMatch::None;
             }
             let may_rename = has_other_id && is_unknown;
-            if matches!(found, Found::Several) {
+            if matches!(found, CaseMatch::Several) {
                 lines.push(several_cases(&child.reference));
                 continue;
             }
-            if let Found::Case(case) = found {
+            if let CaseMatch::Case(case) = found {
                 let identity = records.entry(case.id).or_default().identity(&case);
                 let is_other = identity.conflicts_with(&child.identity);
                 let is_former = !has_other_id
@@ -132,7 +132,7 @@ impl<'a> Matcher<'a> {
                     if is_former || !others.any(|other| reader.names(&other)) {
                         stored.of_duplicates.clear();
                     }
-                    matched.push(Matched { child, case: Some(*case), stored, may_rename });
+                    matched.push(MatchedChild { child, case: Some(*case), stored, may_rename });
                     continue;
                 };
                 // A return's header can have a different child whose reference is only similar, such as `0732` beside `732`.
@@ -146,7 +146,7 @@ impl<'a> Matcher<'a> {
                 }
             }
             if child.opens_case {
-                matched.push(Matched { child, ..Matched::default() });
+                matched.push(MatchedChild { child, ..MatchedChild::default() });
             } else {
                 lines.extend(reader.refuse(&child).into_iter().map(Line::from));
             }
@@ -162,8 +162,8 @@ impl<'a> Matcher<'a> {
         let search = self
             .search(references.iter().map(|it| (it, self.other_ids.of_reference(it))).collect());
         let (found, _) = self.services.store.list(search).await?;
-        let case = |found: [Found; 2]| match found {
-            [Found::Case(case), _] | [Found::None, Found::Case(case)] => Some(*case),
+        let case = |found: [CaseMatch; 2]| match found {
+            [CaseMatch::Case(case), _] | [CaseMatch::None, CaseMatch::Case(case)] => Some(*case),
             _ => None,
         };
         Ok(found.into_iter().map(case).collect())
@@ -174,7 +174,7 @@ impl<'a> Matcher<'a> {
         &self,
         children: &[Child],
         is_in_files: impl Fn(&str) -> bool,
-    ) -> Result<(Vec<[Found; 2]>, HashMap<CaseId, Stored>), StoreError> {
+    ) -> Result<(Vec<[CaseMatch; 2]>, HashMap<CaseId, StoredRecords>), StoreError> {
         let references =
             children.iter().map(|it| (&it.reference, self.other_ids.of_child(it, &is_in_files)));
         let search = self.search(references.collect());
@@ -208,10 +208,10 @@ impl<'a> Matcher<'a> {
             let mut found = Vec::with_capacity(references.len());
             for (own, [current, other]) in &references {
                 let by_reference = match (choose(own, &alike), current) {
-                    (Found::None, Some(current)) => choose(current, &alike),
+                    (CaseMatch::None, Some(current)) => choose(current, &alike),
                     (found, _) => found,
                 };
-                let by_other_id = other.as_ref().map_or(Found::None, |it| choose(it, &alike));
+                let by_other_id = other.as_ref().map_or(CaseMatch::None, |it| choose(it, &alike));
                 found.push([by_reference, by_other_id]);
             }
             Ok((found, ids))
@@ -230,26 +230,26 @@ pub(super) fn child_with(reference: &str) -> Child {
 /// Also returns whether the other case was chosen.
 pub(super) fn preferred(
     child: &Child,
-    [by_reference, by_other_id]: [Found; 2],
-    records: &mut HashMap<CaseId, Stored>,
-) -> (Found, bool) {
+    [by_reference, by_other_id]: [CaseMatch; 2],
+    records: &mut HashMap<CaseId, StoredRecords>,
+) -> (CaseMatch, bool) {
     let has_other_id =
         agrees(child, &by_other_id, records) && !agrees(child, &by_reference, records);
     (if has_other_id { by_other_id } else { by_reference }, has_other_id)
 }
 
 /// Whether the stored records of a candidate confirm that it is this child's case.
-fn agrees(child: &Child, found: &Found, records: &mut HashMap<CaseId, Stored>) -> bool {
-    let Found::Case(case) = found else { return false };
+fn agrees(child: &Child, found: &CaseMatch, records: &mut HashMap<CaseId, StoredRecords>) -> bool {
+    let CaseMatch::Case(case) = found else { return false };
     records.entry(case.id).or_default().identity(case).agrees_with(&child.identity)
 }
 
-fn choose(reference: &str, alike: &HashMap<String, Vec<Case>>) -> Found {
+fn choose(reference: &str, alike: &HashMap<String, Vec<Case>>) -> CaseMatch {
     let alike = alike.get(&reference_key(reference)).map(Vec::as_slice).unwrap_or_default();
     let same = alike.iter().filter(|it| identifier::is_same_reference(&it.reference, reference));
     match (identifier::closest(reference, same, |it| &it.reference), alike) {
-        (Some(case), _) | (None, [case]) => Found::Case(Box::new(case.clone())),
-        (None, []) => Found::None,
-        (None, _) => Found::Several,
+        (Some(case), _) | (None, [case]) => CaseMatch::Case(Box::new(case.clone())),
+        (None, []) => CaseMatch::None,
+        (None, _) => CaseMatch::Several,
     }
 }

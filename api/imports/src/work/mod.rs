@@ -43,24 +43,24 @@ use permanence_service::{ServiceError, Services};
 use permanence_store::coverage::import_coverage;
 use permanence_store::{Conn, StoreError};
 
-use self::changes::Context;
-use self::children::{Children, Compared, READING, Step};
-use self::ended::Ended;
+use self::changes::ImportContext;
+use self::children::{Children, ComparedBatch, NextWrite, READER_PANICKED};
+use self::ended::EarlyEnd;
 use self::matching::{Matcher, child_with};
 use self::outcome::result_of;
-use self::restrictions::Judged;
-use self::restrictions::list::Restricted;
-use self::restrictions::review::{self, Review};
-use self::restrictions::verdict::{self, ListVerdict, Lists};
+use self::restrictions::JudgedList;
+use self::restrictions::list::RestrictedList;
+use self::restrictions::review::{self, ListReview};
+use self::restrictions::verdict::{self, ListHistory, ListVerdict};
 use self::writer::Writer;
-use crate::content::{Folder, remove, unpack, unpacked};
+use crate::content::{ScratchFolder, remove, unpack, unpacked};
 use crate::latest::rules_to_confirm;
 use crate::progress::{Stage, Verdict};
 use crate::queue::release;
 use crate::record::{Import, ImportStatus};
 use crate::service::without_content;
 use crate::staff::Staff;
-use crate::tables::parts::claims;
+use crate::tables::sheet_tables::claims;
 
 const LOG_TARGET: &str = "permanence_api::imports::work";
 
@@ -107,9 +107,9 @@ async fn work(writer: &mut Writer<'_>) {
     let (id, services) = (writer.import.id, writer.services);
     let mut ended = match writer.progress.attempts {
         ..=ATTEMPTS => run(writer).await,
-        _ => Err(Ended::Repeatedly),
+        _ => Err(EarlyEnd::CrashedRepeatedly),
     };
-    if matches!(ended, Err(Ended::Reordered)) {
+    if matches!(ended, Err(EarlyEnd::Reordered)) {
         // Records that were already imported are found again and stay unchanged.
         ended = match writer.begin_again().await {
             Ok(()) => run(writer).await,
@@ -120,18 +120,18 @@ async fn work(writer: &mut Writer<'_>) {
         Ok(()) => {
             tracing::info!(target: LOG_TARGET, import = %id, council = %writer.council, "import finished")
         }
-        Err(Ended::Lost | Ended::Reordered) => {
+        Err(EarlyEnd::TakenOver | EarlyEnd::Reordered) => {
             tracing::warn!(target: LOG_TARGET, import = %id, "another process resumed this import");
             return;
         }
-        Err(Ended::Failed(cause @ (ServiceError::Unavailable(_) | ServiceError::Busy(_)))) => {
+        Err(EarlyEnd::Failed(cause @ (ServiceError::Unavailable(_) | ServiceError::Busy(_)))) => {
             tracing::warn!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "import interrupted; it continues when the database can be used again");
             release_soon(writer).await;
             return;
         }
         Err(ended) => {
             let problem = match ended {
-                Ended::Failed(cause) => {
+                EarlyEnd::Failed(cause) => {
                     tracing::error!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "import failed");
                     FAILED
                 }
@@ -143,7 +143,7 @@ async fn work(writer: &mut Writer<'_>) {
             let mut import = without_content(writer.import.clone());
             import.status = ImportStatus::Failed;
             import.problem = Some(problem.to_owned());
-            if let Err(Ended::Failed(cause)) = writer.close(import).await {
+            if let Err(EarlyEnd::Failed(cause)) = writer.close(import).await {
                 tracing::error!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "failure of an import not recorded; it stays open");
                 return;
             }
@@ -154,20 +154,20 @@ async fn work(writer: &mut Writer<'_>) {
     }
 }
 
-async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
+async fn run(writer: &mut Writer<'_>) -> Result<(), EarlyEnd> {
     if writer.progress.checkpoint.has_tables {
-        return Err(Ended::Reordered);
+        return Err(EarlyEnd::Reordered);
     }
     writer.progress.stage = Stage::Reading;
     writer.touch().await?;
-    let folder = Folder::create(writer.services, writer.import.id)?;
+    let folder = ScratchFolder::create(writer.services, writer.import.id)?;
     unpack(writer.services, &writer.council, &writer.import, &folder).await?;
     writer.import = without_content(writer.import.clone());
     let council = writer.council.clone();
     let before = async move |conn: &mut Conn| {
         Ok::<_, StoreError>((
             import_coverage(conn, &council).await?,
-            Lists::load(conn, &council).await?,
+            ListHistory::load(conn, &council).await?,
         ))
     };
     let (earlier, lists) = writer.services.store.list(before).await?;
@@ -177,7 +177,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let declared = writer.progress.declared;
     let mut reader = open(writer, &folder, &earlier, &matcher, declared.into()).await?;
     let mut sheets = reader.take_plain();
-    let restricted = Restricted::take(&mut sheets);
+    let restricted = RestrictedList::take(&mut sheets);
     if restricted.is_none()
         && !sheets.iter().any(|it| review::is_named_as_list(&it.file))
         && let Some(line) = review::unreadable(&writer.import.files, reader.sections())
@@ -185,8 +185,8 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         writer.hold(line).await?;
         return close_held(writer).await;
     }
-    let mut review = restricted.as_ref().and_then(Review::of);
-    let is_missing = restricted.is_none() && lists != Lists::NotSent;
+    let mut review = restricted.as_ref().and_then(ListReview::of);
+    let is_missing = restricted.is_none() && lists != ListHistory::NotSent;
     let mut verdict =
         Verdict { list: is_missing.then_some(ListVerdict::MISSING), ..Verdict::default() };
     if has_cases || declared.complete || review.is_some() || reader.has_families() {
@@ -208,8 +208,8 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let (held_because, of_list) = (first.held_because.clone(), first.list);
     writer.progress.lists = Some(lists.after(restricted.as_ref(), of_list));
     let list_sections = restricted.as_ref().map(|it| it.sections.clone()).unwrap_or_default();
-    let restricted =
-        of_list.map(|verdict| Arc::new(Judged { list: restricted.unwrap_or_default(), verdict }));
+    let restricted = of_list
+        .map(|verdict| Arc::new(JudgedList { list: restricted.unwrap_or_default(), verdict }));
     // This is always the first issue, so a resumed import that has any issue has already reported it.
     if let Some(message) = held_because.filter(|_| writer.progress.checkpoint.lines == 0) {
         // The import continues without storing anything, so that its report shows all that a confirmation would accept.
@@ -222,7 +222,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if of_list.is_some_and(|it| it.doubt.is_some()) {
         refresh.hide_new_cases();
     }
-    let context = Context {
+    let context = ImportContext {
         caller: writer.caller(),
         import: Some(writer.import.id),
         now: writer.services.now(),
@@ -236,19 +236,19 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     };
     let done = writer.progress.checkpoint.clone();
     let mut children = Children::new(matcher, context.clone(), reader, done);
-    let mut step = None;
+    let mut batch = None;
     loop {
         // The next children are compared while the previous ones are written.
         let size = writer.pace.size();
-        let (next, written) = join(children.next(size), writer.step(&mut step)).await;
-        match (written, step.take()) {
-            (Err(ended), Some(Step::Children(compared))) if ended.is_passing() => {
+        let (next, written) = join(children.next(size), writer.write_next(&mut batch)).await;
+        match (written, batch.take()) {
+            (Err(ended), Some(NextWrite::Children(compared))) if ended.is_transient() => {
                 write_again(writer, &mut children, *compared).await?;
             }
             (written, _) => written?,
         }
-        step = next?;
-        if step.is_none() {
+        batch = next?;
+        if batch.is_none() {
             break;
         }
     }
@@ -259,8 +259,8 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let mut refresh = reader.refresh(&earlier, confirmed);
     let mut lines = Vec::from_iter(absence::judge(&children.presence, &mut refresh));
     lines.extend(unlistable);
-    lines.extend((lists != Lists::NotSent && of_list.is_none()).then(verdict::stopped));
-    if let Some(Judged { list, verdict }) = context.restricted.as_deref() {
+    lines.extend((lists != ListHistory::NotSent && of_list.is_none()).then(verdict::stopped));
+    if let Some(JudgedList { list, verdict }) = context.restricted.as_deref() {
         let mut counts = writer.progress.checkpoint.counts;
         if writer.held_because.is_some() {
             counts = counts::Counts::default();
@@ -288,7 +288,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
 }
 
 /// Ends an import that was held back as a whole.
-async fn close_held(writer: &Writer<'_>) -> Result<(), Ended> {
+async fn close_held(writer: &Writer<'_>) -> Result<(), EarlyEnd> {
     let mut problem = writer.held_because.clone();
     let mut others =
         rules_to_confirm(&writer.services.store, &writer.council, writer.import.id).await?;
@@ -306,11 +306,11 @@ async fn close_held(writer: &Writer<'_>) -> Result<(), Ended> {
 /// Meanwhile it stores the progress regularly, so that no other worker takes the import over.
 async fn open(
     writer: &mut Writer<'_>,
-    folder: &Folder,
+    folder: &ScratchFolder,
     earlier: &Coverage,
     matcher: &Matcher<'_>,
     mut holds: Holds,
-) -> Result<ImportReader, Ended> {
+) -> Result<ImportReader, EarlyEnd> {
     holds.has_legacy_references = matcher.other_ids.has_legacy_references();
     holds.last_extract =
         writer.progress.last_extract.clone().filter(|_| !writer.progress.confirmed);
@@ -328,7 +328,7 @@ async fn open(
     });
     loop {
         match tokio::time::timeout(TOUCH_EVERY, &mut reading).await {
-            Ok(reader) => return Ok(reader.map_err(|_| READING)??),
+            Ok(reader) => return Ok(reader.map_err(|_| READER_PANICKED)??),
             Err(_) => writer.touch().await?,
         }
     }
@@ -338,14 +338,14 @@ async fn open(
 async fn write_again(
     writer: &mut Writer<'_>,
     children: &mut Children<'_>,
-    mut compared: Compared,
-) -> Result<(), Ended> {
+    mut compared: ComparedBatch,
+) -> Result<(), EarlyEnd> {
     let mut last = ServiceError::Stale.into();
     for attempt in 1..TRIES {
         tokio::time::sleep(Duration::from_millis(20 << attempt)).await;
         compared = children.again(compared).await?;
         match writer.children(&mut compared).await {
-            Err(ended) if ended.is_passing() => last = ended,
+            Err(ended) if ended.is_transient() => last = ended,
             ended => return ended,
         }
     }
@@ -356,7 +356,7 @@ async fn write_again(
 async fn compare_the_rest(
     writer: &mut Writer<'_>,
     children: &mut Children<'_>,
-) -> Result<(), Ended> {
+) -> Result<(), EarlyEnd> {
     let mut after = None;
     while let Some(cases) = stored::next_cases(writer.services, &writer.council, &mut after).await?
     {
@@ -371,7 +371,9 @@ async fn compare_the_rest(
                 continue;
             }
             match writer.children(&mut compared).await {
-                Err(ended) if ended.is_passing() => write_again(writer, children, compared).await?,
+                Err(ended) if ended.is_transient() => {
+                    write_again(writer, children, compared).await?
+                }
                 ended => ended?,
             }
         }

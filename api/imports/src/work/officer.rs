@@ -7,7 +7,7 @@ use permanence_returns::Allocation;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::case_people::{set_text, text_of};
 
-use super::changes::Update;
+use super::changes::CaseUpdate;
 use super::extract::Unmatched;
 use super::particulars::is_edited;
 use crate::report::open_rows;
@@ -30,7 +30,7 @@ impl Holder {
     }
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Records the officer whom the extract names, and returns the change to make in the case, if any.
     pub(super) fn officer(
         &mut self,

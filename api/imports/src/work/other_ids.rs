@@ -10,7 +10,7 @@ use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Child, reference_key};
 use permanence_store::StoreError;
 
-use super::changes::Update;
+use super::changes::CaseUpdate;
 
 /// The reference of each case, by the `reference_key` of its other ids.
 #[derive(Clone, Default)]
@@ -61,7 +61,7 @@ impl OtherIds {
     }
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
     pub(super) fn identify(&mut self, may_rename: bool) -> Result<(), StoreError> {
         let (child, [person, legacy]) = (self.child, &self.child.ssd_ids);

@@ -12,19 +12,19 @@ pub const MIN_SIZE: usize = 25;
 #[derive(Debug, Clone, Copy)]
 pub struct Pace {
     size: usize,
-    least: usize,
-    most: usize,
+    min_size: usize,
+    max_size: usize,
 }
 
 impl Pace {
     /// Starts with a small size, because nothing has been measured yet.
-    pub fn new(most: usize) -> Self {
-        Self { size: most.min(MIN_SIZE), least: most.min(MIN_SIZE), most }
+    pub fn new(max_size: usize) -> Self {
+        Self { size: max_size.min(MIN_SIZE), min_size: max_size.min(MIN_SIZE), max_size }
     }
 
     /// A size that never changes, for a database without other writers.
     pub(crate) fn fixed(size: usize) -> Self {
-        Self { size, least: size, most: size }
+        Self { size, min_size: size, max_size: size }
     }
 
     pub fn size(&self) -> usize {
@@ -39,7 +39,7 @@ impl Pace {
         }
         let micros = took.as_micros().max(1);
         let fits = TARGET.as_micros() * (count as u128) / micros;
-        let fits = usize::try_from(fits).unwrap_or(self.most);
-        self.size = fits.min(self.size.saturating_mul(2)).clamp(self.least, self.most);
+        let fits = usize::try_from(fits).unwrap_or(self.max_size);
+        self.size = fits.min(self.size.saturating_mul(2)).clamp(self.min_size, self.max_size);
     }
 }

@@ -11,12 +11,12 @@ use permanence_returns::report::{Action, Rule};
 use serde_json::{Value, json};
 
 pub(super) use self::allocation::{deleted_involvement, is_edited};
-use super::changes::Update;
+use super::changes::CaseUpdate;
 use crate::edits::overrides;
 
 pub(super) const WORKER: &str = "socialWorker";
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Updates the names, if the sender asked for them. In a case that a user created, only a missing name is filled in.
     pub(super) fn names(&mut self, imported: &mut Imported) {
         let mut names = [self.case.given_name.take(), self.case.family_name.take()];

@@ -25,8 +25,8 @@ use permanence_store::ids::{CaseId, PersonId};
 use permanence_store::{Conn, StoreError};
 
 use super::TRIES;
-use super::changes::{Changes, Context, for_history, new_case, sent_under};
-use super::ended::Ended;
+use super::changes::{Changes, ImportContext, audit_entry, new_case, sent_under};
+use super::ended::EarlyEnd;
 use super::matching::{Matcher, child_with};
 use super::writer::Writer;
 use crate::report::redacted;
@@ -35,11 +35,11 @@ use crate::tables::history::History;
 use crate::tables::ids::RowIds;
 use crate::tables::kinds::{self, BORN, KINDS, REFERENCE};
 use crate::tables::numbers::Numbers;
-use crate::tables::parts::Parts;
-use crate::tables::records::{Record, reason};
+use crate::tables::records::{TableRecord, reason};
 use crate::tables::row::Row;
+use crate::tables::sheet_tables::SheetTables;
 use crate::tables::staff;
-use crate::tables::{Plan, Run};
+use crate::tables::{ChildChanges, TablesContext};
 use crate::undo::service::by_case;
 
 /// Maximum number of people or children in one transaction.
@@ -50,7 +50,7 @@ const NO_CASE: &str = "There is no single case with this reference that you may 
 
 /// The person or child whom a group of rows is about.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Subject {
+enum RowSubject {
     Person(String),
     Case(CaseId),
     /// A child whose case a dry run has not created.
@@ -59,28 +59,28 @@ enum Subject {
     Refused(usize),
 }
 
-struct Work<'w, 's> {
+struct TablesImport<'w, 's> {
     writer: &'w mut Writer<'s>,
-    context: &'w Context,
-    run: Run,
+    context: &'w ImportContext,
+    run: TablesContext,
     sections: Vec<Section>,
 }
 
 /// Imports the plain tables in these sheets, and returns the totals of each table.
 pub(super) async fn import(
     writer: &mut Writer<'_>,
-    context: &Context,
+    context: &ImportContext,
     reader: &ImportReader,
     sheets: Vec<Sheet>,
-) -> Result<Vec<Section>, Ended> {
+) -> Result<Vec<Section>, EarlyEnd> {
     if sheets.is_empty() {
         return Ok(Vec::new());
     }
     let (services, request) = (writer.services, writer.progress.request.clone());
-    let Parts { rows, sections, lines } = Parts::of(&request.mapping, sheets);
+    let SheetTables { rows, sections, lines } = SheetTables::of(&request.mapping, sheets);
     writer.progress.checkpoint.has_tables = true;
     writer.changes(Changes { lines, ..Changes::default() }, 0).await?;
-    let run = Run {
+    let run = TablesContext {
         context: services.context(Caller { operation: IMPORTED, ..writer.caller() })?,
         import: writer.import.id,
         now: context.now,
@@ -90,28 +90,28 @@ pub(super) async fn import(
         numbers: Numbers::default(),
         outcomes: OnceLock::new(),
     };
-    let mut work = Work { writer, context, run, sections };
+    let mut work = TablesImport { writer, context, run, sections };
     let mut groups = work.groups(rows, reader).await?;
-    let is_counted = |subject: &Subject| matches!(subject, Subject::Case(_));
+    let is_counted = |subject: &RowSubject| matches!(subject, RowSubject::Case(_));
     // The children of the returns are counted already.
     let count = u32::try_from(groups.keys().filter(|it| is_counted(it)).count()).unwrap_or(0);
     work.writer.progress.children = work.writer.progress.children.max(count);
     let staff = groups.iter().filter_map(|(subject, rows)| match subject {
-        Subject::Person(user) => Some((user, rows.first()?)),
+        RowSubject::Person(user) => Some((user, rows.first()?)),
         _ => None,
     });
     work.run.numbers = Numbers::of(&work.run, staff);
     let losers = work.run.numbers.losers();
     if !losers.is_empty() {
-        let users = work.run.numbers.giving_up.iter().cloned().map(Subject::Person);
+        let users = work.run.numbers.giving_up.iter().cloned().map(RowSubject::Person);
         let some: Vec<_> = users.filter_map(|user| groups.remove_entry(&user)).collect();
         work.write(&some, &losers).await?;
     }
-    while let Some(is_staff) = groups.keys().next().map(|it| matches!(it, Subject::Person(_))) {
+    while let Some(is_staff) = groups.keys().next().map(|it| matches!(it, RowSubject::Person(_))) {
         let mut some = Vec::new();
         while some.len() < work.writer.pace.size().min(AT_ONCE)
             && let Some(next) = groups.first_entry()
-            && matches!(next.key(), Subject::Person(_)) == is_staff
+            && matches!(next.key(), RowSubject::Person(_)) == is_staff
         {
             some.push(next.remove_entry());
         }
@@ -120,21 +120,21 @@ pub(super) async fn import(
     Ok(work.sections)
 }
 
-impl Work<'_, '_> {
+impl TablesImport<'_, '_> {
     async fn groups(
         &mut self,
         rows: Vec<Row>,
         reader: &ImportReader,
-    ) -> Result<BTreeMap<Subject, Vec<Row>>, Ended> {
-        let mut groups: BTreeMap<Subject, Vec<Row>> = BTreeMap::new();
+    ) -> Result<BTreeMap<RowSubject, Vec<Row>>, EarlyEnd> {
+        let mut groups: BTreeMap<RowSubject, Vec<Row>> = BTreeMap::new();
         let mut named = Vec::new();
-        for (place, mut row) in rows.into_iter().enumerate() {
-            let is_staff = row.part.kind.table == Table::Staff;
+        for (index, mut row) in rows.into_iter().enumerate() {
+            let is_staff = row.sheet_table.kind.table == Table::Staff;
             let id = row.id(if is_staff { staff::USER } else { REFERENCE }, 200);
             match id.filter(|_| !row.is_refused()) {
-                Some(id) if is_staff => groups.entry(Subject::Person(id)).or_default().push(row),
-                Some(reference) => named.push((place, reference, row)),
-                None => groups.entry(Subject::Refused(place / 20)).or_default().push(row),
+                Some(id) if is_staff => groups.entry(RowSubject::Person(id)).or_default().push(row),
+                Some(reference) => named.push((index, reference, row)),
+                None => groups.entry(RowSubject::Refused(index / 20)).or_default().push(row),
             }
         }
         let references: BTreeSet<String> = named.iter().map(|(_, it, _)| it.clone()).collect();
@@ -146,23 +146,23 @@ impl Work<'_, '_> {
                 let is_coming = self.context.dry_run && reader.names(reference);
                 let case = case.filter(|it| it.closed_reason.as_deref() != Some(IMPORT_UNDONE));
                 let subject = match case {
-                    Some(case) => (!hidden.contains(&case.id)).then_some(Subject::Case(case.id)),
-                    None => is_coming.then(|| Subject::New(reference_key(reference))),
+                    Some(case) => (!hidden.contains(&case.id)).then_some(RowSubject::Case(case.id)),
+                    None => is_coming.then(|| RowSubject::New(reference_key(reference))),
                 };
                 subjects.extend(subject.map(|subject| (reference, subject)));
             }
             self.writer.touch().await?;
         }
-        for (place, reference, mut row) in named {
+        for (index, reference, mut row) in named {
             let subject = subjects.get(&reference).cloned().unwrap_or_else(|| {
                 row.refuse(REFERENCE, "case_unknown", NO_CASE);
-                Subject::Refused(place / 20)
+                RowSubject::Refused(index / 20)
             });
             groups.entry(subject).or_default().push(row);
         }
         let mut with_id = Vec::new();
         for (subject, rows) in &mut groups {
-            if let Subject::Case(case) = subject {
+            if let RowSubject::Case(case) = subject {
                 with_id.extend(rows.iter_mut().filter(|it| it.has("id")).map(|row| (*case, row)));
             }
         }
@@ -195,29 +195,29 @@ impl Work<'_, '_> {
     /// `losers` are the people who lose a registration number.
     async fn write(
         &mut self,
-        groups: &[(Subject, Vec<Row>)],
+        groups: &[(RowSubject, Vec<Row>)],
         losers: &[PersonId],
-    ) -> Result<(), Ended> {
+    ) -> Result<(), EarlyEnd> {
         let mut attempt = 0;
         loop {
             let (changes, refused) = self.compare(groups.to_vec(), losers).await?;
             let people = changes.plain.people.as_ref().map(|(people, ..)| people.clone());
             attempt += 1;
             match self.writer.changes(changes, groups.len()).await {
-                Err(ended) if ended.is_passing() && attempt < TRIES => {
+                Err(ended) if ended.is_transient() && attempt < TRIES => {
                     tokio::time::sleep(Duration::from_millis(20 << attempt)).await;
                     continue;
                 }
                 written => written?,
             }
             people.into_iter().flatten().for_each(|person| self.run.staff.put(person));
-            for place in refused {
-                if let Some(section) = self.sections.get_mut(place) {
+            for index in refused {
+                if let Some(section) = self.sections.get_mut(index) {
                     section.used -= 1;
                     section.not_used += 1;
                 }
             }
-            let cases = groups.iter().filter(|(it, _)| matches!(it, Subject::Case(_))).count();
+            let cases = groups.iter().filter(|(it, _)| matches!(it, RowSubject::Case(_))).count();
             self.writer.progress.checkpoint.children += u32::try_from(cases).unwrap_or(0);
             return Ok(());
         }
@@ -226,10 +226,12 @@ impl Work<'_, '_> {
     /// Returns the changes, and for each refused row the index of its table in `sections`.
     async fn compare(
         &self,
-        groups: Vec<(Subject, Vec<Row>)>,
+        groups: Vec<(RowSubject, Vec<Row>)>,
         losers: &[PersonId],
     ) -> Result<(Changes, Vec<usize>), ServiceError> {
-        let id = |subject: &Subject| if let Subject::Case(id) = subject { Some(*id) } else { None };
+        let id = |subject: &RowSubject| {
+            if let RowSubject::Case(id) = subject { Some(*id) } else { None }
+        };
         let ids: Vec<CaseId> = groups.iter().filter_map(|(subject, _)| id(subject)).collect();
         let council = self.writer.council.clone();
         // The audit log is read last. An edit made after that has changed a version, so the write fails and is retried.
@@ -245,23 +247,23 @@ impl Work<'_, '_> {
         let (mut changes, mut refused, mut people) = (Changes::default(), Vec::new(), Vec::new());
         for (subject, mut rows) in groups {
             match &subject {
-                Subject::Person(user) => {
+                RowSubject::Person(user) => {
                     people.extend(staff::plan(&self.run, user, &mut rows).await?)
                 }
-                Subject::Case(id) => {
+                RowSubject::Case(id) => {
                     let case = cases.iter().find(|case| case.id == *id);
                     let log = events.remove(id).into_iter().flatten().map(|it| it.event);
                     let case = case.ok_or(ServiceError::NotFound)?;
                     rows = self.child(case, &History::of(log), rows, &mut changes).await?;
                 }
-                Subject::New(reference) => {
+                RowSubject::New(reference) => {
                     let case = new_case(self.context, &child_with(reference));
                     rows = self.child(&case, &History::default(), rows, &mut changes).await?;
                 }
-                Subject::Refused(_) => {}
+                RowSubject::Refused(_) => {}
             }
             for row in rows {
-                refused.extend(row.is_refused().then_some(row.part.place));
+                refused.extend(row.is_refused().then_some(row.sheet_table.index));
                 changes.lines.extend(row.lines.into_iter().map(|line| match id(&subject) {
                     Some(case) => line.about(case),
                     None => line,
@@ -312,26 +314,27 @@ impl Work<'_, '_> {
             }
             row.leave_out_redacted(&self.context.redacted, case);
         }
-        let mut plan = Plan { run: &self.run, case: case.clone(), history, records: Vec::new() };
+        let mut plan =
+            ChildChanges { run: &self.run, case: case.clone(), history, records: Vec::new() };
         for table in KINDS.iter().map(|kind| kind.table) {
-            let is_own = |row: &mut Row| row.part.kind.table == table && !row.is_refused();
+            let is_own = |row: &mut Row| row.sheet_table.kind.table == table && !row.is_refused();
             let mut own: Vec<Row> = rows.extract_if(.., is_own).collect();
             if !own.is_empty() {
                 kinds::plan(table, &mut plan, &mut own).await?;
                 rows.append(&mut own);
             }
         }
-        let Plan { case: after, mut records, .. } = plan;
+        let ChildChanges { case: after, mut records, .. } = plan;
         for record in records.extract_if(.., |it| it.is_redacted(&self.context.redacted, case)) {
             changes.lines.push(redacted(&case.reference, record.kind(), Action::RowNotUsed));
         }
-        let mut logged = records.iter().map(Record::audited).collect::<Result<Vec<_>, _>>()?;
+        let mut logged = records.iter().map(TableRecord::audited).collect::<Result<Vec<_>, _>>()?;
         logged.iter().for_each(|record| changes.counts.record(record.version));
         if after != *case {
             let shown = Case { details: case.details.clone(), ..after.clone() };
             changes.counts.cases_updated += u32::from(shown != *case);
             let after = Case { version: case.version + 1, updated_at: self.run.now, ..after };
-            logged.insert(0, for_history(&after)?);
+            logged.insert(0, audit_entry(&after)?);
             changes.changed_cases.push(after);
         }
         // The audit log names the reference of a merged duplicate only if all rows use that reference.

@@ -17,10 +17,10 @@ use permanence_service::ServiceError;
 use permanence_store::ids::CareEventId;
 use serde_json::{Value, json};
 
-use super::changes::{Update, for_history};
+use super::changes::{CaseUpdate, audit_entry};
 use crate::report::redacted;
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Creates, changes and withdraws the source's events so that they match the history `after`.
     /// Returns its episodes, with users' corrections applied.
     pub fn events(
@@ -101,7 +101,7 @@ impl Update<'_> {
             updated_at: self.context.now,
         };
         self.changes.counts.events_created += 1;
-        self.records.push(for_history(&event)?);
+        self.records.push(audit_entry(&event)?);
         self.changes.new_events.push(event);
         Ok(self.changes.new_events.last())
     }
@@ -211,7 +211,7 @@ impl Update<'_> {
     fn write(&mut self, mut event: CareEvent) -> Result<(), ServiceError> {
         event.version += 1;
         event.updated_at = self.context.now;
-        self.records.push(for_history(&event)?);
+        self.records.push(audit_entry(&event)?);
         self.changes.changed_events.push(event);
         Ok(())
     }
@@ -238,8 +238,8 @@ fn pair_moved<'a>(
     };
     for is_same in [by_id, by_day] {
         for (event, draft) in wanted.iter_mut().filter(|(event, _)| event.is_none()) {
-            let place = gone.iter().position(|it| it.kind == draft.kind && is_same(it, draft));
-            *event = place.map(|place| gone.remove(place));
+            let index = gone.iter().position(|it| it.kind == draft.kind && is_same(it, draft));
+            *event = index.map(|index| gone.remove(index));
         }
     }
 }

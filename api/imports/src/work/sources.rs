@@ -15,10 +15,10 @@ use permanence_store::ids::AnyId;
 use serde::Serialize;
 use serde_json::json;
 
-use super::changes::{Update, for_history_as};
+use super::changes::{CaseUpdate, audit_entry_with_document};
 use crate::report::redacted;
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Compares a child's facts from lists with the stored ones, and returns the facts stored afterwards.
     pub fn listed(&mut self, merging: &mut Merging<'_>) -> Result<Vec<ListedFacts>, ServiceError> {
         let stored = &self.stored.lists;
@@ -51,7 +51,7 @@ impl Update<'_> {
                 version: before.map_or(0, |before| before.version) + 1,
                 recorded_at: self.context.now,
             };
-            self.records.push(list_for_history(&list)?);
+            self.records.push(audit_entry_of_list(&list)?);
             self.changes.listed.push(list.clone());
             after.push(list);
         }
@@ -71,7 +71,7 @@ impl Update<'_> {
 }
 
 /// A list's facts about a case, in the form that the audit log stores.
-pub(crate) fn list_for_history(list: &ListedFacts) -> Result<ChangedRecord, StoreError> {
+pub(crate) fn audit_entry_of_list(list: &ListedFacts) -> Result<ChangedRecord, StoreError> {
     /// The audit trail reads the id of a changed record from its content.
     #[derive(Serialize)]
     struct Identified<'a> {
@@ -79,5 +79,5 @@ pub(crate) fn list_for_history(list: &ListedFacts) -> Result<ChangedRecord, Stor
         #[serde(flatten)]
         list: &'a ListedFacts,
     }
-    for_history_as(list, &Identified { id: list.subject().id, list })
+    audit_entry_with_document(list, &Identified { id: list.subject().id, list })
 }

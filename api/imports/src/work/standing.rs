@@ -19,7 +19,7 @@ use permanence_returns::Behind;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 
-use super::changes::Update;
+use super::changes::CaseUpdate;
 use crate::report::of_doubt;
 
 /// The reason for closing the case of an adult who is only in the header of the return.
@@ -32,7 +32,7 @@ pub(super) const fn unread(known_on: NaiveDate) -> SourceState {
     source
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Whether a source's episodes have the child in care; `None` if it has none.
     /// An episode that starts in the future counts as started.
     pub(super) fn by_episodes(
@@ -167,10 +167,10 @@ impl Update<'_> {
         // A user may close a case before the source has reported that the child is back.
         let known = episodes.chain(listed).max().flatten();
         let closed_on = self.case.closed_on;
-        let is_news = |it: &SourceState| {
-            (it.since > closed_on && it.since <= Some(self.context.today))
-                || (it.changed_on >= closed_on && it.changed_on > known)
-                || (it.since > known && (known.is_some() || Some(it.known_on) >= closed_on))
+        let is_news = |source: &SourceState| {
+            (source.since > closed_on && source.since <= Some(self.context.today))
+                || (source.changed_on >= closed_on && source.changed_on > known)
+                || (source.since > known && (known.is_some() || Some(source.known_on) >= closed_on))
                 || imported.open_in_source == Some(false)
         };
         self.case.status == CaseStatus::Closed

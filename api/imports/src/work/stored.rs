@@ -37,7 +37,7 @@ const CASES_AT_ONCE: i64 = 500;
 
 /// The stored records of one case that an import compares its files with.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Stored {
+pub(crate) struct StoredRecords {
     /// Care events, also withdrawn ones.
     pub(super) events: Vec<CareEvent>,
     pub(super) lists: Vec<ListedFacts>,
@@ -47,7 +47,7 @@ pub(crate) struct Stored {
     pub(super) of_duplicates: HashSet<AnyId>,
 }
 
-impl Stored {
+impl StoredRecords {
     /// The history as one source gave it, without the corrections of users.
     pub(super) fn history(&self, source: Teller) -> CareHistory {
         let own = self.events.iter().filter(|event| event.source == source.as_str());
@@ -99,8 +99,8 @@ pub(crate) async fn stored_of(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-) -> Result<HashMap<CaseId, Stored>, StoreError> {
-    let mut stored: HashMap<CaseId, Stored> = HashMap::new();
+) -> Result<HashMap<CaseId, StoredRecords>, StoreError> {
+    let mut stored: HashMap<CaseId, StoredRecords> = HashMap::new();
     if cases.is_empty() {
         return Ok(stored);
     }

@@ -6,11 +6,11 @@ use permanence_core::care::Coverage;
 use permanence_returns::format::Table;
 use permanence_returns::{Holds, ImportReader, Openness, Trial};
 
-use super::children::{READING, next_batch};
-use super::ended::Ended;
-use super::matching::{Matched, Matcher};
+use super::children::{READER_PANICKED, next_batch};
+use super::ended::EarlyEnd;
+use super::matching::{MatchedChild, Matcher};
 use super::officer::OFFICER;
-use super::restrictions::review::Review;
+use super::restrictions::review::ListReview;
 use super::stored::SOURCES;
 use super::writer::Writer;
 
@@ -24,8 +24,8 @@ pub(super) async fn holds(
     mut matcher: Matcher<'_>,
     mut reader: ImportReader,
     earlier: &Coverage,
-    review: &mut Option<Review<'_>>,
-) -> Result<Holds, Ended> {
+    review: &mut Option<ListReview<'_>>,
+) -> Result<Holds, EarlyEnd> {
     let refresh = reader.refresh(earlier, writer.progress.confirmed);
     let mut trial = Trial::new(refresh, writer.services.today());
     loop {
@@ -52,14 +52,17 @@ pub(super) async fn holds(
                 matched.iter().for_each(|matched| add(&mut trial, matched, &earlier));
                 trial
             });
-            trial = added.await.map_err(|_| READING)?;
+            trial = added.await.map_err(|_| READER_PANICKED)?;
             writer.touch().await?;
         }
     }
 }
 
 /// Whether the child's case will be restricted after the import.
-fn openness(Matched { child, case, .. }: &Matched, review: Option<&Review<'_>>) -> Openness {
+fn openness(
+    MatchedChild { child, case, .. }: &MatchedChild,
+    review: Option<&ListReview<'_>>,
+) -> Openness {
     let is_listed = review.is_some_and(|it| it.may_restrict(child, case.as_ref()));
     match case {
         _ if is_listed || case.as_ref().is_some_and(|it| it.restricted) => Openness::Restricted,
@@ -68,7 +71,11 @@ fn openness(Matched { child, case, .. }: &Matched, review: Option<&Review<'_>>) 
     }
 }
 
-fn add(trial: &mut Trial, Matched { child, case, stored, .. }: &Matched, earlier: &Coverage) {
+fn add(
+    trial: &mut Trial,
+    MatchedChild { child, case, stored, .. }: &MatchedChild,
+    earlier: &Coverage,
+) {
     let details = case.as_ref().and_then(|case| details_of(case).ok());
     let imported = details.unwrap_or_default().imported;
     let is_involved = |member| {

@@ -11,8 +11,8 @@ use permanence_store::Tx;
 use permanence_store::first_day::first_day_create_in_txn;
 
 use super::changes::Changes;
-use super::children::{Compared, Step};
-use super::ended::Ended;
+use super::children::{ComparedBatch, NextWrite};
+use super::ended::EarlyEnd;
 use super::pace::Pace;
 use super::restrictions::rule_in_txn;
 use crate::progress::{Checkpoint, Progress};
@@ -76,22 +76,25 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes one batch. After a conflict with another writer the batch keeps its children, so that they can be compared again.
-    pub(crate) async fn step(&mut self, step: &mut Option<Step>) -> Result<(), Ended> {
-        match step {
-            Some(Step::Lines(lines, place)) => {
+    pub(crate) async fn write_next(
+        &mut self,
+        batch: &mut Option<NextWrite>,
+    ) -> Result<(), EarlyEnd> {
+        match batch {
+            Some(NextWrite::Lines(lines, position)) => {
                 let mut next = self.progress.checkpoint.clone();
-                next.loose = place.loose;
+                next.loose = position.loose;
                 let changes = Changes { lines: std::mem::take(lines), ..Changes::default() };
                 self.write(changes, next, 0).await
             }
-            Some(Step::Children(compared)) => self.children(compared).await,
-            Some(Step::Passed) | None => Ok(()),
+            Some(NextWrite::Children(compared)) => self.children(compared).await,
+            Some(NextWrite::AlreadyWritten) | None => Ok(()),
         }
     }
 
-    pub(crate) async fn children(&mut self, compared: &mut Compared) -> Result<(), Ended> {
+    pub(crate) async fn children(&mut self, compared: &mut ComparedBatch) -> Result<(), EarlyEnd> {
         let mut next = self.progress.checkpoint.clone();
-        compared.place.mark(&mut next);
+        compared.position.mark(&mut next);
         let changes = std::mem::take(&mut compared.changes);
         self.write(changes, next, compared.count).await?;
         if self.progress.checkpoint.counts.cases_created >= self.statistics_at {
@@ -106,7 +109,7 @@ impl<'a> Writer<'a> {
         mut changes: Changes,
         mut next: Checkpoint,
         count: usize,
-    ) -> Result<(), Ended> {
+    ) -> Result<(), EarlyEnd> {
         next.counts.add(&changes.counts);
         let numbered = changes.lines.drain(..).map(|line| (next.count(line.severity()), line));
         let mut lines: Vec<_> = numbered
@@ -141,7 +144,7 @@ impl<'a> Writer<'a> {
             import_issues_add_in_txn(tx, &council, import.id, lines).await?;
             Ok(Some((import, begun, is_protected)))
         });
-        let (import, begun, is_protected) = outcome.await?.ok_or(Ended::Lost)?;
+        let (import, begun, is_protected) = outcome.await?.ok_or(EarlyEnd::TakenOver)?;
         if is_protected {
             log_changes(self.services, &self.council).await;
         }
@@ -157,29 +160,29 @@ impl<'a> Writer<'a> {
     }
 
     /// Holds back the whole import with this issue.
-    pub(crate) async fn hold(&mut self, line: Line) -> Result<(), Ended> {
+    pub(crate) async fn hold(&mut self, line: Line) -> Result<(), EarlyEnd> {
         self.held_because = Some(line.text.message.clone());
         self.lines(vec![line]).await
     }
 
     /// Adds issues about the whole import.
-    pub(crate) async fn lines(&mut self, lines: Vec<Line>) -> Result<(), Ended> {
+    pub(crate) async fn lines(&mut self, lines: Vec<Line>) -> Result<(), EarlyEnd> {
         self.changes(Changes { lines, ..Changes::default() }, 0).await
     }
 
     /// Writes changes to `count` children or people without moving the checkpoint.
-    pub(crate) async fn changes(&mut self, changes: Changes, count: usize) -> Result<(), Ended> {
+    pub(crate) async fn changes(&mut self, changes: Changes, count: usize) -> Result<(), EarlyEnd> {
         let next = self.progress.checkpoint.clone();
         self.write(changes, next, count).await
     }
 
     /// Stores the progress, which also keeps the import assigned to this worker.
-    pub(crate) async fn touch(&mut self) -> Result<(), Ended> {
+    pub(crate) async fn touch(&mut self) -> Result<(), EarlyEnd> {
         self.changes(Changes::default(), 0).await
     }
 
     /// Clears the report for a restart. The stored changes will not be found again, so their counts stay.
-    pub(crate) async fn begin_again(&mut self) -> Result<(), Ended> {
+    pub(crate) async fn begin_again(&mut self) -> Result<(), EarlyEnd> {
         let mut checkpoint = Checkpoint::default();
         if !self.stores_nothing() {
             checkpoint.counts = self.progress.checkpoint.counts;
@@ -198,7 +201,7 @@ impl<'a> Writer<'a> {
     }
 
     /// Stores the final state of the import.
-    pub(crate) async fn close(&self, mut import: Import) -> Result<(), Ended> {
+    pub(crate) async fn close(&self, mut import: Import) -> Result<(), EarlyEnd> {
         let work = self.services.work(&self.caller());
         import.progress = self.progress.finished(import.status == ImportStatus::Succeeded);
         import.updated_at = permanence_store::clock::Clock::System.now();
@@ -209,6 +212,6 @@ impl<'a> Writer<'a> {
             unit.audit(&import, None)?;
             Ok(true)
         });
-        if closed.await? { Ok(()) } else { Err(Ended::Lost) }
+        if closed.await? { Ok(()) } else { Err(EarlyEnd::TakenOver) }
     }
 }

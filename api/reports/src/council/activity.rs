@@ -32,7 +32,7 @@ pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> 
         Group::new("Decisions by outcome", by_outcome),
         Group::new("Decisions by type of request", by_request),
         urgent(records),
-        actions(records),
+        tasks(records),
         children(records, period),
     ];
     let past = records.decisions.iter().filter(|decision| is_history(decision));
@@ -114,11 +114,11 @@ fn urgent(records: &Records) -> Group {
     Group::new("Decisions outside panel", figures)
 }
 
-fn actions(records: &Records) -> Group {
+fn tasks(records: &Records) -> Group {
     let of = |late: Option<bool>, code: &str, label: &str| {
-        let own = records.actions.iter().filter(|action| action.late == late);
+        let own = records.tasks.iter().filter(|task| task.late == late);
         let own: Vec<_> = own.collect();
-        let cases = own.iter().filter_map(|action| action.case_id);
+        let cases = own.iter().filter_map(|task| task.case_id);
         Figure { count: own.len() as u64, ..Figure::of_children(code, label, cases) }
     };
     let figures = vec![

@@ -15,10 +15,10 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use super::activity::{ACTIVITY, TITLE, groups as activity};
-use super::figures::{Calculated, StartOfCare};
+use super::figures::{CalculatedReport, StartOfCare};
 use super::measures::{self, MEASURES};
 use super::records::load;
-use super::service::{Defined, definitions};
+use super::service::{ReportSource, definitions};
 use super::{by_policy, reasons, written};
 use crate::audience::Audience;
 
@@ -28,16 +28,16 @@ pub async fn calculate(
     audience: &Audience,
     code: &str,
     period: Period,
-) -> Result<Calculated, ServiceError> {
+) -> Result<CalculatedReport, ServiceError> {
     let policy = context.policy(period.to)?;
     let all = definitions(&policy.rulebook);
     let defined = all.into_iter().find(|defined| code_of(defined) == code);
     let (title, clauses, report) = match defined {
         _ if code == ACTIVITY => (TITLE.to_owned(), Vec::new(), None),
-        Some(Defined::Report(report)) => {
+        Some(ReportSource::Report(report)) => {
             (report.title.clone(), report.clauses.clone(), Some(report))
         }
-        Some(Defined::Clause(clause)) => (clause.says.clone(), vec![clause.id.clone()], None),
+        Some(ReportSource::Clause(clause)) => (clause.says.clone(), vec![clause.id.clone()], None),
         None if code == MEASURES => (measures::TITLE.to_owned(), Vec::new(), None),
         None => return Err(ServiceError::NotFound),
     };
@@ -92,7 +92,7 @@ pub async fn calculate(
         }
     }
     let recipients = report.iter().flat_map(|report| &report.recipients);
-    Ok(Calculated {
+    Ok(CalculatedReport {
         code: code.to_owned(),
         title,
         period,
@@ -141,10 +141,10 @@ fn start_of_care(sheet: &Sheet<'_>) -> Option<StartOfCare> {
 
 /// The code of a report, as `listReports` returns it.
 #[must_use]
-pub fn code_of(defined: &Defined<'_>) -> String {
+pub fn code_of(defined: &ReportSource<'_>) -> String {
     match defined {
-        Defined::Report(report) => report.code.to_string(),
-        Defined::Clause(clause) => clause.id.as_str().to_lowercase().replace('-', "_"),
+        ReportSource::Report(report) => report.code.to_string(),
+        ReportSource::Clause(clause) => clause.id.as_str().to_lowercase().replace('-', "_"),
     }
 }
 

@@ -16,7 +16,7 @@ pub(super) const PERCENT: &str = "_percent";
 
 /// A report with its figures.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Calculated {
+pub struct CalculatedReport {
     pub code: String,
     pub title: String,
     pub period: Period,

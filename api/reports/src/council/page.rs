@@ -9,8 +9,8 @@ use permanence_pages::{Bar, Block, Document, Run, Text};
 use permanence_panel::sittings::page::date_text;
 use permanence_service::CouncilContext;
 
-use super::figures::{Calculated, Figure, Group, Note};
-use super::views::Reader;
+use super::figures::{CalculatedReport, Figure, Group, Note};
+use super::views::ReportAccess;
 
 /// Shown instead of a number that could identify a child.
 pub(super) const HIDDEN: &str = "fewer than 5, or hidden to protect such a number";
@@ -25,9 +25,13 @@ fn period_text(period: Period) -> String {
 }
 
 /// The report as a page: its figures, what people wrote for it, and the children if the reader is to get their names.
-pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reader) -> Document {
+pub(crate) fn page(
+    context: &CouncilContext,
+    report: &CalculatedReport,
+    access: &ReportAccess,
+) -> Document {
     let (council, period) = (&context.council.policy().council.name, period_text(report.period));
-    let mark = if reader.listed && !reader.cases.is_empty() { "Confidential. " } else { "" };
+    let mark = if access.listed && !access.cases.is_empty() { "Confidential. " } else { "" };
     let title = match &report.team {
         Some(team) => format!("{}: team {team}", report.title),
         None => report.title.clone(),
@@ -47,26 +51,26 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
     }
     let mut is_hidden = false;
     for group in &report.groups {
-        let counts = reader.counts(group);
+        let counts = access.counts(group);
         is_hidden |=
             group.figures.iter().zip(&counts).any(|(it, count)| it.is_known && count.is_none());
         figures(&mut document, report, group, counts);
     }
-    let notes: Vec<&Note> = reader.notes(report).collect();
-    written(&mut document, &notes, reader);
+    let notes: Vec<&Note> = access.notes(report).collect();
+    written(&mut document, &notes, access);
     // A report with written notes needs no list of children, because the notes name them.
-    if reader.listed && report.notes.is_empty() {
+    if access.listed && report.notes.is_empty() {
         for figure in report.groups.iter().flat_map(|group| &group.figures) {
-            children(&mut document, report, figure, reader);
+            children(&mut document, report, figure, access);
         }
     }
     if report.groups.is_empty() {
         document.paragraph("The records have nothing to count for this report.");
     }
-    if reader.listed && !reader.all && !reader.cases.is_empty() {
+    if access.listed && !access.all && !access.cases.is_empty() {
         document.paragraph("Only the children whose cases you may read are named.");
     }
-    if reader.rounded {
+    if access.rounded {
         document.paragraph("Numbers of children are rounded up to a multiple of 5.");
     }
     if is_hidden {
@@ -76,7 +80,12 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
 }
 
 /// Writes a group of figures: as a chart if they are comparable counts, and otherwise as sentences.
-fn figures(document: &mut Document, report: &Calculated, group: &Group, counts: Vec<Option<u64>>) {
+fn figures(
+    document: &mut Document,
+    report: &CalculatedReport,
+    group: &Group,
+    counts: Vec<Option<u64>>,
+) {
     let all = group.figures.iter().zip(counts);
     let (mut bars, mut others): (Vec<_>, Vec<_>) = all
         .partition(|(figure, _)| !figure.is_list && !is_median(&figure.code) && !figure.is_ratio());
@@ -123,11 +132,11 @@ fn entries_text(entries: &[String]) -> String {
 }
 
 /// Writes the notes, grouped under their subjects in order of first occurrence.
-fn written(document: &mut Document, notes: &[&Note], reader: &Reader) {
+fn written(document: &mut Document, notes: &[&Note], access: &ReportAccess) {
     for subject in notes.iter().map(|note| note.subject.as_str()).unique() {
         document.heading(2, subject);
         for note in notes.iter().filter(|note| note.subject == subject) {
-            let child = note.case_id.and_then(|id| reader.cases.get(&id)).map(child_text);
+            let child = note.case_id.and_then(|id| access.cases.get(&id)).map(child_text);
             let on = Some(date_text(note.written_on));
             let lead = [child, on, note.written_by.clone()].into_iter().flatten().join(", ");
             let mut text = Text::bold(&lead);
@@ -138,17 +147,26 @@ fn written(document: &mut Document, notes: &[&Note], reader: &Reader) {
     }
 }
 
-fn children(document: &mut Document, report: &Calculated, figure: &Figure, reader: &Reader) {
-    let cases = reader.children(report, figure);
+fn children(
+    document: &mut Document,
+    report: &CalculatedReport,
+    figure: &Figure,
+    access: &ReportAccess,
+) {
+    let cases = access.children(report, figure);
     if cases.is_empty() {
         return;
     }
     let row = |case: &Case| {
-        let since = report.looked_after_since.get(&case.id).map(|it| {
-            format!("{}{}", date_text(it.on), if it.may_be_earlier { " or earlier" } else { "" })
+        let since = report.looked_after_since.get(&case.id).map(|start| {
+            format!(
+                "{}{}",
+                date_text(start.on),
+                if start.may_be_earlier { " or earlier" } else { "" }
+            )
         });
         let mut row = vec![child_text(case), since.unwrap_or_default()];
-        row.extend(reader.reason(report, case.id).map(str::to_owned));
+        row.extend(access.reason(report, case.id).map(str::to_owned));
         row.into_iter().map(Text::from).collect::<Vec<Text>>()
     };
     let mut head = vec!["Child", "Looked after since"];

@@ -21,7 +21,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::of_cases::by_case;
 use permanence_store::{CaseScope, Conn, StoreError};
 
-use super::store::{BookedCase, DueAction, report_action_list, report_booking_list};
+use super::store::{BookedCase, DueTask, report_booking_list, report_task_list};
 use crate::audience::Audience;
 
 /// Number of records read at a time.
@@ -35,7 +35,7 @@ pub struct Records {
     pub bookings: Vec<BookedCase>,
     /// Decisions of the period that are in force.
     pub decisions: Vec<Decision>,
-    pub actions: Vec<DueAction>,
+    pub tasks: Vec<DueTask>,
     /// The exception reports of each case that are not withdrawn, oldest first.
     pub exception_reports: HashMap<CaseId, Vec<ExceptionReport>>,
 }
@@ -104,16 +104,15 @@ async fn read(
     children.retain(|it| !it.is_stated_carer());
     let mut bookings = report_booking_list(conn, council, period).await?;
     bookings.retain(|booking| !merged.contains(&booking.case_id) && counts(Some(booking.case_id)));
-    let mut actions = report_action_list(conn, council, period).await?;
-    actions.retain(|action| {
-        action.case_id.is_none_or(|id| !merged.contains(&id)) && counts(action.case_id)
-    });
+    let mut tasks = report_task_list(conn, council, period).await?;
+    tasks
+        .retain(|task| task.case_id.is_none_or(|id| !merged.contains(&id)) && counts(task.case_id));
     Ok(Records {
         children,
         sittings,
         bookings,
         decisions,
-        actions,
+        tasks,
         exception_reports: by_case(reports.map(|report| (report.case_id, report))),
     })
 }

@@ -9,7 +9,7 @@ use permanence_policy::clauses::routes::{ClauseKind, policy_of, values_of};
 use serde_json::{Map, Value};
 
 use super::calculation::{code_of, usual_end};
-use super::service::{Defined, definitions};
+use super::service::{ReportSource, definitions};
 use super::{measures, reasons};
 
 pub fn configure(routes: &mut Routes) {
@@ -53,7 +53,7 @@ pub struct ReportDefinition {
     pub reason_fact: Option<String>,
     /// What the report counts.
     #[rule(items(0, 100))]
-    #[value(report.indicators.iter().map(indicator).collect())]
+    #[value(report.indicators.iter().map(|(code, means)| indicator(code, means)).collect())]
     pub indicators: Vec<IndicatorView>,
     /// Roles that write the report.
     #[rule(items(0, 20))]
@@ -141,10 +141,10 @@ async fn list_reports(
 }
 
 impl ReportDefinition {
-    fn of(policy: &Policy, defined: Defined<'_>, today: NaiveDate) -> Self {
+    fn of(policy: &Policy, defined: ReportSource<'_>, today: NaiveDate) -> Self {
         match &defined {
-            Defined::Report(report) => Self::new(report, policy, today),
-            Defined::Clause(clause) => Self {
+            ReportSource::Report(report) => Self::new(report, policy, today),
+            ReportSource::Clause(clause) => Self {
                 code: code_of(&defined),
                 title: clause.says.clone(),
                 clauses: vec![(*clause).into()],
@@ -157,12 +157,12 @@ impl ReportDefinition {
         Self {
             code: measures::MEASURES.to_owned(),
             title: measures::TITLE.to_owned(),
-            indicators: measures::INDICATORS.map(indicator).into(),
+            indicators: measures::INDICATORS.map(|(code, means)| indicator(code, means)).into(),
             ..Self::default()
         }
     }
 }
 
-fn indicator((code, means): (impl ToString, impl ToString)) -> IndicatorView {
+fn indicator(code: impl ToString, means: impl ToString) -> IndicatorView {
     IndicatorView { code: code.to_string(), means: means.to_string() }
 }

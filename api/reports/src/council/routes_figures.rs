@@ -15,9 +15,9 @@ use permanence_service::access::chairs::Chairing;
 use permanence_store::ids::CaseId;
 
 use super::calculation::{calculate, codes, usual_start};
-use super::figures::Calculated;
-use super::routes_period::{AskedPeriod, is_rounded};
-use super::views::{Reader, ReportFigures};
+use super::figures::CalculatedReport;
+use super::routes_period::{RequestedPeriod, is_rounded};
+use super::views::{ReportAccess, ReportFigures};
 use super::{page, table};
 use crate::routes_audience::audience;
 
@@ -93,10 +93,10 @@ pub struct GetReportTable {
 async fn calculated(
     who: &Authz<scope::ReportsRead>,
     report: &str,
-    asked: AskedPeriod,
+    asked: RequestedPeriod,
     team: Option<&str>,
     listed: Option<bool>,
-) -> Reply<(Calculated, Reader)> {
+) -> Reply<(CalculatedReport, ReportAccess)> {
     let context = who.context()?;
     let audience = audience(who, team).await?;
     let start = |last: NaiveDate| usual_start(context.policy(last).ok()?, report, last);
@@ -113,7 +113,7 @@ async fn calculated(
         .is_some_and(|it| it.chairing().map_or(it.reach().council, Chairing::is_in_office));
     let rounded = is_rounded(audience.precision, period);
     let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
-        return Ok((report, Reader { rounded, forms, ..Reader::default() }));
+        return Ok((report, ReportAccess { rounded, forms, ..ReportAccess::default() }));
     };
     let figures = report.groups.iter().flat_map(|group| &group.figures);
     let behind: BTreeSet<CaseId> =
@@ -130,11 +130,11 @@ async fn calculated(
         texts.extend(visible(who.services(), &caller, ids).await?.iter().map(|case| case.id));
     }
     let listed = listed.unwrap_or(report.names_children);
-    Ok((report, Reader { cases, sealed, all, listed, rounded, texts, forms }))
+    Ok((report, ReportAccess { cases, sealed, all, listed, rounded, texts, forms }))
 }
 
 /// The name of a report's file, without its ending.
-fn file_name(report: &Calculated) -> String {
+fn file_name(report: &CalculatedReport) -> String {
     let team = report.team.iter().flat_map(|team| "-".chars().chain(team.chars()));
     let team: String = team.map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).collect();
     format!("{}{team}-{}-to-{}", report.code, report.period.from, report.period.to)
@@ -169,10 +169,10 @@ async fn get_report(
     path: Path<ReportPath>,
     query: Query<GetReport>,
 ) -> Reply<Tagged<ReportFigures>> {
-    let period = AskedPeriod { from: query.period_from, to: query.period_to };
-    let (report, reader) =
+    let period = RequestedPeriod { from: query.period_from, to: query.period_to };
+    let (report, access) =
         calculated(&who, &path.report, period, query.team.as_deref(), Some(query.children)).await?;
-    Ok(Tagged::computed(ReportFigures::new(&report, &reader), 1))
+    Ok(Tagged::computed(ReportFigures::new(&report, &access), 1))
 }
 
 /// Calculate a report as a page
@@ -185,18 +185,18 @@ async fn get_report_page(
     path: Path<ReportPath>,
     query: Query<GetReportPage>,
 ) -> Reply<About<Printed>> {
-    let period = AskedPeriod { from: query.period_from, to: query.period_to };
-    let (report, mut reader) =
+    let period = RequestedPeriod { from: query.period_from, to: query.period_to };
+    let (report, mut access) =
         calculated(&who, &path.report, period, query.team.as_deref(), query.children).await?;
-    if !reader.listed {
-        reader.texts.clear();
+    if !access.listed {
+        access.texts.clear();
     }
-    let behind = reader.cases.keys().copied().filter(|_| reader.listed);
+    let behind = access.cases.keys().copied().filter(|_| access.listed);
     let named = behind.filter(|id| {
-        report.notes.is_empty() || reader.notes(&report).any(|note| note.case_id == Some(*id))
+        report.notes.is_empty() || access.notes(&report).any(|note| note.case_id == Some(*id))
     });
     let name = file_name(&report);
-    Ok(About::cases(named, Printed::new(name, page::page(&who.context()?, &report, &reader))))
+    Ok(About::cases(named, Printed::new(name, page::page(&who.context()?, &report, &access))))
 }
 
 struct Figures;
@@ -215,11 +215,11 @@ async fn get_report_table(
     path: Path<ReportPath>,
     query: Query<GetReportTable>,
 ) -> Reply<About<Spreadsheet<Figures>>> {
-    let period = AskedPeriod { from: query.period_from, to: query.period_to };
-    let (report, reader) =
+    let period = RequestedPeriod { from: query.period_from, to: query.period_to };
+    let (report, access) =
         calculated(&who, &path.report, period, query.team.as_deref(), Some(false)).await?;
     let name = file_name(&report);
-    Ok(About::no_case(Spreadsheet::of(name, table::rows(&report, &reader))))
+    Ok(About::no_case(Spreadsheet::of(name, table::rows(&report, &access))))
 }
 
 struct Children;
@@ -238,10 +238,10 @@ async fn get_report_children(
     path: Path<ReportPath>,
     query: Query<GetReportTable>,
 ) -> Reply<About<Spreadsheet<Children>>> {
-    let period = AskedPeriod { from: query.period_from, to: query.period_to };
-    let (report, reader) =
+    let period = RequestedPeriod { from: query.period_from, to: query.period_to };
+    let (report, access) =
         calculated(&who, &path.report, period, query.team.as_deref(), Some(true)).await?;
     let name = format!("{}-children", file_name(&report));
-    let table = Spreadsheet::of(name, table::child_rows(&report, &reader));
-    Ok(About::cases(reader.cases.keys().copied(), table))
+    let table = Spreadsheet::of(name, table::child_rows(&report, &access));
+    Ok(About::cases(access.cases.keys().copied(), table))
 }

@@ -9,12 +9,12 @@ use crate::audience::Precision;
 
 /// The days that a request names.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct AskedPeriod {
+pub(super) struct RequestedPeriod {
     pub(super) from: Option<NaiveDate>,
     pub(super) to: Option<NaiveDate>,
 }
 
-impl AskedPeriod {
+impl RequestedPeriod {
     /// Fills in the defaults, and checks that the caller may ask for this period.
     /// `usual_start` gives the default first day for a last day.
     /// The limit to whole months or quarters keeps a caller from isolating one day by comparing two periods.

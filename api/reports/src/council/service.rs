@@ -5,7 +5,7 @@ use permanence_core::rulebook::{Clause, Report, Rulebook};
 
 /// Source of a report.
 #[derive(Debug, Clone, Copy)]
-pub enum Defined<'a> {
+pub enum ReportSource<'a> {
     /// A definition in the rulebook.
     Report(&'a Report),
     /// A clause on reports that no definition covers.
@@ -14,7 +14,7 @@ pub enum Defined<'a> {
 
 /// Every report of a rulebook, including clauses without a definition.
 #[must_use]
-pub fn definitions(rulebook: &Rulebook) -> Vec<Defined<'_>> {
+pub fn definitions(rulebook: &Rulebook) -> Vec<ReportSource<'_>> {
     let taken_up =
         |clause: &Clause| rulebook.reports.iter().any(|report| report.clauses.contains(&clause.id));
     let on_reports = |clause: &&Clause| {
@@ -22,5 +22,10 @@ pub fn definitions(rulebook: &Rulebook) -> Vec<Defined<'_>> {
             || clause.capability() == Some(Capability::Reports)
     };
     let alone = rulebook.clauses.iter().filter(on_reports).filter(|clause| !taken_up(clause));
-    rulebook.reports.iter().map(Defined::Report).chain(alone.map(Defined::Clause)).collect()
+    rulebook
+        .reports
+        .iter()
+        .map(ReportSource::Report)
+        .chain(alone.map(ReportSource::Clause))
+        .collect()
 }

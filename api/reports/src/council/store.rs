@@ -22,7 +22,7 @@ pub struct BookedCase {
 
 /// A task that was due in the period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct DueAction {
+pub struct DueTask {
     pub case_id: Option<CaseId>,
     /// Whether the task was completed late; `None` if it was not completed by the end of the period.
     pub late: Option<bool>,
@@ -55,12 +55,12 @@ pub async fn report_booking_list(
     rows.into_iter().map(read).collect()
 }
 
-/// Lists the tasks of the kind `action` that were due in a period, except cancelled ones, reminders and administrative tasks.
-pub async fn report_action_list(
+/// Lists the tasks of the kind `task` that were due in a period, except cancelled ones, reminders and administrative tasks.
+pub async fn report_task_list(
     conn: &mut Conn,
     council: &CouncilCode,
     period: Period,
-) -> Result<Vec<DueAction>, StoreError> {
+) -> Result<Vec<DueTask>, StoreError> {
     type Row = (Option<CaseId>, chrono::NaiveDate, Option<chrono::NaiveDate>);
     let rows: Vec<Row> = load!(
         conn,
@@ -93,7 +93,7 @@ pub async fn report_action_list(
     )?;
     let read = |(case_id, due, done): Row| {
         let done = done.filter(|done| *done <= period.to);
-        DueAction { case_id, late: done.map(|done| done > due) }
+        DueTask { case_id, late: done.map(|done| done > due) }
     };
     Ok(rows.into_iter().map(read).collect())
 }

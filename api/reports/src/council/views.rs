@@ -12,10 +12,10 @@ use permanence_service::small_numbers::coarse;
 use permanence_store::ids::CaseId;
 use uuid::Uuid;
 
-use super::figures::{Calculated, Figure, Group, Note, shown};
+use super::figures::{CalculatedReport, Figure, Group, Note, shown};
 
 /// A report with its figures for a period.
-#[dto(from(report: &Calculated, reader: &Reader))]
+#[dto(from(report: &CalculatedReport, access: &ReportAccess))]
 pub struct ReportFigures {
     /// Code of the report.
     #[rule(len(1, 80))]
@@ -52,24 +52,24 @@ pub struct ReportFigures {
     pub clauses: Vec<String>,
     /// Whether numbers of children are rounded up to a multiple of 5, as the council's are for callers who read only
     /// some cases or none.
-    #[value(reader.rounded)]
+    #[value(access.rounded)]
     pub rounded: bool,
     /// Figures, in groups.
     #[rule(items(0, 100))]
-    #[value(report.groups.iter().map(|it| group(report, it, reader)).collect())]
+    #[value(report.groups.iter().map(|it| group(report, it, access)).collect())]
     pub groups: Vec<FigureGroup>,
     /// What people wrote for the report, such as feedback on a tracker, as far as the caller may read it.
     #[rule(items(0, 100000))]
-    #[value(reader.notes(report).map(|it| ReportNote::new(it, report, reader)).collect())]
+    #[value(access.notes(report).map(|it| ReportNote::new(it, report, access)).collect())]
     pub notes: Vec<ReportNote>,
     /// Findings of the policy on the report, such as a missing reason. Only for callers who may read all cases that it counts.
     #[rule(items(0, 10000))]
-    #[value(if reader.all { report.findings.clone() } else { Vec::new() })]
+    #[value(if access.all { report.findings.clone() } else { Vec::new() })]
     pub findings: Vec<Finding>,
 }
 
 /// A text that a user wrote for a report.
-#[dto(from(note: &Note, report: &Calculated, reader: &Reader))]
+#[dto(from(note: &Note, report: &CalculatedReport, access: &ReportAccess))]
 pub struct ReportNote {
     /// What it is about: a section of a tracker, or an indicator.
     #[rule(len(1, 8000))]
@@ -85,7 +85,7 @@ pub struct ReportNote {
     /// Id of the case; null if the text is about the council.
     pub case_id: Option<Uuid>,
     /// The child.
-    #[value(note.case_id.and_then(|id| reader.cases.get(&id)).map(ChildName::from))]
+    #[value(note.case_id.and_then(|id| access.cases.get(&id)).map(ChildName::from))]
     pub child: Option<ChildName>,
     /// The text.
     #[rule(len(0, 30000))]
@@ -158,7 +158,7 @@ pub struct CountedChild {
 
 /// What a caller may see of a report.
 #[derive(Debug, Default)]
-pub(crate) struct Reader {
+pub(crate) struct ReportAccess {
     /// Cases that the caller may see, among those behind the figures.
     pub(crate) cases: HashMap<CaseId, Case>,
     /// Cases that are hidden only by the seal after an adoption, if the caller's roles cover all cases.
@@ -175,15 +175,18 @@ pub(crate) struct Reader {
     pub(crate) forms: bool,
 }
 
-impl Reader {
+impl ReportAccess {
     /// The notes of a report that the caller may read.
-    pub(crate) fn notes<'a>(&'a self, report: &'a Calculated) -> impl Iterator<Item = &'a Note> {
+    pub(crate) fn notes<'a>(
+        &'a self,
+        report: &'a CalculatedReport,
+    ) -> impl Iterator<Item = &'a Note> {
         let may_read = move |id: CaseId| self.texts.contains(&id);
         report.notes.iter().filter(move |note| note.case_id.map_or(self.forms, may_read))
     }
 
     /// The children behind a figure whom the caller may see, longest in care first.
-    pub(crate) fn children(&self, report: &Calculated, figure: &Figure) -> Vec<&Case> {
+    pub(crate) fn children(&self, report: &CalculatedReport, figure: &Figure) -> Vec<&Case> {
         let behind = figure.children.iter().flatten();
         let mut cases: Vec<&Case> = behind.filter_map(|id| self.cases.get(id)).collect();
         cases.sort_by_key(|case| (report.looked_after_since.get(&case.id), case.reference.clone()));
@@ -191,7 +194,7 @@ impl Reader {
     }
 
     /// Why a child has no permanence decision, in words; `None` if the report does not ask.
-    pub(crate) fn reason<'a>(&self, report: &'a Calculated, id: CaseId) -> Option<&'a str> {
+    pub(crate) fn reason<'a>(&self, report: &'a CalculatedReport, id: CaseId) -> Option<&'a str> {
         Some(match report.reasons.as_ref()?.get(&id) {
             Some(reason) if self.texts.contains(&id) => reason,
             Some(_) => "Not shown",
@@ -220,21 +223,25 @@ impl Reader {
     }
 }
 
-fn group(report: &Calculated, group: &Group, reader: &Reader) -> FigureGroup {
-    let figures = group.figures.iter().zip(reader.counts(group)).map(|(figure, count)| {
-        FigureView::new(figure, group, count, children(report, figure, reader))
+fn group(report: &CalculatedReport, group: &Group, access: &ReportAccess) -> FigureGroup {
+    let figures = group.figures.iter().zip(access.counts(group)).map(|(figure, count)| {
+        FigureView::new(figure, group, count, children(report, figure, access))
     });
     FigureGroup { title: group.title.clone(), figures: figures.collect() }
 }
 
 /// The children behind a figure whom the reader may see, if they are to be listed.
-fn children(report: &Calculated, figure: &Figure, reader: &Reader) -> Option<Vec<CountedChild>> {
+fn children(
+    report: &CalculatedReport,
+    figure: &Figure,
+    access: &ReportAccess,
+) -> Option<Vec<CountedChild>> {
     let child = |id: &CaseId| {
-        let case = reader.cases.get(id)?;
-        let reasons = report.reasons.as_ref().filter(|_| reader.texts.contains(id));
+        let case = access.cases.get(id)?;
+        let reasons = report.reasons.as_ref().filter(|_| access.texts.contains(id));
         let reason = reasons.and_then(|reasons| reasons.get(id)).cloned();
         Some(CountedChild { case_id: case.id.into(), child: ChildName::from(case), reason })
     };
-    let children = figure.children.as_ref().filter(|_| reader.listed)?;
+    let children = figure.children.as_ref().filter(|_| access.listed)?;
     Some(children.iter().filter_map(child).collect())
 }

@@ -9,15 +9,17 @@ use itertools::Itertools as _;
 use permanence_cases::external::{CHILD_ID, EPISODE_ID};
 use serde_json::{Map, Value, json};
 
-use super::steps::Steps;
+use super::steps::PermanenceSteps;
 use super::unsent::UnsentCause;
 
 /// Maximum number of children in one request.
 pub(super) const BATCH_SIZE: usize = 100;
 
 /// The object of each child with steps to adoption, or all causes why there is none.
-pub(super) fn children(steps: &[Steps]) -> Vec<(&Steps, Result<Value, Vec<UnsentCause>>)> {
-    let steps: Vec<&Steps> = steps.iter().filter(|one| one.is_adoption()).collect();
+pub(super) fn children(
+    steps: &[PermanenceSteps],
+) -> Vec<(&PermanenceSteps, Result<Value, Vec<UnsentCause>>)> {
+    let steps: Vec<&PermanenceSteps> = steps.iter().filter(|one| one.is_adoption()).collect();
     let by_child = || steps.chunk_by(|one, next| one.case_id == next.case_id);
     let uses = by_child().filter_map(|all| child_id(all.last()?).ok()).counts();
     let mut children = Vec::new();
@@ -43,12 +45,12 @@ pub(super) fn children(steps: &[Steps]) -> Vec<(&Steps, Result<Value, Vec<Unsent
 }
 
 /// The external ids of the case in a system, if it has any.
-fn stated<'a>(steps: &'a Steps, system: &str) -> Option<BTreeSet<&'a str>> {
+fn stated<'a>(steps: &'a PermanenceSteps, system: &str) -> Option<BTreeSet<&'a str>> {
     let of_system = steps.external_refs.iter().filter(|one| one.system == system);
     Some(of_system.map(|one| one.id.as_str()).collect::<BTreeSet<_>>()).filter(|it| !it.is_empty())
 }
 
-fn child_id(steps: &Steps) -> Result<&str, UnsentCause> {
+fn child_id(steps: &PermanenceSteps) -> Result<&str, UnsentCause> {
     let mut ids = stated(steps, CHILD_ID).unwrap_or_default();
     let id = ids.pop_first().unwrap_or(&steps.reference);
     if !ids.is_empty() {
@@ -71,7 +73,12 @@ fn episode_id(mut ids: BTreeSet<&str>) -> Result<&str, UnsentCause> {
 /// Builds a child's object.
 /// Each referral has one adoption, that of its latest decision.
 /// Earlier referrals are included if their id is known.
-fn object(child: &str, episode: &str, latest: &Steps, earlier: &[&Steps]) -> Value {
+fn object(
+    child: &str,
+    episode: &str,
+    latest: &PermanenceSteps,
+    earlier: &[&PermanenceSteps],
+) -> Value {
     let mut by_episode = BTreeMap::new();
     for steps in earlier {
         if let Ok(id) = episode_id(steps.referrals.iter().map(String::as_str).collect()) {
@@ -85,7 +92,7 @@ fn object(child: &str, episode: &str, latest: &Steps, earlier: &[&Steps]) -> Val
 }
 
 /// Builds the adoption object. For a reversed or withdrawn decision it sets `purge`, which removes what was sent before.
-fn adoption(steps: &Steps) -> Value {
+fn adoption(steps: &PermanenceSteps) -> Value {
     let mut adoption = Map::new();
     let is_gone = steps.reversed.is_some() || steps.is_withdrawn;
     adoption.insert("purge".to_owned(), json!(is_gone));

@@ -5,7 +5,7 @@
 use chrono::NaiveDate;
 use permanence_pages::{Cell, is_formula};
 
-use super::steps::Steps;
+use super::steps::PermanenceSteps;
 
 /// Maximum length of an id, in the UTF-16 units that its database counts.
 const ID_LENGTH: usize = 48;
@@ -38,7 +38,7 @@ pub(super) const COLUMNS: [&str; 23] = [
 ];
 
 /// Whether the child's reference fits the table unchanged. Other children are left out.
-pub(super) fn accepts(steps: &Steps) -> bool {
+pub(super) fn accepts(steps: &PermanenceSteps) -> bool {
     fits(&steps.reference) && !is_formula(&steps.reference)
 }
 
@@ -47,7 +47,7 @@ fn fits(id: &str) -> bool {
 }
 
 /// The primary key. The id of the case takes the place of a long reference.
-fn row_id(steps: &Steps) -> String {
+fn row_id(steps: &PermanenceSteps) -> String {
     let day = steps.decided_on.map_or_else(|| "0".to_owned(), |day| day.to_string());
     let id = format!("{}-{day}", steps.reference);
     match steps.case_id {
@@ -56,7 +56,7 @@ fn row_id(steps: &Steps) -> String {
     }
 }
 
-pub(super) fn row(steps: &Steps) -> Vec<Cell> {
+pub(super) fn row(steps: &PermanenceSteps) -> Vec<Cell> {
     let date = |day: Option<NaiveDate>| day.map(|day| Cell::Value(day.to_string()));
     let cell = |column: &&str| match *column {
         "perm_table_id" => Some(Cell::Text(row_id(steps))),

@@ -13,7 +13,7 @@ use permanence_service::CouncilContext;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::steps::{Steps, list, with_withdrawn};
+use super::steps::{PermanenceSteps, list, list_with_withdrawn};
 use super::unsent::UnsentCause;
 use super::{adoptions, permanence};
 
@@ -87,7 +87,7 @@ pub struct UnsentChild {
 }
 
 impl UnsentChild {
-    fn of(steps: &Steps, cause: UnsentCause) -> Option<Self> {
+    fn of(steps: &PermanenceSteps, cause: UnsentCause) -> Option<Self> {
         let (reference, remedy) = (steps.reference.clone(), cause.remedy().to_owned());
         Some(Self { case_id: steps.case_id?.into(), reference, cause, remedy })
     }
@@ -189,7 +189,7 @@ fn lacks_cases(context: &CouncilContext) -> Option<&'static str> {
 #[op(get "/v1/councils/{council}/exports/csc-adoptions", tag = "Integration")]
 async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<AdoptionExport>>> {
     let context = for_export(who).await?;
-    let steps = with_withdrawn(&context).await?;
+    let steps = list_with_withdrawn(&context).await?;
     let (mut children, mut unsent) = (Vec::new(), Vec::new());
     for (child, object) in adoptions::children(&steps) {
         match object {
@@ -201,7 +201,7 @@ async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<Adop
     }
     let warning = lacks_cases(&context).map(str::to_owned);
     let complete = warning.is_none() && unsent.is_empty();
-    let mut no_row: Vec<&Steps> =
+    let mut no_row: Vec<&PermanenceSteps> =
         steps.iter().filter(|one| !one.is_withdrawn && !permanence::accepts(one)).collect();
     no_row.dedup_by_key(|one| one.case_id);
     let cause = UnsentCause::ReferenceInvalid;

@@ -38,7 +38,7 @@ const SENT: [&str; 3] = [fact::SHOBPA_DECISION_ON, fact::MATCHED_ON, fact::PLACE
 
 /// The dates that follow from one decision that a child should be placed for adoption. For other orders there is no such decision.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Steps {
+pub struct PermanenceSteps {
     pub case_id: Option<CaseId>,
     pub reference: String,
     /// Date of the decision that the child should be placed for adoption.
@@ -60,7 +60,7 @@ pub struct Steps {
     pub external_refs: Vec<ExternalRef>,
 }
 
-impl Steps {
+impl PermanenceSteps {
     fn of(sheet: &Sheet<'_>, until: NaiveDate) -> Self {
         let on = |name: &str| exact_day(sheet, name).filter(|on| *on <= until);
         let orders =
@@ -76,7 +76,7 @@ impl Steps {
     }
 
     /// Fills in the dates from the last day of a time in care that ended in adoption, because the order ends the facts that led to it.
-    fn with_those_of(
+    fn with_steps_before_adoption(
         self,
         time: &TimeInCare,
         child: &Child,
@@ -136,12 +136,14 @@ fn exact_day(sheet: &Sheet<'_>, name: &str) -> Option<NaiveDate> {
 
 /// Lists the steps of all children within the caller's scope. A decision that was reversed has an entry of its own.
 /// The entries of a child follow each other, the latest last.
-pub async fn list(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> {
-    Ok(with_withdrawn(context).await?.into_iter().filter(|one| !one.is_withdrawn).collect())
+pub async fn list(context: &CouncilContext) -> Result<Vec<PermanenceSteps>, ServiceError> {
+    Ok(list_with_withdrawn(context).await?.into_iter().filter(|one| !one.is_withdrawn).collect())
 }
 
 /// Like [`list`], but each child's entries begin with their withdrawn steps, for referrals that have no current ones.
-pub(super) async fn with_withdrawn(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> {
+pub(super) async fn list_with_withdrawn(
+    context: &CouncilContext,
+) -> Result<Vec<PermanenceSteps>, ServiceError> {
     let today = context.services.today();
     let dictionary = context.policy(today)?.dictionary();
     let mut steps = Vec::new();
@@ -167,12 +169,12 @@ pub(super) async fn with_withdrawn(context: &CouncilContext) -> Result<Vec<Steps
             present.iter_mut().for_each(|one| one.referrals = referrals(&child.events, one));
             let mut gone = withdrawn(child, &events, &facts);
             gone.retain(|gone| {
-                let is_other = |one: &Steps| {
+                let is_other = |one: &PermanenceSteps| {
                     one.decided_on != gone.decided_on && one.referrals.is_disjoint(&gone.referrals)
                 };
                 present.iter().filter(|one| one.is_adoption()).all(is_other)
             });
-            steps.extend(gone.into_iter().chain(present).map(|one| Steps {
+            steps.extend(gone.into_iter().chain(present).map(|one| PermanenceSteps {
                 case_id: Some(child.case.id),
                 reference: child.case.reference.clone(),
                 external_refs: refs_in(&child.case.details),
@@ -186,23 +188,23 @@ fn of(
     child: &Child,
     dictionary: &Dictionary,
     today: NaiveDate,
-) -> Result<Vec<Steps>, ServiceError> {
+) -> Result<Vec<PermanenceSteps>, ServiceError> {
     let sheet = child.sheet(dictionary, today)?;
     let times = sheet.timeline.times_in_care();
     let mut taken = Vec::new();
     // Each earlier time in care, as it was before the child came back.
     for (time, next) in times.iter().zip(times.iter().skip(1)) {
         let eve = next.started_on.pred_opt().unwrap_or(next.started_on);
-        let steps = Steps::of(&child.sheet(dictionary, eve)?, eve);
-        taken.push(steps.with_those_of(time, child, dictionary)?);
+        let steps = PermanenceSteps::of(&child.sheet(dictionary, eve)?, eve);
+        taken.push(steps.with_steps_before_adoption(time, child, dictionary)?);
     }
-    taken.retain(Steps::is_adoption);
-    let steps = Steps::of(&sheet, NaiveDate::MAX);
+    taken.retain(PermanenceSteps::is_adoption);
+    let steps = PermanenceSteps::of(&sheet, NaiveDate::MAX);
     taken.push(match times.last() {
-        Some(time) => steps.with_those_of(time, child, dictionary)?,
+        Some(time) => steps.with_steps_before_adoption(time, child, dictionary)?,
         None => steps,
     });
-    taken.retain(|steps| *steps != Steps::default());
+    taken.retain(|steps| *steps != PermanenceSteps::default());
     // Several sources can have the same decision.
     let mut reversals: BTreeMap<NaiveDate, (NaiveDate, Option<String>)> = BTreeMap::new();
     for event in child.events.iter().filter(|event| event.kind == PLACED_FOR_ADOPTION) {
@@ -217,11 +219,11 @@ fn of(
     for (decided_on, (reversed_on, reason)) in reversals {
         // A reversed decision keeps its steps, even if the placement order was revoked since.
         let eve = reversed_on.pred_opt().unwrap_or(reversed_on);
-        let mut steps = Steps {
+        let mut steps = PermanenceSteps {
             decided_on: Some(decided_on),
             reversed: Some((reversed_on, reason)),
             order: None,
-            ..Steps::of(&child.sheet(dictionary, eve)?, eve)
+            ..PermanenceSteps::of(&child.sheet(dictionary, eve)?, eve)
         };
         if let Some(at) = taken.iter().position(|it| it.belongs_to(&steps)) {
             let rest = taken.remove(at);
@@ -236,22 +238,22 @@ fn of(
 }
 
 /// An entry for each withdrawn record of a child, with the day of its step.
-fn withdrawn(child: &Child, events: &[CareEvent], facts: &[CaseFact]) -> Vec<Steps> {
+fn withdrawn(child: &Child, events: &[CareEvent], facts: &[CaseFact]) -> Vec<PermanenceSteps> {
     let events = events.iter().filter(|it| it.case_id == child.case.id);
     let facts =
         facts.iter().filter(|it| it.case_id == child.case.id && SENT.contains(&it.name.as_str()));
     let days = (events.map(|it| (it.started_on, detail(it, "referral"))))
         .chain(facts.map(|it| (it.value.as_str().and_then(|day| day.parse().ok()), None)));
     let entry = |(decided_on, referral): (Option<NaiveDate>, Option<String>)| {
-        let one = Steps { decided_on, is_withdrawn: true, ..Steps::default() };
+        let one = PermanenceSteps { decided_on, is_withdrawn: true, ..PermanenceSteps::default() };
         let referrals = referral.map_or_else(|| referrals(&child.events, &one), |id| [id].into());
-        Steps { referrals, ..one }
+        PermanenceSteps { referrals, ..one }
     };
     days.map(entry).collect()
 }
 
 /// The ids of the referral that these steps belong to: from the decision itself, or else from the episode of care during the first step that has one.
-fn referrals(events: &[CareEvent], steps: &Steps) -> BTreeSet<String> {
+fn referrals(events: &[CareEvent], steps: &PermanenceSteps) -> BTreeSet<String> {
     let of = |kind: &str, is_wanted: &dyn Fn(&CareEvent) -> bool| -> BTreeSet<String> {
         let wanted = events.iter().filter(|event| event.kind == kind && is_wanted(event));
         wanted.filter_map(|event| detail(event, "referral")).collect()

@@ -10,7 +10,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, StoreError};
 
 use super::child::Observer;
-use super::coverage::{Covered, Sources};
+use super::coverage::{CoveredDays, Sources};
 use super::months::Calendar;
 use super::tally::Tallies;
 use crate::audience::Audience;
@@ -20,13 +20,16 @@ const BATCH_SIZE: i64 = 100;
 
 /// The exact numbers, which not every reader may see.
 #[derive(Debug, Clone)]
-pub struct Counted {
+pub struct ExactTrend {
     pub calendar: Calendar,
     pub tallies: Tallies,
-    pub covered: Covered,
+    pub covered: CoveredDays,
 }
 
-pub async fn count(context: &CouncilContext, audience: &Audience) -> Result<Counted, ServiceError> {
+pub async fn count(
+    context: &CouncilContext,
+    audience: &Audience,
+) -> Result<ExactTrend, ServiceError> {
     let today = context.services.today();
     let calendar = Calendar::before(today);
     let practice = Practice::of(context.policy(today)?);
@@ -42,15 +45,15 @@ pub async fn count(context: &CouncilContext, audience: &Audience) -> Result<Coun
             for (child, is_hidden) in children.iter().zip(is_hidden) {
                 let Some(past) = child.past(dictionary, today)? else { continue };
                 sources.add(child, &past, today);
-                for seen in Observer::observe(child, &past, &calendar, limits)? {
-                    tallies.add(seen, is_hidden);
+                for observation in Observer::observe(child, &past, &calendar, limits)? {
+                    tallies.add(observation, is_hidden);
                 }
             }
             Ok((tallies, sources))
         });
         (tallies, sources) = add.await?;
     }
-    Ok(Counted { calendar, tallies, covered: sources.covered(today) })
+    Ok(ExactTrend { calendar, tallies, covered: sources.covered(today) })
 }
 
 /// The counted children among the next cases, and the last of these cases; `None` if there are no more.

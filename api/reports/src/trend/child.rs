@@ -31,7 +31,7 @@ pub struct Observer<'a> {
     child: &'a Child,
     past: &'a Past,
     calendar: &'a Calendar,
-    seen: Vec<Observation>,
+    observations: Vec<Observation>,
 }
 
 impl<'a> Observer<'a> {
@@ -41,7 +41,7 @@ impl<'a> Observer<'a> {
         calendar: &'a Calendar,
         limits: WaitLimits,
     ) -> Result<Vec<Observation>, ServiceError> {
-        let mut observer = Self { child, past, calendar, seen: Vec::new() };
+        let mut observer = Self { child, past, calendar, observations: Vec::new() };
         let waits = observer.waits(limits);
         observer.add_waits(&waits);
         observer.add_stability(&waits)?;
@@ -49,12 +49,17 @@ impl<'a> Observer<'a> {
             observer.add_reviews(time);
             observer.add_plan(time);
         }
-        Ok(observer.seen)
+        Ok(observer.observations)
     }
 
     fn add(&mut self, measure: Measure, day: NaiveDate, answer: Option<bool>) {
         let month = self.calendar.index_of(day);
-        self.seen.extend(month.map(|month| Observation { measure, month, answer, wait: None }));
+        self.observations.extend(month.map(|month| Observation {
+            measure,
+            month,
+            answer,
+            wait: None,
+        }));
     }
 
     /// The wait at the end of each month, and on the eve of leaving care for a permanent home. The earliest is first.
@@ -122,7 +127,7 @@ impl<'a> Observer<'a> {
         let Some(month) = self.calendar.index_of(on).filter(|_| route.is_some()) else { return };
         let wait = Some(Waited { days: u32::try_from(days).unwrap_or(0), may_be_longer });
         for measure in [Measure::ReachedHome(route), Measure::ReachedHome(None)] {
-            self.seen.push(Observation { measure, month, answer: Some(true), wait });
+            self.observations.push(Observation { measure, month, answer: Some(true), wait });
         }
     }
 

@@ -28,7 +28,7 @@ pub struct Sources {
 
 /// The days for which no child is missing.
 #[derive(Debug, Clone)]
-pub struct Covered {
+pub struct CoveredDays {
     returns: BTreeSet<CollectionYear>,
     from: NaiveDate,
     to: NaiveDate,
@@ -50,7 +50,7 @@ impl Sources {
 
     /// Works out the covered days.
     /// Before `complete_from`, the data is trusted as far back as it shows children leaving care at regular intervals.
-    pub fn covered(mut self, today: NaiveDate) -> Covered {
+    pub fn covered(mut self, today: NaiveDate) -> CoveredDays {
         // The median, because a few children are always behind, or typed in by hand.
         self.known_to.sort_unstable();
         let to = self.known_to.get(self.known_to.len() / 2).copied().unwrap_or(today);
@@ -60,11 +60,11 @@ impl Sources {
         let from = self
             .complete_from
             .map_or(NaiveDate::MAX, |from| self.left_on.iter().rev().fold(from.min(to), earlier));
-        Covered { returns: self.returns, from, to, has_leavers: !self.left_on.is_empty() }
+        CoveredDays { returns: self.returns, from, to, has_leavers: !self.left_on.is_empty() }
     }
 }
 
-impl Covered {
+impl CoveredDays {
     pub fn has(&self, day: NaiveDate) -> bool {
         day <= self.to && (self.from <= day || self.returns.contains(&CollectionYear::holding(day)))
     }

@@ -5,6 +5,7 @@ mod child;
 mod coverage;
 mod measures;
 mod months;
+mod record;
 pub mod routes;
 mod shown;
 mod table;

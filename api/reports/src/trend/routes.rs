@@ -5,7 +5,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::{About, Heading, Json, Query, Reply, Routes, Spreadsheet};
 
 use super::calculation::count;
-use super::shown::Shown;
+use super::shown::VisibleTrend;
 use super::table::{COLUMNS, rows};
 use super::views::Trend;
 use crate::routes_audience::audience;
@@ -62,5 +62,5 @@ async fn get_trend_table(
 async fn trend(who: &Authz<scope::ReportsRead>, query: &GetTrend) -> Reply<Trend> {
     let audience = audience(who, query.team.as_deref()).await?;
     let counted = Box::pin(count(&who.context()?, &audience)).await?;
-    Ok(Trend::new(&Shown::new(&counted, &audience)))
+    Ok(Trend::new(&VisibleTrend::new(&counted, &audience)))
 }

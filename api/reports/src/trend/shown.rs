@@ -5,27 +5,27 @@
 use chrono::{Datelike as _, NaiveDate};
 use permanence_service::small_numbers::{SMALLEST, coarse};
 
-use super::calculation::Counted;
+use super::calculation::ExactTrend;
 use super::measures::{Measure, Route, TrendUnit};
 use super::months::YEAR;
+use super::record::{TrendState, TrendValue};
 use super::tally::{Count, Tally};
-use super::views::{TrendState, TrendValue};
 use crate::audience::{Audience, Precision};
 
 /// A rounded median is a multiple of this many days.
 const ROUNDED_DAYS: u32 = 30;
 
 /// The trend for one reader.
-pub struct Shown<'a> {
-    counted: &'a Counted,
+pub struct VisibleTrend<'a> {
+    counted: &'a ExactTrend,
     pub audience: &'a Audience,
     /// Whether 1 to 4 counted children are hidden from the reader.
     /// Subtracting the teams' numbers from the council's would reveal them, so all are rounded.
     pub hides_few: bool,
 }
 
-impl<'a> Shown<'a> {
-    pub fn new(counted: &'a Counted, audience: &'a Audience) -> Self {
+impl<'a> VisibleTrend<'a> {
+    pub fn new(counted: &'a ExactTrend, audience: &'a Audience) -> Self {
         let hidden = |month: usize| counted.tallies.sum(Measure::InCare, [month]).yes.hidden;
         let mut months = 0..counted.calendar.last_days().len();
         let hides_few = audience.precision == Precision::Days
@@ -103,7 +103,7 @@ impl<'a> Shown<'a> {
     /// The sums for a measure in a month, or `None` if the records do not cover it.
     /// A percentage over a year uses the covered months, but a count or a median needs all twelve.
     fn tally(&self, measure: Measure, month: usize) -> Option<Tally> {
-        let Counted { calendar, tallies, covered } = self.counted;
+        let ExactTrend { calendar, tallies, covered } = self.counted;
         let last_day = |month: usize| calendar.last_days().get(month).copied();
         if !last_day(month).is_some_and(|day| covered.has(day)) {
             return None;

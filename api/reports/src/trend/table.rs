@@ -3,7 +3,8 @@
 use permanence_pages::Cell;
 
 use super::measures::TrendUnit;
-use super::views::{Trend, TrendState, TrendValue};
+use super::record::{TrendState, TrendValue};
+use super::views::Trend;
 
 /// The headings, with the measures in the order of the trend. A percentage has three columns.
 pub const COLUMNS: [&str; 30] = [

@@ -65,15 +65,15 @@ impl Tally {
 }
 
 impl Tallies {
-    pub fn add(&mut self, seen: Observation, is_hidden: bool) {
-        let tally = self.0.entry((seen.measure, seen.month)).or_default();
-        let count = match seen.answer {
+    pub fn add(&mut self, observation: Observation, is_hidden: bool) {
+        let tally = self.0.entry((observation.measure, observation.month)).or_default();
+        let count = match observation.answer {
             Some(true) => &mut tally.yes,
             Some(false) => &mut tally.no,
             None => &mut tally.unknown,
         };
         *count += Count { number: 1, hidden: u32::from(is_hidden) };
-        tally.waits.extend(seen.wait);
+        tally.waits.extend(observation.wait);
     }
 
     pub fn sum(&self, measure: Measure, months: impl IntoIterator<Item = usize>) -> Tally {

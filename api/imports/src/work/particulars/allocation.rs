@@ -14,12 +14,12 @@ use crate::edits::is_kept;
 use crate::handover::Handover;
 use crate::report::unknown_worker;
 use crate::staff::{is_user_id, name_key};
-use crate::work::changes::Update;
+use crate::work::changes::CaseUpdate;
 use crate::work::extract::Unmatched;
 
 const TEAM: &str = "team";
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Takes the team and the worker from the source with the latest day.
     pub(in crate::work) fn allocate(
         &mut self,
@@ -40,9 +40,10 @@ impl Update<'_> {
         self.note_successor(former.as_deref(), imported);
         let (staff, case) = (&self.context.staff, &mut self.case);
         let Some(source) = imported.allocated(WORKER) else { return };
-        let is_of_worker = |it: &Allocation| {
-            it.worker.as_ref().is_none_or(|text| {
-                it.table == source.table || Some(staff.id_or(text)) == case.social_worker.as_deref()
+        let is_of_worker = |allocation: &Allocation| {
+            allocation.worker.as_ref().is_none_or(|text| {
+                allocation.table == source.table
+                    || Some(staff.id_or(text)) == case.social_worker.as_deref()
             })
         };
         let handover = Handover {
@@ -187,13 +188,13 @@ impl Update<'_> {
         is_current: bool,
         behind: &Behind,
     ) {
-        let rank = |it: &Allocated| match it.table {
+        let rank = |allocated: &Allocated| match allocated.table {
             Table::AnnexAList8 => (
-                behind.known_on(it.table.name(), it.on, &self.context.refresh.after),
+                behind.known_on(allocated.table.name(), allocated.on, &self.context.refresh.after),
                 true,
-                it.table,
+                allocated.table,
             ),
-            table => (it.on, false, table),
+            table => (allocated.on, false, table),
         };
         let is_news = known.as_ref().is_none_or(|known| match known.table == new.table {
             true => known.value != new.value && (is_current || new.on >= known.on),

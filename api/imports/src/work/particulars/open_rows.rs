@@ -11,7 +11,7 @@ use permanence_returns::Allocation;
 
 use super::WORKER;
 use crate::report::open_rows;
-use crate::work::changes::Update;
+use crate::work::changes::CaseUpdate;
 
 /// The allocation row that was chosen from a table.
 pub(in crate::work) struct Choice<'a> {
@@ -26,7 +26,7 @@ impl Choice<'_> {
     }
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Chooses the row of the first of `holders` who has one.
     /// Otherwise the earliest row of a known person is chosen, which is what importing the table every night would have given.
     pub(in crate::work) fn choose<'a>(
@@ -75,8 +75,9 @@ impl Update<'_> {
         let worker = self.case.social_worker.as_deref();
         // The manager is asked again only if there is a further worker or a handover.
         // Ids are resolved again, because the staff may have been imported since.
-        let is_same = |it: &OpenRows| {
-            let asked: BTreeSet<&str> = it.workers.iter().map(|id| staff.id_or(id)).collect();
+        let is_same = |open_rows: &OpenRows| {
+            let asked: BTreeSet<&str> =
+                open_rows.workers.iter().map(|id| staff.id_or(id)).collect();
             former.map(|id| staff.id_or(id)) == worker
                 && people.iter().all(|id| asked.contains(id.as_str()))
         };

@@ -21,7 +21,7 @@ pub(super) const HEADINGS: [&str; 2] = ["restricted_person_id", "restricted_lega
 pub(super) const NO_LIST: &str = "no_restricted_list";
 
 #[derive(Debug, Default)]
-pub(crate) struct Restricted {
+pub(crate) struct RestrictedList {
     /// Whether the files say that the council sends no list.
     pub(super) is_declined: bool,
     /// The `reference_key` of each id, for each of the [`HEADINGS`].
@@ -43,7 +43,7 @@ pub(crate) fn is_heading(row: &[String]) -> bool {
     HEADINGS.iter().chain([&NO_LIST]).any(|heading| place_of(heading, row).is_some())
 }
 
-impl Restricted {
+impl RestrictedList {
     /// Takes the list out of the plain tables; `None` if they have none.
     pub(crate) fn take(sheets: &mut Vec<Sheet>) -> Option<Self> {
         let mut list = None;
@@ -61,15 +61,15 @@ impl Restricted {
             ..Section::default()
         };
         for (heading, ids) in HEADINGS.into_iter().zip(&mut self.ids) {
-            let Some(place) = place_of(heading, &sheet.headings) else { continue };
+            let Some(index) = place_of(heading, &sheet.headings) else { continue };
             self.is_declined = false;
             for (number, cells) in &sheet.rows {
-                let text = plain::text(cells.get(place).map_or("", String::as_str));
-                let id = text.and_then(|it| {
+                let text = plain::text(cells.get(index).map_or("", String::as_str));
+                let id = text.and_then(|cell| {
                     // A query that fails half-way can write the database's error message as its last row, which must not pass as an id.
-                    match it.split_whitespace().count() {
+                    match cell.split_whitespace().count() {
                         ..=2 => {
-                            plain::reference(&it).map(str::to_owned).ok_or(Rule::ChildShortened)
+                            plain::reference(&cell).map(str::to_owned).ok_or(Rule::ChildShortened)
                         }
                         _ => Err(Rule::ChildNoReference),
                     }

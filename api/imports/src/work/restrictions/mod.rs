@@ -22,14 +22,14 @@ use permanence_service::{Caller, ServiceError};
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::{StoreError, Tx};
 
-use self::list::Restricted;
+use self::list::RestrictedList;
 use self::verdict::{ListVerdict, References};
-use super::changes::Update;
+use super::changes::CaseUpdate;
 
 /// An import's list of restricted records, and whether it can be trusted. The list is empty if the files lack it.
 #[derive(Debug)]
-pub(crate) struct Judged {
-    pub(crate) list: Restricted,
+pub(crate) struct JudgedList {
+    pub(crate) list: RestrictedList,
     pub(crate) verdict: ListVerdict,
 }
 
@@ -44,12 +44,14 @@ pub(crate) enum Ruling {
     Cleared,
 }
 
-impl Update<'_> {
+impl CaseUpdate<'_> {
     /// Records whether the list has the child, and decides the change to the case's restrictions.
     /// If a person has lifted a restriction, it is set again only when the child drops off the list and comes back.
     pub(super) fn follow_restrictions(&mut self) -> Result<(), StoreError> {
         let context = self.context;
-        let Some(Judged { list, verdict }) = context.restricted.as_deref() else { return Ok(()) };
+        let Some(JudgedList { list, verdict }) = context.restricted.as_deref() else {
+            return Ok(());
+        };
         let mut details = details_of(&self.case)?;
         let was_listed = details.imported.is_listed_as_restricted;
         let is_listed = list.has_case(self.child, &self.case, &details.imported);

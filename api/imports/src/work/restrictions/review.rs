@@ -11,8 +11,8 @@ use permanence_returns::{Child, is_majority, is_many, reference_key};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
-use super::list::{HEADINGS, Restricted};
-use super::verdict::{Doubt, ListVerdict, Lists, References};
+use super::list::{HEADINGS, RestrictedList};
+use super::verdict::{Doubt, ListHistory, ListVerdict, References};
 use crate::record::ImportFile;
 use crate::report::Line;
 use crate::summary::{RESTRICTED_COLUMN, counted};
@@ -35,8 +35,8 @@ struct Share {
     of: usize,
 }
 
-pub(crate) struct Review<'a> {
-    list: &'a Restricted,
+pub(crate) struct ListReview<'a> {
+    list: &'a RestrictedList,
     all: Share,
     in_care: Share,
     /// Whether an id belongs to a case, or to anyone in the files.
@@ -53,9 +53,9 @@ pub(crate) struct Review<'a> {
     pub(crate) unnamed: HashSet<String>,
 }
 
-impl<'a> Review<'a> {
+impl<'a> ListReview<'a> {
     /// Starts the review of a list. Returns `None` if the files say that the council sends no list.
-    pub(crate) fn of(list: &'a Restricted) -> Option<Self> {
+    pub(crate) fn of(list: &'a RestrictedList) -> Option<Self> {
         (!list.is_declined).then(|| Self {
             list,
             all: Share::default(),
@@ -168,10 +168,10 @@ impl<'a> Review<'a> {
     }
 
     /// Whether the list can clear new cases. `lists` is the state before this import.
-    pub(crate) fn verdict(&self, lists: Lists, is_confirmed: bool) -> ListVerdict {
+    pub(crate) fn verdict(&self, lists: ListHistory, is_confirmed: bool) -> ListVerdict {
         let doubt = match self.list.is_empty() {
             _ if !self.list.refused.is_empty() => Some(Doubt::Refused),
-            true => (!is_confirmed && lists != Lists::Empty).then_some(Doubt::Empty),
+            true => (!is_confirmed && lists != ListHistory::Empty).then_some(Doubt::Empty),
             false if !self.has_match => Some(Doubt::Unmatched),
             false => {
                 (!is_confirmed && is_majority(self.dropped, self.earlier)).then_some(Doubt::Shrunk)
@@ -219,7 +219,7 @@ pub(crate) fn unreadable(files: &[ImportFile], sections: &[Section]) -> Option<L
     })
 }
 
-pub(crate) fn total(list: &Restricted, restricted: u32) -> Line {
+pub(crate) fn total(list: &RestrictedList, restricted: u32) -> Line {
     let ids = counted(list.rows_used as usize, "id", "ids");
     let message =
         format!("The list of restricted records has {ids}. Cases newly restricted: {restricted}.");

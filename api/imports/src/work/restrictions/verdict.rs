@@ -6,7 +6,7 @@ use permanence_returns::report::{Action, Severity};
 use permanence_store::{Conn, StoreError};
 use serde::{Deserialize, Serialize};
 
-use super::list::{HEADINGS, NO_LIST, Restricted};
+use super::list::{HEADINGS, NO_LIST, RestrictedList};
 use super::review::{TOTAL, line};
 use crate::progress::Progress;
 use crate::report::Line;
@@ -17,7 +17,7 @@ use crate::work::counts::Counts;
 /// Whether a council sends lists of restricted records. Each import stores the state, so undoing it restores the earlier one.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Lists {
+pub(crate) enum ListHistory {
     /// The council has never sent a list, or has said that it sends none.
     #[default]
     NotSent,
@@ -63,7 +63,7 @@ impl ListVerdict {
         Self { doubt: Some(Doubt::Missing), references: References::OnlyId };
 }
 
-impl Lists {
+impl ListHistory {
     /// Loads the state after the council's last import. For an import by a version before 2.0, it is derived from the report.
     pub(crate) async fn load(conn: &mut Conn, council: &CouncilCode) -> Result<Self, StoreError> {
         let Some(last) = import_last_progress(conn, council).await? else {
@@ -77,7 +77,7 @@ impl Lists {
     }
 
     /// The state after an import with this list.
-    pub(crate) fn after(self, list: Option<&Restricted>, verdict: Option<ListVerdict>) -> Self {
+    pub(crate) fn after(self, list: Option<&RestrictedList>, verdict: Option<ListVerdict>) -> Self {
         match list {
             None => self,
             Some(list) if list.is_declined => Self::NotSent,

@@ -8,12 +8,12 @@ use permanence_cases::store_synced::SyncDays;
 use permanence_core::care::{Coverage, SourceState};
 
 use super::Loss;
-use super::finding::Ids;
-use crate::sync::record::{Sent, SentChild, SyncIssue};
-use crate::work::stored::Stored;
+use super::lookup::ExternalIds;
+use crate::sync::record::{SentChild, SyncIssue, SyncRequest};
+use crate::work::stored::StoredRecords;
 
 /// The error for data that is older than the system's last sync of the child, or than the data of a source that has replaced that system.
-pub(super) fn refusal(sent: &Sent, last: &Synced, days: &SyncDays) -> Option<SyncIssue> {
+pub(super) fn refusal(sent: &SyncRequest, last: &Synced, days: &SyncDays) -> Option<SyncIssue> {
     let (day, own) =
         (sent.extracted_on?, days.get(&sent.system).copied().max(last.partly_used_on)?);
     let is_behind = days.values().any(|other| (*other - day).num_days() > SourceState::MARGIN);
@@ -30,9 +30,10 @@ pub(super) fn is_whole(given: &SentChild) -> bool {
 /// Detects stale data in a request without `extractedOn`: it lacks the child's latest stored time in care altogether.
 /// Returns the first day of that time in care.
 pub(super) fn taken_back(
-    (sent, given): (&Sent, &SentChild),
-    ids: &Ids,
-    stored: &Stored,
+    sent: &SyncRequest,
+    given: &SentChild,
+    ids: &ExternalIds,
+    stored: &StoredRecords,
 ) -> Option<NaiveDate> {
     let is_unread = given.lacks(EPISODE) || given.is_in_doubt() || !given.held.is_empty();
     // A child without any episodes is not stale data: that is how a system removes a child entered by mistake.
@@ -74,14 +75,14 @@ pub(super) fn taken_back(
 }
 
 /// Marks each other system that sent the child's episodes as stopped, if its last sync is well before this one.
-pub(super) fn succeed(imported: &mut Imported, sent: &Sent, days: &SyncDays) {
+pub(super) fn succeed(imported: &mut Imported, sent: &SyncRequest, days: &SyncDays) {
     for (system, last) in &mut imported.synced {
         last.has_stopped |= is_behind(system, sent, days) && last.has_episodes;
     }
 }
 
 /// Whether this is another system, and its last extract is well before this one.
-fn is_behind(system: &str, sent: &Sent, days: &SyncDays) -> bool {
+fn is_behind(system: &str, sent: &SyncRequest, days: &SyncDays) -> bool {
     system != sent.system
         && days.get(system).is_some_and(|on| (sent.day - *on).num_days() > SourceState::MARGIN)
 }

@@ -19,10 +19,10 @@ use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
 
-use super::finding::Ids;
-use super::{Loss, Syncing};
-use crate::sync::record::{DETAILS, Sent, SentChild};
-use crate::work::stored::Stored;
+use super::lookup::ExternalIds;
+use super::{ChildSync, Loss};
+use crate::sync::record::{DETAILS, SentChild, SyncRequest};
+use crate::work::stored::StoredRecords;
 
 /// The longest `source` of a care event.
 const MAX_SOURCE: usize = 50;
@@ -30,7 +30,7 @@ const LOST_MATCH: Loss = Loss::Member("placed_for_adoption.matchedOn");
 
 /// The events that a sync sent for a child, each paired with its stored event if there is one.
 #[derive(Default)]
-pub(super) struct Pairs<'a> {
+pub(super) struct EventPairs<'a> {
     sent: Vec<(&'a str, &'a NewCareEvent, Option<CareEvent>)>,
     /// The ids of reviews and planning meetings that are still to come. Stored, they would count as held once their day has passed.
     booked: Vec<(&'a str, CareEventKind)>,
@@ -42,16 +42,17 @@ pub(super) struct Pairs<'a> {
 
 /// Finds the stored event for each one that was sent, and notes what users have corrected in it.
 pub(super) fn pair<'a>(
-    ids: &Ids,
-    (sent, given): (&Sent, &'a SentChild),
-    stored: &mut Stored,
+    ids: &ExternalIds,
+    sent: &SyncRequest,
+    given: &'a SentChild,
+    stored: &mut StoredRecords,
     today: NaiveDate,
-) -> Pairs<'a> {
-    let (system, mut pairs) = (ids.own.system.as_str(), Pairs::default());
+) -> EventPairs<'a> {
+    let (system, mut pairs) = (ids.own.system.as_str(), EventPairs::default());
     let recorded = stored.events.iter().filter(|it| Teller::of(&it.source) == Teller::Api);
-    let is_of_other = |it: &CareEvent| match ids.is_first {
-        true => ids.others.iter().any(|other| it.is_synced_under(other)),
-        false => !it.is_synced_under(&ids.own),
+    let is_of_other = |event: &CareEvent| match ids.is_first {
+        true => ids.others.iter().any(|other| event.is_synced_under(other)),
+        false => !event.is_synced_under(&ids.own),
     };
     (pairs.of_others, pairs.rest) = recorded.cloned().partition(is_of_other);
     // A withdrawn event, or one from a merged case, can have the same id. This order lets the child's own current event match first.
@@ -81,10 +82,10 @@ pub(super) fn pair<'a>(
     for (_, new, same) in &mut pairs.sent {
         if same.is_none() {
             let details = new.details.clone().into();
-            *same = take(&|it| {
-                it.source_key.is_none()
-                    && it.withdrawn_on.is_none()
-                    && is_near(it, new.kind.as_str(), new.started_on, &details)
+            *same = take(&|event| {
+                event.source_key.is_none()
+                    && event.withdrawn_on.is_none()
+                    && is_near(event, new.kind.as_str(), new.started_on, &details)
             });
         }
         if let Some(event) = same.as_ref().filter(|it| it.id_in(system).is_none()) {
@@ -93,10 +94,10 @@ pub(super) fn pair<'a>(
     }
     // An open episode does not repeat one that has ended under another id.
     let is_stored = |new: &NewCareEvent| {
-        pairs.of_others.iter().any(|it| {
-            it.withdrawn_on.is_none()
-                && is_twin(it, new, system)
-                && (it.ended_on.is_none() || new.ended_on.is_some())
+        pairs.of_others.iter().any(|event| {
+            event.withdrawn_on.is_none()
+                && is_twin(event, new, system)
+                && (event.ended_on.is_none() || new.ended_on.is_some())
         })
     };
     pairs.sent.retain(|(_, new, same)| same.is_some() || !is_stored(new));
@@ -138,9 +139,12 @@ fn without_extras(event: &CareEvent, new: &NewCareEvent) -> CareEvent {
     event
 }
 
-impl Syncing<'_, '_> {
+impl ChildSync<'_, '_> {
     /// Creates, corrects and withdraws events. Returns the case's events from users and syncs after these changes.
-    pub(super) fn events(&mut self, pairs: &Pairs<'_>) -> Result<Vec<CareEvent>, ServiceError> {
+    pub(super) fn events(
+        &mut self,
+        pairs: &EventPairs<'_>,
+    ) -> Result<Vec<CareEvent>, ServiceError> {
         let system = self.sent.system.as_str();
         let is_usable = system.len() <= MAX_SOURCE && Teller::of(system) == Teller::Api;
         let source = if is_usable { system } else { Teller::Api.as_str() };

@@ -9,7 +9,7 @@ use permanence_returns::reference_key;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::case_people;
 
-use super::{Loss, Syncing};
+use super::{ChildSync, Loss};
 use crate::edits::{is_kept, overrides};
 use crate::handover::Handover;
 use crate::report::{padded_twin, redacted};
@@ -19,7 +19,7 @@ use crate::work::particulars::WORKER;
 pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
 
-impl Syncing<'_, '_> {
+impl ChildSync<'_, '_> {
     /// Updates the fields, given the `last` values that the system sent. Returns the values to remember for the next sync.
     pub(super) fn members(&mut self, last: &Values, is_in_care: bool) -> Values {
         let (given, mut case, mut sent) = (self.given, self.update.case.clone(), Values::new());
@@ -80,7 +80,8 @@ impl Syncing<'_, '_> {
     pub(super) fn follow_worker(
         &mut self,
         before: &Case,
-        (last, sent): (&Values, &Values),
+        last: &Values,
+        sent: &Values,
         imported: &mut Imported,
     ) {
         let handover = Handover {

@@ -5,7 +5,7 @@
 
 mod age;
 mod events;
-mod finding;
+mod lookup;
 mod members;
 mod refusals;
 
@@ -37,17 +37,17 @@ use permanence_service::external::record::{set_refs, with_ref};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 
-use self::finding::{Found, Ids, find};
-use super::changes::{Changes, Context, Update};
-use super::children::READING;
-use super::matching::Matched;
+use self::lookup::{ExternalIds, LoadedChild, find};
+use super::changes::{CaseUpdate, Changes, ImportContext};
+use super::children::READER_PANICKED;
+use super::matching::MatchedChild;
 use super::standing::{self, is_in_care};
 use crate::carers::CARERS;
 use crate::report::{Line, of_doubt};
-use crate::sync::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
+use crate::sync::record::{ChildResult, Loss, SentChild, SyncIssue, SyncRequest, SyncStatus};
 
 /// One child of a sync after the comparison: its result, and the changes to store.
-pub(crate) struct Compared {
+pub(crate) struct ComparedChild {
     /// The system's id of the child, as it is stored.
     pub(crate) id: String,
     pub(crate) result: ChildResult,
@@ -71,11 +71,11 @@ pub(crate) struct Compared {
 }
 
 /// The comparison of one child of a sync.
-struct Syncing<'a, 'b> {
-    update: &'a mut Update<'b>,
-    sent: &'a Sent,
+struct ChildSync<'a, 'b> {
+    update: &'a mut CaseUpdate<'b>,
+    sent: &'a SyncRequest,
     given: &'a SentChild,
-    ids: &'a Ids,
+    ids: &'a ExternalIds,
     losses: &'a mut BTreeMap<Loss, bool>,
     issues: &'a mut Vec<SyncIssue>,
 }
@@ -84,10 +84,10 @@ struct Syncing<'a, 'b> {
 pub(crate) async fn compare(
     services: &Services,
     caller: &Caller,
-    sent: &Arc<Sent>,
-) -> Result<Vec<Compared>, ServiceError> {
+    sent: &Arc<SyncRequest>,
+) -> Result<Vec<ComparedChild>, ServiceError> {
     let found = find(services, caller, sent).await?;
-    let context = Context {
+    let context = ImportContext {
         caller: caller.clone(),
         import: None,
         now: services.now(),
@@ -107,15 +107,15 @@ pub(crate) async fn compare(
         let children = sent.children.iter().zip(found);
         children.map(|(given, found)| child(&context, &sent, given, found)).collect()
     });
-    compared.await.map_err(|_| READING)?
+    compared.await.map_err(|_| READER_PANICKED)?
 }
 
 fn child(
-    context: &Context,
-    sent: &Sent,
+    context: &ImportContext,
+    sent: &SyncRequest,
     given: &SentChild,
-    Found { mut matched, last, values, ids, is_new_id, is_hidden, mut refusals, has_double }: Found,
-) -> Result<Compared, ServiceError> {
+    LoadedChild { mut matched, last, values, ids, is_new_id, is_hidden, mut refusals, has_double }: LoadedChild,
+) -> Result<ComparedChild, ServiceError> {
     let (mut changes, mut losses, mut issues) =
         (Changes::default(), BTreeMap::new(), given.unread.clone());
     let worker = matched.case.as_ref().and_then(|it| it.social_worker.clone());
@@ -124,7 +124,7 @@ fn child(
     if !refusals.is_empty() {
         let result = ChildResult::without_change(SyncStatus::Refused, refusals);
         let case_id = matched.case.map(|it| it.id);
-        return Ok(Compared {
+        return Ok(ComparedChild {
             id: ids.own.id.clone(),
             result,
             changes,
@@ -138,11 +138,12 @@ fn child(
             restricts: false,
         });
     }
-    let taken_back = age::taken_back((sent, given), &ids, &matched.stored);
-    let pairs = events::pair(&ids, (sent, given), &mut matched.stored, context.today);
+    let taken_back = age::taken_back(sent, given, &ids, &matched.stored);
+    let pairs = events::pair(&ids, sent, given, &mut matched.stored, context.today);
     note_closure(&mut matched, &last);
-    let is_named = |it: &Duplicate| {
-        it.external_refs.contains(&ids.own) || it.references.contains(&given.reference)
+    let is_named = |duplicate: &Duplicate| {
+        duplicate.external_refs.contains(&ids.own)
+            || duplicate.references.contains(&given.reference)
     };
     let why = matched.case.as_ref().and_then(|case| sent_for(case, is_named));
     changes.of_case(context, &matched, why, |update| {
@@ -155,9 +156,9 @@ fn child(
             return Ok(());
         }
         let mut syncing =
-            Syncing { update, sent, given, ids: &ids, losses: &mut losses, issues: &mut issues };
+            ChildSync { update, sent, given, ids: &ids, losses: &mut losses, issues: &mut issues };
         let events = syncing.events(&pairs)?;
-        syncing.case(&before, (&last, &values), events)
+        syncing.case(&before, &last, &values, events)
     })?;
     issues.extend(
         taken_back.map(|_| SyncIssue::from(of_doubt("", Doubt::TakenBack)).with(Action::HeldBack)),
@@ -189,7 +190,7 @@ fn child(
     };
     let result = ChildResult { status, case_id, counts: changes.counts, issues };
     let is_current = taken_back.is_none() && age::is_whole(given);
-    Ok(Compared {
+    Ok(ComparedChild {
         id: ids.own.id.clone(),
         result,
         changes,
@@ -214,27 +215,32 @@ fn warnings(given: &SentChild, last: &Values, has_double: bool) -> Vec<SyncIssue
     };
     let unknown = "No person with a user id has this id. It was stored as it is; only a token with this subject shows the case.";
     let of_carer = "No carer has this id, so it was stored as a name. Create the carer's person record, and send the child again.";
-    let people = given.unknown_people.iter().filter(is_new).map(|it| {
-        SyncIssue::warning("person_unknown", it, if *it == CARERS { of_carer } else { unknown })
+    let people = given.unknown_people.iter().filter(is_new).map(|field| {
+        SyncIssue::warning(
+            "person_unknown",
+            field,
+            if *field == CARERS { of_carer } else { unknown },
+        )
     });
     let double = "Another case has these names and this date of birth. If it is the same child, merge the two cases.";
     people.chain(has_double.then(|| SyncIssue::warning("case_similar", "id", double))).collect()
 }
 
 /// Marks the closing date as a user's correction if it differs from the one that the last sync set.
-fn note_closure(Matched { case, stored, .. }: &mut Matched, last: &Synced) {
+fn note_closure(MatchedChild { case, stored, .. }: &mut MatchedChild, last: &Synced) {
     let Some(case) = case.as_ref().filter(|_| last.has_episodes) else { return };
     if !last.has_stopped && case.closed_on != last.closed_on {
         stored.corrections.add(case.id.untyped(), "closedOn", serde_json::Value::Null);
     }
 }
 
-impl Syncing<'_, '_> {
+impl ChildSync<'_, '_> {
     /// Updates the fields and the status of the case. `events` are its events from users and syncs after this sync.
     fn case(
         &mut self,
         before: &Case,
-        (last, values): (&Synced, &Values),
+        last: &Synced,
+        values: &Values,
         mut events: Vec<CareEvent>,
     ) -> Result<(), ServiceError> {
         let mut details = details_of(before)?;
@@ -244,9 +250,9 @@ impl Syncing<'_, '_> {
             age::succeed(&mut details.imported, self.sent, &self.update.stored.sync_days);
         }
         let all = events.clone();
-        events.retain(|it| {
-            let is_own = it.id_in(&self.sent.system).is_some();
-            is_own || !(is_outdated(it, &all) || details.imported.is_overtaken(it))
+        events.retain(|event| {
+            let is_own = event.id_in(&self.sent.system).is_some();
+            is_own || !(is_outdated(event, &all) || details.imported.is_overtaken(event))
         });
         let mut history = history(None, &events, Coverage::default()).0;
         let mut sent = values.clone();
@@ -256,7 +262,7 @@ impl Syncing<'_, '_> {
             true => self.members(&sent, is_in_care(self.standing(&history, &events).as_slice())),
             false => values.clone(),
         };
-        self.follow_worker(before, (values, &members), &mut details.imported);
+        self.follow_worker(before, values, &members, &mut details.imported);
         // The date of birth may have changed, and with it whether the reason for leaving fits.
         let standing = self.standing(&history, &events);
         let evidence = self.update.evidence(Vec::from_iter(standing), &events, &[]);
@@ -335,8 +341,9 @@ impl Syncing<'_, '_> {
         let stored = &self.update.stored.events;
         let standing = match later_admission(events, stored) {
             Some(back_on) => {
-                let later = stored.iter().filter(|it| {
-                    Teller::of(&it.source) == Teller::Ssda903 && it.started_on >= Some(back_on)
+                let later = stored.iter().filter(|event| {
+                    Teller::of(&event.source) == Teller::Ssda903
+                        && event.started_on >= Some(back_on)
                 });
                 of(&history(None, later, Coverage::default()).0.episodes)
             }

@@ -10,20 +10,20 @@ use permanence_service::Caller;
 use permanence_store::{Conn, StoreError};
 
 use super::events::EPISODE;
-use super::finding::Found;
+use super::lookup::LoadedChild;
 use super::members::REFERENCE;
 use crate::sync::record::{SentChild, SyncIssue};
-use crate::work::matching::Matched;
+use crate::work::matching::MatchedChild;
 
 /// Checks that the case which was found is really this child's, and returns the error if it may not be.
 /// It also completes `found.ids`.
 pub(super) async fn refusal(
     conn: &mut Conn,
     caller: &Caller,
-    found: &mut Found,
+    found: &mut LoadedChild,
     confirm: bool,
 ) -> Result<Option<SyncIssue>, StoreError> {
-    let Matched { child, case, stored, .. } = &found.matched;
+    let MatchedChild { child, case, stored, .. } = &found.matched;
     let Some(case) = case else {
         found.ids.former.clear();
         let other = case_find_by_reference(conn, &caller.council, &child.reference).await?;
@@ -94,7 +94,7 @@ fn reference_used() -> SyncIssue {
 }
 
 /// Refuses all entries that have the same id or reference, because nothing shows which of them is right.
-pub(super) fn refuse_repeats(found: &mut [Found], children: &[SentChild]) {
+pub(super) fn refuse_repeats(found: &mut [LoadedChild], children: &[SentChild]) {
     // An earlier release could store two cases whose references differ only in surrounding spaces. They are still two children.
     let keys = found.iter().zip(children).map(|(found, given)| {
         let stored = found.matched.case.as_ref().map(|it| &it.reference);

@@ -27,17 +27,17 @@ use super::events::EPISODE;
 use super::members::REFERENCE;
 use super::refusals::{refusal, refuse_repeats};
 use crate::report::several_cases;
-use crate::sync::record::{Sent, SentChild, SyncIssue};
-use crate::work::matching::{self, Matched, Matcher};
+use crate::sync::record::{SentChild, SyncIssue, SyncRequest};
+use crate::work::matching::{self, MatchedChild, Matcher};
 use crate::work::stored::stored_of;
 
 /// A child of a sync, with its case if it has one, and all that the comparison needs.
-pub(super) struct Found {
-    pub(super) matched: Matched,
+pub(super) struct LoadedChild {
+    pub(super) matched: MatchedChild,
     pub(super) last: Synced,
     /// The values of the case's fields that the system sent last.
     pub(super) values: Values,
-    pub(super) ids: Ids,
+    pub(super) ids: ExternalIds,
     pub(super) is_new_id: bool,
     pub(super) is_hidden: bool,
     /// The errors for which the child is not used.
@@ -47,7 +47,7 @@ pub(super) struct Found {
 }
 
 /// The ids that a case has in a system. It has several if users have merged records that the system keeps apart.
-pub(super) struct Ids {
+pub(super) struct ExternalIds {
     /// The id under which the child is sent, as it is stored. An earlier release may have stored it with padding.
     pub(super) own: ExternalRef,
     pub(super) others: Vec<ExternalRef>,
@@ -63,10 +63,11 @@ pub(super) struct Ids {
 pub(super) async fn find(
     services: &Services,
     caller: &Caller,
-    sent: &Sent,
-) -> Result<Vec<Found>, ServiceError> {
+    sent: &SyncRequest,
+) -> Result<Vec<LoadedChild>, ServiceError> {
     let (system, confirm, now) = (sent.system.clone(), sent.confirm, services.now());
-    let mut found: Vec<Found> = sent.children.iter().map(|it| unmatched(&system, it)).collect();
+    let mut found: Vec<LoadedChild> =
+        sent.children.iter().map(|it| unmatched(&system, it)).collect();
     let own_system = system.clone();
     let linked = services.work(caller).list(async move |conn, caller| {
         by_ids(conn, caller, &own_system, &mut found).await.map(|()| found)
@@ -132,7 +133,7 @@ async fn by_ids(
     conn: &mut Conn,
     caller: &Caller,
     system: &str,
-    found: &mut [Found],
+    found: &mut [LoadedChild],
 ) -> Result<(), StoreError> {
     let sent = found.iter().flat_map(|it| [&it.ids.own].into_iter().chain(&it.ids.former));
     let sent: Vec<String> = sent.map(|it| it.id.clone()).collect();
@@ -144,7 +145,7 @@ async fn by_ids(
     let stored = rows.into_iter().filter_map(|(id, case)| Some((id, cases.get(&case)?)));
     let stored = stored.into_group_map_by(|(id, _)| identifier::owned_id(id));
     let alike = |id: &str| stored.get(identifier::id(id)).map(Vec::as_slice).unwrap_or_default();
-    for Found { ids, matched, .. } in found {
+    for LoadedChild { ids, matched, .. } in found {
         for key in [&mut ids.own].into_iter().chain(&mut ids.former) {
             let known = identifier::closest(&key.id, alike(&key.id), |it| &it.0);
             key.id = known.map_or_else(|| identifier::owned_id(&key.id), |it| it.0.clone());
@@ -174,7 +175,7 @@ fn like(child: &SentChild) -> Option<Particulars> {
 }
 
 /// Converts a sent child into the form that the matching of imports takes, still without a case.
-fn unmatched(system: &str, given: &SentChild) -> Found {
+fn unmatched(system: &str, given: &SentChild) -> LoadedChild {
     let mut child = Child::default();
     (child.reference, child.opens_case) = (given.reference.clone(), true);
     child.identity.births.extend(given.date_of_birth);
@@ -183,17 +184,17 @@ fn unmatched(system: &str, given: &SentChild) -> Found {
         child.identity.days.extend(days.map(|day| (Teller::Api, day)));
         child.identity.episode_ids.insert(format!("{system}:{id}"));
     }
-    let matched = Matched { child, ..Matched::default() };
+    let matched = MatchedChild { child, ..MatchedChild::default() };
     let id = |id: &String| ExternalRef { system: system.to_owned(), id: id.clone() };
     let (former, refusals) = (given.former_ids.iter().map(id).collect(), given.refusals.clone());
-    let ids = Ids {
+    let ids = ExternalIds {
         own: id(&given.sent_id),
         others: Vec::new(),
         former,
         is_first: true,
         has_twin: false,
     };
-    Found {
+    LoadedChild {
         matched,
         last: Synced::default(),
         values: Values::new(),
@@ -209,10 +210,10 @@ fn unmatched(system: &str, given: &SentChild) -> Found {
 async fn by_reference(
     services: &Services,
     caller: &Caller,
-    sent: &Sent,
-    found: &mut [Found],
+    sent: &SyncRequest,
+    found: &mut [LoadedChild],
 ) -> Result<(), StoreError> {
-    let unknown: Vec<&mut Found> =
+    let unknown: Vec<&mut LoadedChild> =
         found.iter_mut().filter(|it| it.matched.case.is_none() && it.refusals.is_empty()).collect();
     if unknown.is_empty() {
         return Ok(());
@@ -223,9 +224,11 @@ async fn by_reference(
     for (found, cases) in unknown.into_iter().zip(cases) {
         let child = &found.matched.child;
         match matching::preferred(child, cases, &mut records).0 {
-            matching::Found::None => {}
-            matching::Found::Several => found.refusals.push(several_cases(&child.reference).into()),
-            matching::Found::Case(case) => {
+            matching::CaseMatch::None => {}
+            matching::CaseMatch::Several => {
+                found.refusals.push(several_cases(&child.reference).into())
+            }
+            matching::CaseMatch::Case(case) => {
                 let identity = records.entry(case.id).or_default().identity(&case);
                 let is_other = (sent.confirm && identity.conflicts_with(&child.identity))
                     || case.external_refs().iter().any(|it| it.system == sent.system);
@@ -244,7 +247,7 @@ async fn load(
     conn: &mut Conn,
     caller: &Caller,
     system: &str,
-    found: &mut [Found],
+    found: &mut [LoadedChild],
 ) -> Result<(), StoreError> {
     let (mut all, mut first) = (Vec::new(), Vec::new());
     for child in found.iter_mut() {
@@ -273,7 +276,7 @@ async fn load(
     for (id, days) in sync_days(conn, &caller.council, &all).await? {
         stored.entry(id).or_default().sync_days = days;
     }
-    for Matched { case, stored: own, .. } in found.iter_mut().map(|child| &mut child.matched) {
+    for MatchedChild { case, stored: own, .. } in found.iter_mut().map(|child| &mut child.matched) {
         *own = case.as_ref().and_then(|case| stored.get(&case.id)).cloned().unwrap_or_default();
     }
     Ok(())

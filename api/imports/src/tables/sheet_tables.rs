@@ -9,8 +9,8 @@ use permanence_returns::format::Table;
 use permanence_returns::plain::{self, Claimed, Dates, Sheet};
 use permanence_returns::report::{Action, Issue, Rule, Section, Severity};
 
-use super::kinds::{KINDS, Kind};
-use super::mapping::{Entry, folded, key};
+use super::kinds::{KINDS, TableKind};
+use super::mapping::{MappingEntry, folded, key};
 use super::row::Row;
 use super::{own_workbook, translation};
 use crate::report::Line;
@@ -21,11 +21,11 @@ const MAX_NAMED: usize = 100;
 
 /// One kind of table within one sheet. All its rows share this description.
 #[derive(Debug)]
-pub(crate) struct Part {
+pub(crate) struct SheetTable {
     /// The index of the table's totals in [`SheetTables::sections`].
-    pub(crate) place: usize,
+    pub(crate) index: usize,
     pub(crate) title: String,
-    pub(crate) kind: &'static Kind,
+    pub(crate) kind: &'static TableKind,
     /// The sheet's heading for each column.
     pub(crate) headings: BTreeMap<&'static str, String>,
     pub(crate) dates: Dates,
@@ -33,13 +33,13 @@ pub(crate) struct Part {
 
 /// The position of each column of a kind among the headings of a sheet.
 pub(super) struct Layout<'m> {
-    kind: &'static Kind,
-    pub(super) entry: Option<&'m Entry>,
-    places: BTreeMap<&'static str, usize>,
+    kind: &'static TableKind,
+    pub(super) entry: Option<&'m MappingEntry>,
+    positions: BTreeMap<&'static str, usize>,
 }
 
 /// The positions of the columns that a heading in a mapping names. `Name#2` names the second column with the heading `Name`.
-pub(super) fn places_of(heading: &str, headings: &[String]) -> Vec<usize> {
+pub(super) fn positions_of(heading: &str, headings: &[String]) -> Vec<usize> {
     let all = |heading: &str| -> Vec<usize> {
         let wanted = key(heading);
         headings.iter().positions(|it| key(it) == wanted).collect()
@@ -47,24 +47,25 @@ pub(super) fn places_of(heading: &str, headings: &[String]) -> Vec<usize> {
     let nth = heading.rsplit_once('#').and_then(|(name, number)| {
         all(name).get(number.parse::<usize>().ok()?.checked_sub(1)?).copied()
     });
-    nth.map_or_else(|| all(heading), |place| vec![place])
+    nth.map_or_else(|| all(heading), |index| vec![index])
 }
 
 /// The tables whose headings are this row: those that the mapping describes, or else those with standard headings.
 pub(super) fn layouts<'m>(
-    mapping: &'m [Entry],
+    mapping: &'m [MappingEntry],
     file: &str,
     sheet: Option<&str>,
     headings: &[String],
 ) -> Vec<Layout<'m>> {
-    let mapped = |entry: &'m Entry| {
-        let kind = Kind::named(&entry.table)?;
+    let mapped = |entry: &'m MappingEntry| {
+        let kind = TableKind::named(&entry.table)?;
         let named = kind.columns().into_iter().filter_map(|it| Some((it, entry.columns.get(it)?)));
-        let places = named.map(|(name, heading)| match places_of(heading, headings).as_slice() {
-            [place] => Some((name, *place)),
-            _ => None,
-        });
-        Some(Layout { kind, entry: Some(entry), places: places.collect::<Option<_>>()? })
+        let positions =
+            named.map(|(name, heading)| match positions_of(heading, headings).as_slice() {
+                [index] => Some((name, *index)),
+                _ => None,
+            });
+        Some(Layout { kind, entry: Some(entry), positions: positions.collect::<Option<_>>()? })
     };
     let found: Vec<_> =
         mapping.iter().filter(|it| it.is_for(file, sheet)).filter_map(mapped).collect();
@@ -73,17 +74,17 @@ pub(super) fn layouts<'m>(
 
 fn standard(headings: &[String]) -> Vec<Layout<'static>> {
     let keys: Vec<String> = headings.iter().map(|heading| key(heading)).collect();
-    let layout = |kind: &&'static Kind| {
-        let place = |name: &'static str| {
+    let layout = |kind: &&'static TableKind| {
+        let index = |name: &'static str| {
             let wanted = key(name);
             Some((name, keys.iter().position(|it| *it == wanted)?))
         };
-        if !kind.required.iter().all(|name| place(name).is_some()) {
+        if !kind.required.iter().all(|name| index(name).is_some()) {
             return None;
         }
-        let places: BTreeMap<_, _> = kind.columns().into_iter().filter_map(place).collect();
-        let fits = kind.content.iter().any(|name| places.contains_key(name));
-        fits.then_some(Layout { kind, entry: None, places })
+        let positions: BTreeMap<_, _> = kind.columns().into_iter().filter_map(index).collect();
+        let fits = kind.content.iter().any(|name| positions.contains_key(name));
+        fits.then_some(Layout { kind, entry: None, positions })
     };
     let mut found: Vec<Layout<'_>> = KINDS.iter().filter_map(layout).collect();
     // Many lists show a child's worker only for information, so a sheet counts as allocations only if it has no unknown column and no facts.
@@ -96,9 +97,9 @@ fn standard(headings: &[String]) -> Vec<Layout<'static>> {
 
 /// The headings that no table reads.
 fn unused(layouts: &[Layout<'_>], headings: &[String]) -> Vec<String> {
-    let is_used = |place: usize, heading: &str| {
+    let is_used = |index: usize, heading: &str| {
         layouts.iter().any(|layout| {
-            layout.places.values().any(|it| *it == place)
+            layout.positions.values().any(|it| *it == index)
                 || (layout.entry.is_none()
                     && layout.kind.ignored.iter().any(|it| key(it) == key(heading)))
         })
@@ -115,7 +116,7 @@ fn shown(heading: &str) -> String {
 
 /// Tells the reader of files whether a row is the heading of a plain table, or of a return that the mapping translates.
 pub(crate) fn claims(
-    mapping: &[Entry],
+    mapping: &[MappingEntry],
     file: &str,
     sheet: Option<&str>,
     row: &[String],
@@ -130,7 +131,7 @@ pub(crate) fn claims(
 
 /// The plain tables of all sheets, with their rows.
 #[derive(Default)]
-pub(crate) struct Parts {
+pub(crate) struct SheetTables {
     pub(crate) rows: Vec<Row>,
     /// The totals of each table. Every row counts as used until it is refused.
     pub(crate) sections: Vec<Section>,
@@ -138,16 +139,16 @@ pub(crate) struct Parts {
     pub(crate) lines: Vec<Line>,
 }
 
-impl Parts {
-    pub(crate) fn of(mapping: &[Entry], sheets: Vec<Sheet>) -> Self {
-        let mut parts = Self::default();
+impl SheetTables {
+    pub(crate) fn of(mapping: &[MappingEntry], sheets: Vec<Sheet>) -> Self {
+        let mut tables = Self::default();
         for sheet in sheets {
             let mut layouts = layouts(mapping, &sheet.file, sheet.name.as_deref(), &sheet.headings);
             // A hidden sheet is often last year's copy of the visible one.
             layouts.retain(|it| !sheet.is_hidden || it.entry.is_some_and(|it| it.sheet.is_some()));
             let is_own = own_workbook::has_sheet(sheet.name.as_deref(), &sheet.headings);
             if layouts.is_empty() && is_own {
-                parts.lines.extend(own_workbook::left_behind(&sheet));
+                tables.lines.extend(own_workbook::left_behind(&sheet));
                 continue;
             }
             if layouts.is_empty() {
@@ -155,7 +156,7 @@ impl Parts {
                     Issue::of_file(&sheet.title(), Rule::TableNotKept, Action::StoredDataKept);
                 let line = Line::from(Issue { severity: Severity::Warning, ..issue });
                 let message = "The sheet is hidden, so it was not read. To import it, name it as `sheet` in a mapping.";
-                parts.lines.push(line.saying("sheet_hidden", message));
+                tables.lines.push(line.saying("sheet_hidden", message));
                 continue;
             }
             let mut unused = unused(&layouts, &sheet.headings);
@@ -163,29 +164,29 @@ impl Parts {
                 let (rule, action) = (Rule::ColumnUnknown, Action::ColumnNotUsed);
                 let issue = Issue::of_row(&sheet.title(), None, sheet.heading_row, rule, action);
                 let message = "No table reads this column. To import it, name it in a mapping.";
-                parts.lines.push(Line::from(issue.in_column(heading)).saying(rule.id(), message));
+                tables.lines.push(Line::from(issue.in_column(heading)).saying(rule.id(), message));
             }
             for layout in &layouts {
-                parts.add(&sheet, layout, std::mem::take(&mut unused));
+                tables.add(&sheet, layout, std::mem::take(&mut unused));
             }
         }
-        parts
+        tables
     }
 
     fn add(&mut self, sheet: &Sheet, layout: &Layout<'_>, unused: Vec<String>) {
-        let Layout { kind, places, .. } = layout;
-        let heading = |place: &usize| sheet.headings.get(*place).map_or("", String::as_str);
+        let Layout { kind, positions, .. } = layout;
+        let heading = |index: &usize| sheet.headings.get(*index).map_or("", String::as_str);
         let cells = sheet.rows.iter().flat_map(|(_, row)| row).map(String::as_str);
-        let part = Arc::new(Part {
-            place: self.sections.len(),
+        let sheet_table = Arc::new(SheetTable {
+            index: self.sections.len(),
             title: sheet.title(),
             kind,
-            headings: places.iter().map(|(name, at)| (*name, shown(heading(at)))).collect(),
+            headings: positions.iter().map(|(name, at)| (*name, shown(heading(at)))).collect(),
             dates: Dates::of(cells),
         });
         let (mut read, mut skipped) = (0, 0);
         for (number, cells) in sheet.rows.iter().filter(|(_, cells)| *cells != sheet.headings) {
-            let mut row = Row::new(Arc::clone(&part), *number, layout.values(cells));
+            let mut row = Row::new(Arc::clone(&sheet_table), *number, layout.values(cells));
             if is_title(cells) || !layout.has_content(&row) {
                 skipped += 1;
                 continue;
@@ -204,14 +205,15 @@ impl Parts {
             self.rows.push(row);
         }
         if skipped > 0 {
-            let issue = Issue::of_file(&part.title, Rule::TableNotKept, Action::StoredDataKept);
+            let issue =
+                Issue::of_file(&sheet_table.title, Rule::TableNotKept, Action::StoredDataKept);
             let table = kind.table.name();
             let message = format!("Rows with nothing for the table {table}: {skipped}.");
             let line = Line::from(Issue { table: Some(kind.table), ..issue });
             self.lines.push(line.saying("rows_without_value", &message));
         }
         self.sections.push(Section {
-            file: part.title.clone(),
+            file: sheet_table.title.clone(),
             table: Some(kind.table),
             read,
             used: read,
@@ -231,10 +233,10 @@ impl Layout<'_> {
     /// The cells of a row by column, translated, and the fixed values.
     fn values(&self, cells: &[String]) -> BTreeMap<&'static str, String> {
         let value = |name: &'static str| {
-            let Some(place) = self.places.get(name) else {
+            let Some(index) = self.positions.get(name) else {
                 return Some((name, self.entry?.fixed.get(name)?.clone()));
             };
-            let cell = cells.get(*place).map_or("", |cell| cell.trim());
+            let cell = cells.get(*index).map_or("", |cell| cell.trim());
             let meaning = self.entry.and_then(|entry| entry.values.get(name)?.get(&folded(cell)));
             Some((name, meaning.map_or(cell, String::as_str).to_owned()))
         };
@@ -244,7 +246,7 @@ impl Layout<'_> {
     /// Whether a row has a value for this table. If the mapping fixes all such values, the row only needs to name a child or person.
     fn has_content(&self, row: &Row) -> bool {
         let content = self.kind.content.iter();
-        let mut content = content.filter(|name| self.places.contains_key(*name)).peekable();
+        let mut content = content.filter(|name| self.positions.contains_key(*name)).peekable();
         match content.peek() {
             Some(_) => content.any(|name| row.has(name)),
             None => self.kind.required.first().is_some_and(|name| row.has(name)),
