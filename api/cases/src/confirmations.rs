@@ -27,7 +27,7 @@ pub(crate) async fn confirm(
     let new = sheet.confirmation_of(doubt);
     if !sheet.doubts(sheet.care(today)).contains(&doubt) {
         // A repeated request changes nothing.
-        if confirmation(&child.case, doubt).is_some_and(|it| sheet.is_covered_by(&it)) {
+        if confirmation(&child.details, doubt).is_some_and(|it| sheet.is_covered_by(it)) {
             return Ok(child.case);
         }
         let message = "The child has no open question with this code.";

@@ -288,14 +288,17 @@ impl Unsettled {
 }
 
 /// A manager's confirmation of a doubt. The records may have changed since, so it may not apply any more.
-pub fn confirmation(case: &Case, doubt: Doubt) -> Option<Confirmation> {
-    details_of(case).ok()?.confirmations.into_iter().find(|it| it.code == doubt.code())
+pub fn confirmation(details: &CaseDetails, doubt: Doubt) -> Option<&Confirmation> {
+    details.confirmations.iter().find(|it| it.code == doubt.code())
 }
 
 /// A manager's confirmation of the end of care of a closed case, with the day of that end.
-pub fn confirmed_end(case: &Case) -> Option<(Confirmation, NaiveDate)> {
-    let details = case.closed_on.and_then(|_| details_of(case).ok())?;
-    details.confirmations.into_iter().find_map(|it| it.left_on.map(|on| (it, on)))
+pub fn confirmed_end<'a>(
+    case: &Case,
+    details: &'a CaseDetails,
+) -> Option<(&'a Confirmation, NaiveDate)> {
+    case.closed_on?;
+    details.confirmations.iter().find_map(|it| it.left_on.map(|on| (it, on)))
 }
 
 /// Whether an import created the case, so that a later import can change the child's details.

@@ -33,10 +33,11 @@ pub(crate) fn with_event(
     if !child.events.contains(&event) {
         event.updated_at = context.services.now();
     }
-    let mut child = child.clone();
+    let (mut child, mut case) = (child.clone(), child.case.clone());
     let mut events = [child.events, child.withdrawn].concat();
-    put_event(&mut child.case, &mut events, &event, context.services.today()).ok()?;
+    put_event(&mut case, &mut events, &event, context.services.today()).ok()?;
     (child.events, child.withdrawn) = split_withdrawn(events);
+    child.set_case(case);
     doubts(context, child).ok()
 }
 

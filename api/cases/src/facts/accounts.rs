@@ -30,7 +30,7 @@ use crate::care_history::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW, history
 use crate::care_history::record::CareEvent;
 use crate::care_history::repeats::{is_near, once_each, synced_from};
 use crate::facts::child::Child;
-use crate::imported::{Imported, details_of};
+use crate::imported::Imported;
 
 /// The sources whose records form a history of their own.
 const SEPARATE_SOURCES: [Teller; 3] = [Teller::Ssd, Teller::CscApi, Teller::AnnexA];
@@ -45,8 +45,8 @@ pub(super) struct Sources {
     pub others: Vec<CareHistory>,
     /// For each source, whether it shows the child in care.
     pub states: Vec<SourceState>,
-    /// What imports and syncs have noted on the case, if a system syncs the history.
-    pub synced: Option<Imported>,
+    /// Whether a system syncs the history.
+    pub is_synced: bool,
 }
 
 impl Child {
@@ -77,12 +77,6 @@ impl Child {
         Ok(history)
     }
 
-    /// The notes of imports and syncs on the case. They are empty if the details cannot be read; `care_with` then
-    /// reports the child's care as in doubt.
-    pub(super) fn imported(&self) -> Imported {
-        details_of(&self.case).unwrap_or_default().imported
-    }
-
     /// The events of a sync that has stopped and been replaced. They fill the timeline for the time before the files
     /// begin, but no fact is derived from them.
     fn overtaken(&self, imported: &Imported) -> Vec<&CareEvent> {
@@ -91,7 +85,7 @@ impl Child {
     }
 
     pub fn counting_events(&self) -> Vec<CareEventId> {
-        let overtaken = self.overtaken(&self.imported());
+        let overtaken = self.overtaken(self.imported());
         self.events.iter().filter(|it| !overtaken.contains(it)).map(|it| it.id).collect()
     }
 
@@ -99,8 +93,8 @@ impl Child {
     /// precedence, as in the timeline.
     pub fn distinct_events(&self) -> Result<Vec<&CareEvent>, ServiceError> {
         let imported = self.imported();
-        let overtaken = self.overtaken(&imported);
-        let furthest = self.furthest(&self.returned_history(&overtaken, &imported)?).0;
+        let overtaken = self.overtaken(imported);
+        let furthest = self.furthest(&self.returned_history(&overtaken, imported)?).0;
         let mut all = once_each(&self.events, |event| {
             let history = is_separate(event).then(|| Teller::of(&event.source));
             let is_overtaken = overtaken.contains(&event);
@@ -144,7 +138,7 @@ impl Child {
     /// [`ServiceError::Internal`] if a record does not match the format of its kind.
     pub fn care_history(&self) -> Result<(CareHistory, Option<NaiveDate>), ServiceError> {
         let imported = self.imported();
-        let returned = self.returned_history(&self.overtaken(&imported), &imported)?;
+        let returned = self.returned_history(&self.overtaken(imported), imported)?;
         match self.furthest(&returned) {
             (Some(by), known_to) => {
                 Ok((self.history(self.events_from(by), Coverage::default())?, known_to))
@@ -217,9 +211,9 @@ impl Child {
 
     fn histories(&self, as_of: NaiveDate, timeline: &Timeline) -> Result<Sources, ServiceError> {
         let imported = self.imported();
-        let overtaken = self.overtaken(&imported);
-        let is_synced = synced_from(&self.events, &imported).is_some();
-        let (mut furthest, mut others) = (self.returned(as_of, &overtaken, &imported)?, Vec::new());
+        let overtaken = self.overtaken(imported);
+        let is_synced = synced_from(&self.events, imported).is_some();
+        let (mut furthest, mut others) = (self.returned(as_of, &overtaken, imported)?, Vec::new());
         let (further, mut episodes_to) = self.furthest(&furthest);
         if !overtaken.is_empty() {
             others.push(self.history(overtaken.into_iter(), Coverage::default())?);
@@ -231,8 +225,8 @@ impl Child {
             .map(|(it, on)| SourceState::of_history(it, as_of, on));
         let returned = care_facts(&furthest, as_of);
         let known_on = known_to(&returned).unwrap_or(as_of);
-        let mut accounts = Account::of_history(self.kept_by(&imported), &returned, known_on);
-        let mut states = vec![self.state_of(&furthest, &imported, as_of, known_on)];
+        let mut accounts = Account::of_history(self.kept_by(imported), &returned, known_on);
+        let mut states = vec![self.state_of(&furthest, imported, as_of, known_on)];
         let last = furthest.episodes.last().filter(|_| !is_synced);
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
         for by in SEPARATE_SOURCES {
@@ -251,7 +245,7 @@ impl Child {
                 let mut history = self.history(events.clone().chain(recorded), coverage)?;
                 let facts = care_facts(&history, as_of);
                 let known_on = known_to(&facts).unwrap_or(known_on);
-                states.push(self.state_of(&history, &imported, as_of, known_on));
+                states.push(self.state_of(&history, imported, as_of, known_on));
                 if further == Some(by) {
                     std::mem::swap(&mut history, &mut furthest);
                 }
@@ -273,8 +267,7 @@ impl Child {
         if let Some((started_on, ended_on)) = ended {
             drop_outdated_api_facts(&mut accounts, started_on, ended_on);
         }
-        let synced = is_synced.then_some(imported);
-        Ok(Sources { accounts, furthest, episodes_to, others, states, synced })
+        Ok(Sources { accounts, furthest, episodes_to, others, states, is_synced })
     }
 
     pub(super) fn earlier_spans(&self) -> Vec<EarlierSpan> {

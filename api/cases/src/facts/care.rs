@@ -20,7 +20,7 @@ use super::user_facts::entered_on;
 use crate::care_history::history::{PLACED_FOR_ADOPTION, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
-use crate::imported::{IMPORT_UNDONE, confirmation, confirmed_end, details_of, is_imported};
+use crate::imported::{IMPORT_UNDONE, confirmation, confirmed_end, is_imported};
 use crate::merged::merged_into;
 
 /// An imported record that is older than this is history, and casts no doubt on an end of care.
@@ -34,14 +34,14 @@ impl Sheet<'_> {
 
     /// Whether the child is in care, for a caller that has already computed this sheet's `facts`.
     pub fn care_with(&self, facts: &Facts, today: NaiveDate) -> CareState {
-        let Child { case, events, impossible, listed, .. } = self.child;
+        let Child { case, details, events, impossible, listed, .. } = self.child;
         if merged_into(case).is_some() || case.closed_reason.as_deref() == Some(IMPORT_UNDONE) {
             return CareState::NoRecord;
         }
         // Unreadable details may hold the only sign that the child is still in care.
-        let Ok(details) = details_of(case) else {
+        if self.child.has_damaged_details {
             return CareState::InDoubt(Doubt::InCareElsewhere);
-        };
+        }
         let mut evidence = Evidence::default();
         evidence.sources.clone_from(&self.states);
         let dropped_after = case.closed_on.and(details.imported.closed_as_absent);
@@ -61,8 +61,8 @@ impl Sheet<'_> {
         evidence.stated = stated.and_then(|it| Some((it.value.as_bool()?, entered_on(it))));
         evidence.stated_start = self.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
         evidence.in_facts = Some(Involvement::of(facts, self.as_of));
-        if let Some((confirmation, left_on)) = confirmed_end(case)
-            && self.is_covered_by(&confirmation)
+        if let Some((confirmation, left_on)) = confirmed_end(case, details)
+            && self.is_covered_by(confirmation)
         {
             evidence.confirm_end(left_on);
         }
@@ -75,7 +75,7 @@ impl Sheet<'_> {
         if care.may_be_in_care() {
             let mut found = doubts_of_records(&self.timeline, &self.child.events);
             found.retain(|it| {
-                !confirmation(&self.child.case, *it).is_some_and(|it| self.is_covered_by(&it))
+                !confirmation(&self.child.details, *it).is_some_and(|it| self.is_covered_by(it))
             });
             doubts.extend(found);
             doubts.extend(self.lacks_decision_for_adoption().then_some(Doubt::AdoptionNotDecided));

@@ -18,7 +18,7 @@ use crate::care_history::record::CareEvent;
 use crate::facts::record::{CaseFact, ListedFacts};
 use crate::facts::stated::Stated;
 use crate::facts::store_stated::{ChildRecords, child_records};
-use crate::imported::details_of;
+use crate::imported::{CaseDetails, Imported, details_of};
 use crate::record::Case;
 use crate::store::case_get;
 use crate::store_synced::days_by_case;
@@ -26,7 +26,12 @@ use crate::store_synced::days_by_case;
 /// A child's case with all records from which facts are derived.
 #[derive(Debug, Clone)]
 pub struct Child {
+    /// Replace it with [`Child::set_case`], which keeps `details` in step.
     pub case: Case,
+    /// The case's `details`, parsed once because most facts depend on them. They are empty if they cannot be read.
+    pub details: Arc<CaseDetails>,
+    /// Whether the case's `details` cannot be read. The child's care is then in doubt.
+    pub has_damaged_details: bool,
     /// Care events that are not withdrawn.
     pub events: Vec<CareEvent>,
     /// Imported care events that a user withdrew.
@@ -43,6 +48,43 @@ pub struct Child {
     pub coverage: Arc<Coverage>,
     /// The day of the council's first import of children.
     pub first_day: Option<NaiveDate>,
+}
+
+impl Child {
+    /// A child who has no record but the case.
+    #[must_use]
+    pub fn new(case: Case) -> Self {
+        let details = details_of(&case);
+        Self {
+            case,
+            has_damaged_details: details.is_err(),
+            details: Arc::new(details.unwrap_or_default()),
+            events: Vec::new(),
+            withdrawn: Vec::new(),
+            impossible: Vec::new(),
+            said: Vec::new(),
+            listed: Vec::new(),
+            stated: Vec::new(),
+            coverage: Arc::default(),
+            first_day: None,
+        }
+    }
+
+    /// Gives the child another version of their case.
+    pub fn set_case(&mut self, case: Case) {
+        Self {
+            case: self.case,
+            details: self.details,
+            has_damaged_details: self.has_damaged_details,
+            ..
+        } = Self::new(case);
+    }
+
+    /// What imports and syncs have noted on the case.
+    #[must_use]
+    pub fn imported(&self) -> &Imported {
+        &self.details.imported
+    }
 }
 
 /// Loads the records of a child if the case is within the scope.
@@ -137,19 +179,17 @@ fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {
     let mut stated = by_case(stated);
     let child = |case: Case| {
         let (events, withdrawn) = split_withdrawn(events.remove(&case.id).unwrap_or_default());
-        let synced_on =
-            days.get(&case.id).and_then(|it| details_of(&case).ok()?.imported.sync_day(it));
         let mut child = Child {
             events,
             withdrawn,
-            impossible: Vec::new(),
             said: said.remove(&case.id).unwrap_or_default(),
             listed: listed.remove(&case.id).unwrap_or_default(),
             stated: stated.remove(&case.id).unwrap_or_default(),
             coverage: Arc::clone(&coverage),
             first_day,
-            case,
+            ..Child::new(case)
         };
+        let synced_on = days.get(&child.case.id).and_then(|it| child.imported().sync_day(it));
         child.set_synced_on(synced_on);
         child
     };

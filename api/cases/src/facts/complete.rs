@@ -21,7 +21,6 @@ use crate::care_history::history::{EPISODE, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
 use crate::facts::child::Child;
-use crate::imported::Imported;
 use crate::syncs::is_quiet;
 
 pub(super) const REVIEWS_KNOWN_TO: &str = "reviews_known_to";
@@ -94,8 +93,8 @@ impl Child {
         let listed = settled.get(fact::HAS_PERMANENCE_PLAN);
         let listed = listed.filter(|it| it.by == Teller::AnnexA || is_listed_without_plan(it));
         let listed_plans = listed.map(|it| Current::files(it.told.known_on));
-        if let Some(imported) = &sources.synced {
-            return self.completeness_of_sync(imported, &sources.accounts, listed_plans, as_of);
+        if sources.is_synced {
+            return self.completeness_of_sync(&sources.accounts, listed_plans, as_of);
         }
         // Staff remain the source even if their last episode ends with `X1` (a new episode follows), which also sets
         // this fact.
@@ -139,11 +138,11 @@ impl Child {
     /// complete.
     fn completeness_of_sync(
         &self,
-        imported: &Imported,
         accounts: &[Account],
         listed_plans: Option<Current>,
         as_of: NaiveDate,
     ) -> Completeness {
+        let imported = self.imported();
         // If no sync could tell whether the child is in care, nothing is known after the last episode began.
         let in_doubt_since = || {
             let episodes = self.events.iter().filter(|it| it.kind == EPISODE);

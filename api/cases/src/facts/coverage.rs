@@ -27,11 +27,12 @@ impl Child {
     /// known for this child. Repeated events and impossible dates are left out.
     #[must_use]
     pub fn dated(mut self) -> Self {
-        let imported = self.imported();
+        let details = Arc::clone(&self.details);
+        let imported = &details.imported;
         let mut own = imported.known_to.coverage(&self.coverage);
         let returned_to = own.last_run(&own.episodes, NaiveDate::MAX).map(|run| run.to);
         self.set_impossible_days_aside();
-        drop_repeats(&mut self.events, &imported, returned_to);
+        drop_repeats(&mut self.events, imported, returned_to);
         let Imported { known_to: behind, complete, .. } = imported;
         let council = &self.coverage;
         let mut together: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -54,7 +55,7 @@ impl Child {
                 event.set_known_on(behind.known_on(table.name(), written, council));
             }
         }
-        for name in complete.into_iter().map(Table::name) {
+        for name in complete.iter().copied().map(Table::name) {
             if let Some(delivery) = council.tables.get(name) {
                 let to = behind.known_on(name, delivery.to, council);
                 own.tables.insert(name.to_owned(), Delivery { to, ..*delivery });

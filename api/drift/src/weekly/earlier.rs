@@ -134,7 +134,7 @@ async fn rewind(
         if past.changed.contains(&child.case.id) {
             let documents = documents.remove(&child.case.id).unwrap_or_default();
             let Some(case) = of_kind(&documents, "case")?.pop() else { continue };
-            child.case = case;
+            child.set_case(case);
             (child.events, child.withdrawn) = split_withdrawn(of_kind(&documents, "care_event")?);
             child.said = of_kind(&documents, "case_fact")?;
             child.said.retain(|fact| fact.withdrawn_on.is_none());

@@ -2,7 +2,6 @@
 
 use permanence_cases::facts::absence::{Absent, AbsentFrom};
 use permanence_cases::facts::child::Child;
-use permanence_cases::imported::details_of;
 use permanence_core::care::Doubt;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -63,11 +62,12 @@ pub(crate) fn question(doubt: Doubt, situation: &Situation) -> Option<Reason> {
 
 /// The reason for a child whose last sync sent values that could not be used.
 pub(crate) fn not_used(child: &Child, situation: &Situation) -> Option<Reason> {
-    let imported = details_of(&child.case).ok()?.imported;
-    let unread = imported.running_syncs().flat_map(|(_, sent)| &sent.unread);
+    let unread = child.imported().running_syncs().flat_map(|(_, sent)| &sent.unread);
     let members: Vec<String> = unread.map(|it| words(it).to_lowercase()).collect();
+    if members.is_empty() {
+        return None;
+    }
     let message =
         format!("The case system sent values that cannot be used: {}.", members.join(", "));
-    let gap = situation.gap("value_not_used", VALID_DATA, &message, "Correct them.");
-    gap.filter(|_| !members.is_empty())
+    situation.gap("value_not_used", VALID_DATA, &message, "Correct them.")
 }

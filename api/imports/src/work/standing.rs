@@ -9,7 +9,9 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::closure::is_reopened;
 use permanence_cases::facts::care::records_of_care;
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::imported::{CaseDetails, IMPORT_UNDONE, Imported, LEFT_CARE, confirmed_end};
+use permanence_cases::imported::{
+    CaseDetails, IMPORT_UNDONE, Imported, LEFT_CARE, confirmed_end, details_of,
+};
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{
     ADULT_AGE, CareHistory, CareState, Doubt, Episode, Evidence, SourceState, Teller,
@@ -88,10 +90,16 @@ impl CaseUpdate<'_> {
         if !is_in_care(&evidence.sources) {
             evidence.records = records_of_care(events, lists, self.context.today);
         }
-        if let Some((_, left_on)) = confirmed_end(&self.case) {
+        if let Some(left_on) = self.confirmed_end() {
             evidence.confirm_end(left_on);
         }
         evidence
+    }
+
+    /// The end of care that a manager has confirmed, if the case is closed.
+    fn confirmed_end(&self) -> Option<NaiveDate> {
+        let details = self.case.closed_on.and_then(|_| details_of(&self.case).ok())?;
+        confirmed_end(&self.case, &details).map(|(_, left_on)| left_on)
     }
 
     /// The imported events of the case as they are after this import.
@@ -187,7 +195,7 @@ impl CaseUpdate<'_> {
         let mut changed = changed.take_while(|it| it.case_id == self.case.id);
         let is_open_again =
             ended.is_some_and(|old| changed.any(|it| it.id == old.id && it.ended_on.is_none()));
-        (is_open_again || confirmed_end(&self.case).is_some())
+        (is_open_again || self.confirmed_end().is_some())
             && by_sources(sources) == CareState::InCare
     }
 

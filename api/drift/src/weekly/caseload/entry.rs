@@ -218,7 +218,9 @@ pub(super) async fn entries(
             let unchecked = if is_listed { evaluated.unchecked } else { Unchecked::default() };
             let mut outlook = evaluated.outlook;
             let is_accounted_for = has_left || is_listed;
-            let confirmed = evaluated.care.left_on().and_then(|_| confirmed_end(&child.case));
+            let confirmed =
+                evaluated.care.left_on().and_then(|_| confirmed_end(&child.case, &child.details));
+            let end_confirmed_on = confirmed.map(|(it, _)| it.on);
             let people =
                 case_people::on_day(case_people::stored(&child.case.details), window.as_of);
             let staff = people.into_iter().filter(|it| it.staff().is_some());
@@ -235,7 +237,7 @@ pub(super) async fn entries(
                 is_reportable,
                 is_left_out: evaluated.is_left_out,
                 care: evaluated.care,
-                end_confirmed_on: confirmed.map(|(it, _)| it.on),
+                end_confirmed_on,
                 end: evaluated.timeline.times_in_care().last().and_then(|it| it.end),
                 kin: evaluated.kin,
                 named_posts: staff.map(|it| it.role).collect(),

@@ -382,8 +382,10 @@ impl ChildSync<'_, '_> {
             .doubt()
             .filter(|it| matches!(it, Doubt::EndWithoutReason | Doubt::StartsInFuture));
         let of_records = doubts_of_records(&Timeline::of(history, &[], today), events);
-        let is_news =
-            |it: &Doubt| *it != Doubt::Overlap && confirmation(&self.update.case, *it).is_none();
+        let is_confirmed = |doubt| {
+            details_of(&self.update.case).is_ok_and(|it| confirmation(&it, doubt).is_some())
+        };
+        let is_news = |it: &Doubt| *it != Doubt::Overlap && !is_confirmed(*it);
         let ahead = events.iter().any(|it| is_plan_ahead(it, today)).then_some(Doubt::PlanInFuture);
         let doubts = of_state.into_iter().chain(of_records).chain(ahead).filter(is_news);
         self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
